@@ -54,7 +54,9 @@ def test_compiled_calls_have_the_same_values_and_faults(monkeypatch: pytest.Monk
     )
     compiled = CompiledInstance(instance)
     faults = set()
-    assert any(isinstance(x, recursion.CompiledFunction) for x in compiled.module.space.values())
+    assert any(
+        isinstance(x, recursion.CompiledFunction) for x in compiled.module.namespace.values()
+    )
     (state,) = compiled.initial()
     for step in range(24):
         for action in instance.actions:

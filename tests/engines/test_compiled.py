@@ -156,7 +156,7 @@ def outcome(nodes: CompiledProcesses, action: LocalAction, state: State, o: Acti
     params = tuple(given[name] for name, _ in a.params if name != "self")
     known = {base_name(c): x for c, x in o.choices}
     try:
-        ways = list(action.ways(mine, me, params, fields, sender, known))
+        ways = list(action.outcomes(mine, me, params, fields, sender, known))
     except EvaluationError:
         return "fault" if o.fault else None
     for way in ways:

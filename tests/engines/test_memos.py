@@ -79,9 +79,11 @@ def test_guards_and_properties(eager, extracts):
     assert agree(VOTES).result.property == "Low"
 
 
-@pytest.mark.parametrize("place", ["guard", "groups"])
-def test_a_key_that_lacks_bits_is_noticed(eager, extracts, place, monkeypatch):
-    whole = getattr(memos, place)
+@pytest.mark.parametrize(
+    "caller, name", [(actions, "memoise_guard"), (compile, "group_by_footprint")]
+)
+def test_a_key_that_lacks_bits_is_noticed(eager, extracts, caller, name, monkeypatch):
+    whole = getattr(memos, name)
     footprint = memos.footprint
 
     def careless(*args):
@@ -91,7 +93,7 @@ def test_a_key_that_lacks_bits_is_noticed(eager, extracts, place, monkeypatch):
             )
             return whole(*args)
 
-    monkeypatch.setattr(memos, place, careless)
+    monkeypatch.setattr(caller, name, careless)
     with pytest.raises(AssertionError):
         agree(VOTES)
 
@@ -116,8 +118,8 @@ def test_equal_keys_of_different_footprints_are_not_confused(eager, extracts):
 
 
 def test_footprints_with_the_same_slots_are_noticed(eager, extracts, monkeypatch):
-    entry = memos._entry
-    monkeypatch.setattr(memos, "_entry", lambda *args: entry(*args[:5]))
+    entry = memos._find_entry
+    monkeypatch.setattr(memos, "_find_entry", lambda *args: entry(*args[:5]))
     with pytest.raises(AssertionError):
         agree(TWINS)
 
@@ -235,7 +237,7 @@ def test_each_receiver_has_its_own_table(small_tables, shape, addressed, extract
     assert_like_draft(shape, addressed)
     (tables,) = made
     by_elements = shape.startswith("elements")
-    assert (tables.size > 6, len(tables.starts)) == (
+    assert (tables.log_entry_bytes > 6, len(tables.starts)) == (
         by_elements,
         1 if by_elements and not addressed else 3,
     )

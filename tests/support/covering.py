@@ -93,7 +93,7 @@ def instrument(compiled: CompiledInstance) -> set[int]:
     """
     hits: set[int] = set()
     tree = _Branches().visit(ast.parse(compiled.module.source))
-    space = {**compiled.module.space, "HIT": hits.add}
+    space = {**compiled.module.namespace, "HIT": hits.add}
     exec(compile(ast.fix_missing_locations(tree), "<branches>", "exec"), space)
 
     def fresh(run: Callable[..., Any]) -> Callable[..., Any]:
@@ -146,7 +146,7 @@ class _Explorer:
 
     def _moves(self, state: State) -> Iterator[CoverStep]:
         for step in self.compiled.steps:
-            for choices, message, result in self.compiled._ways(step, state, {}, None):
+            for choices, message, result in self.compiled.run_all(step, state, {}, None):
                 if isinstance(result, tuple):
                     yield CoverStep(step.action, choices, message, tuple(result[1]), result[0])
 

@@ -1,352 +1,338 @@
 """Expressions as Python text.
 
-The text itself cannot fault: lines before it check partial operators and run loops.
+The text itself cannot raise an error: lines before it check partial operators and run loops.
 """
 
 from __future__ import annotations
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.semantics.functions import LazyFunction
 from spectrace.core.typed import ir, types
 from spectrace.core.typed.operators.table import FALSE, TRUE
 from spectrace.core.typed.subtyping import is_subtype
 from spectrace.core.typed.traversal import LEAVES, free_names
-from spectrace.engines.python.loops import Loops, as_range, costly
+from spectrace.engines.python.hoisting import LoopNest, is_costly
+from spectrace.engines.python.lines import FunctionWriter, format_tuple, indent
+from spectrace.engines.python.loops import DomainWriter, check_size, to_half_open
 from spectrace.engines.python.message_fields import find_source_fields
-from spectrace.engines.python.module import INDENT, DomainTooLarge, GeneratedModule, NotLocal
-from spectrace.engines.python.operators import condition
+from spectrace.engines.python.module import DomainTooLarge, GeneratedModule, NotLocal
+from spectrace.engines.python.operators import OperatorWriter, format_record, format_type_test
 from spectrace.engines.python.recursion import CompiledFunction
 
 
-def both(a: ir.Expr, b: ir.Expr) -> ir.Expr:
-    return b if a == TRUE else ir.If(b.type, a, b, FALSE)
+@dataclass
+class _Comprehension:
+    """The parts of `value for element in iterable if test`, with the lines that each one needs."""
+
+    element: str
+    iterable: str
+    test_lines: list[str]
+    test: str
+    value_lines: list[str]
+    value: str
+
+    @property
+    def is_inline(self) -> bool:
+        """Can it be a Python comprehension?"""
+        return not self.test_lines and not self.value_lines
+
+    def format_clauses(self) -> str:
+        clause = f"for {self.element} in {self.iterable}"
+        return clause if self.test == "True" else f"{clause} if {self.test}"
+
+    def write_loop(self, code: FunctionWriter, collect: str) -> None:
+        """Writes a `for` statement that runs the statement `collect` for each value."""
+        body = [*self.test_lines, f"if {self.test}:", *indent([*self.value_lines, collect])]
+        code.add_block(f"for {self.element} in {self.iterable}:", body)
 
 
-class Expressions(Loops):
-    """Writes expressions.  `cells`: write the code of one process, in which a variable holds the
-    value of this process
-    alone, not a map over all processes.  `log`: the network is not a variable but a separate log,
-    which only properties read.
+class ExpressionWriter(FunctionWriter):
+    """Writes a function that evaluates expressions.
+
+    local: write the code of one process. A variable then holds the value of this process alone, not
+        a map over all processes.
+    log: the network is not a variable but a separate log, which only properties read.
     """
 
-    def __init__(self, module: GeneratedModule, cells: bool = False, log: bool = False) -> None:
+    def __init__(self, module: GeneratedModule, local: bool = False, log: bool = False) -> None:
         super().__init__(module)
-        self.cells = cells
+        self.local = local
         self.log = log
-        self.asked: set[str] = set()  # messages that `sent` asks for
-        # in the body of a recursive definition: the names that stand for definitions
-        self.called: list[str] = []
+        self.queried_messages: set[str] = set()  # those in `sent` expressions
+        self._callees: list[str] = []  # in a recursive definition, the names of the definitions
+        self._operators = OperatorWriter(self)
+        self._nest = LoopNest(self)
+        self.domains = DomainWriter(self, self._nest, self.expr)
 
     def expr(self, e: ir.Expr) -> str:
-        """The text of an expression; writes the lines that must run before it."""
-        at = self._hoisting_level(e) if self.loops and type(e) not in LEAVES and costly(e) else None
-        if at is None:
-            return self._expr(e)
-        # the same local may have another Python name elsewhere
-        names = tuple(sorted(self.env[n] for n in free_names(e) if n))
-        return self._hoisted((e, names), self._loops_of(e), at, lambda: self._expr(e))
+        """Returns the text of an expression, and writes the lines that must run before it."""
+        if self._nest.loops and type(e) not in LEAVES and is_costly(e):
+            level = self._nest.find_level(e)
+            if level is not None:
+                # The same variable may have another Python name elsewhere.
+                names = tuple(sorted(self.env[name] for name in free_names(e) if name))
+                return self._nest.hoist((e, names), e, level, lambda: self._write_in_place(e))
+        return self._write_in_place(e)
 
-    def _expr(self, e: ir.Expr) -> str:
+    def _write_in_place(self, e: ir.Expr) -> str:
         match e:
             case ir.Apply():
-                return self._apply(e)
+                return self._write_apply(e)
             case ir.Local():
                 return self.env[e.name]
+            case ir.Const(value=LazyFunction() as function):
+                return self._write_recursive(function)
             case ir.Const():
-                return (
-                    self._called(e.value)
-                    if isinstance(e.value, LazyFunction)
-                    else self.constant(e.value, e.type)
-                )
+                return self._operators.constant(e.value, e.type)
             case ir.Read():
-                return self._read(e)
+                variables = self.instance.vars
+                if self.local and (e.var not in variables or variables[e.var].keyed):
+                    raise NotLocal(e, f"`{e.var}` of other processes")
+                return self.var(e.var, e.primed)
             case ir.If():
-                return self._if(e)
+                return self._write_if(e)
             case ir.Quant():
-                return self._quant(e)
-            case ir.SetOf() | ir.Mapping():
-                return self._collect(e)
+                return self._write_quantifier(e)
+            case ir.SetOf():
+                return self._write_set(e)
+            case ir.Mapping():
+                return self._write_map(e)
             case ir.Fold():
-                return self._fold(e)
+                return self._write_fold(e)
             case ir.Let():
                 value = self.atom(self.expr(e.value))
-                return str(
-                    self._bound(e.name, value, self._loops_of(e.value), lambda: self.expr(e.body))
-                )
+                loops = self._nest.find_dependencies(e.value)
+                return self._nest.bind(e.name, value, loops, lambda: self.expr(e.body))
             case ir.Fit():
-                return self._fit(e)
+                return self._write_conversion(e)
             case ir.Sent():
-                return self._sent(e)
+                return self._write_sent(e)
         raise AssertionError(f"not an instance-level expression: {e}")
 
-    def _called(self, f: LazyFunction) -> str:
-        """The Python name of a recursive definition.
+    def _write_if(self, e: ir.If) -> str:
+        cond = self.expr(e.cond)
+        then_lines, then = self.capture(lambda: self.expr(e.then))
+        else_lines, orelse = self.capture(lambda: self.expr(e.orelse))
+        if then_lines or else_lines:
+            result = self.name("r")
+            self.add_block(f"if {cond}:", [*then_lines, f"{result} = {then}"])
+            self.add_block("else:", [*else_lines, f"{result} = {orelse}"])
+            return result
+        if orelse == "False":
+            return f"({cond} and {then})"
+        if then == "True":
+            return f"({cond} or {orelse})"
+        return f"({then} if {cond} else {orelse})"
 
-        If its bodies cannot be compiled, they are interpreted.
-        """
-        names: dict[str, str] = {}
-        called = self.module.keep(CompiledFunction(f, names, self.module.space), "K", ("called", f))
-        if getattr(self.module.space[called], "names", None) is not names:  # already compiled
-            return called
-        try:
-            for i, (name, (params, body)) in enumerate(f.bodies.items()):
-                names[name] = f"{called}_body{i}"
-                Expressions(self.module).define(names[name], list(f.bodies), params, body)
-        except DomainTooLarge:
-            self.module.space[called] = f
-        return called
-
-    def define(self, name: str, called: list[str], params: tuple[str, ...], body: ir.Expr) -> None:
-        """Adds a function for a body, with the signature that `CompiledFunction` expects.
-
-        called: the definitions that it may call.
-        """
-        self.called, self.env = called, {n: self.name(n) for n in (*called, *params)}
-        text = self.expr(body)
-        lines = [f"{self.env[n]} = KNOWN[{n!r}]" for n in called] + [
-            f"{local} = S[{v!r}]" for v, local in self.vars.items()
-        ]
-        head = f"def {name}({', '.join(['S', 'KNOWN', *(self.env[n] for n in params)])}):"
-        self.module.add([head, *(INDENT + line for line in (*lines, *self.out, f"return {text}"))])
-
-    def _read(self, e: ir.Read) -> str:
-        if self.cells and (e.var not in self.instance.vars or self.instance.vars[e.var].keyed):
-            raise NotLocal(e, f"`{e.var}` of other processes")
-        return self.var(e.var, e.primed)
-
-    def _if(self, e: ir.If) -> str:
-        c = self.expr(e.cond)
-        then, a = self.inside(lambda: self.expr(e.then))
-        orelse, b = self.inside(lambda: self.expr(e.orelse))
-        if not then and not orelse:
-            if b == "False":
-                return f"({c} and {a})"
-            return f"({c} or {b})" if a == "True" else f"({a} if {c} else {b})"
-        r = self.name("r")
-        self.out.append(f"if {c}:")
-        self.nest([*then, f"{r} = {a}"])
-        self.out.append("else:")
-        self.nest([*orelse, f"{r} = {b}"])
-        return r
-
-    def _quant(self, e: ir.Quant) -> str:
-        where = (
-            e.body.cond
-            if isinstance(e.body, ir.If) and e.kind == "forall" and e.body.orelse == TRUE
-            else e.body
-        )
-        where = where if e.kind == "exists" or where is not e.body else TRUE
-        fields = find_source_fields(e.name, e.body, e.kind == "exists") if self.log else None
-        x, over, lines, body, faulty = self._loop(
-            e.name, e.domain, where, lambda: self.expr(e.body), fields=fields
-        )
-        r = self.temp(str(e.kind == "forall"))
-        self.out.append(f"for {x} in {over}:")
-        hit = f"if not {body}:" if e.kind == "forall" else f"if {body}:"
-        # if the body can fault, it is evaluated for every element
-        stop = [] if faulty else [f"{INDENT}break"]
-        self.nest([*lines, hit, f"{INDENT}{r} = {e.kind != 'forall'}", *stop])
-        return r
-
-    def _collect(self, e: ir.SetOf | ir.Mapping) -> str:
-        if isinstance(e, ir.Mapping):
-            assert isinstance(e.type, types.MapOf)
-            if types.is_sparse(e.type) and e.name not in free_names(e.body):
-                return f"Sparse({self.expr(e.body)})"
-            domain: ir.Expr = ir.Apply(types.Set(e.type.key), "all", (), e.type.key)
-            where: ir.Expr = TRUE
-        else:
-            domain = e.domain
-            where = e.where
-        keyed = isinstance(e, ir.Mapping)
-
-        def body() -> tuple[str, list[str], str]:
-            test = self.expr(where)
-            lines, value = self.inside(lambda: self.expr(e.body))
-            return test, lines, value
-
-        x, over, lines, (test, inner, value), _ = self._loop(e.name, domain, where, body)
-        item = f"{x}: {value}" if keyed else value
-        wrap = "Map" if keyed else "frozenset"
-        if not lines and not inner:
-            return (
-                f"{wrap}({{{item} for {x} in {over}{'' if test == 'True' else f' if {test}'}}})"
-                if over != "()"
-                else f"{wrap}(())"
-            )
-        r = self.temp("{}" if keyed else "set()")
-        put = f"{r}[{x}] = {value}" if keyed else f"{r}.add({value})"
-        self.out.append(f"for {x} in {over}:")
-        self.nest([*lines, f"if {test}:", *(INDENT + line for line in [*inner, put])])
-        return f"{wrap}({r})"
-
-    def _fold(self, e: ir.Fold) -> str:
-        def body() -> tuple[str, list[str], str]:
-            test = self.expr(e.where)
-            lines, value = self.inside(lambda: self.expr(e.body))
-            return test, lines, value
-
-        x, over, lines, (test, inner, value), _ = self._loop(
-            e.name, e.domain, e.where, body, repeats=False
-        )
-        if e.kind in ("union", "concat"):
-            return self._joined(e, x, over, lines, test, inner, value)
-        total = e.kind == "sum"
-        if total and not lines and not inner:
-            return f"sum([{value} for {x} in {over}{'' if test == 'True' else f' if {test}'}])"
-        r = self.temp("0" if total else "[]")
-        put = f"{r} += {value}" if total else f"{r}.append({value})"
-        self.out.append(f"for {x} in {over}:")
-        self.nest([*lines, f"if {test}:", *(INDENT + line for line in [*inner, put])])
-        if total:
-            return r
-        self.faults += 1
-        if isinstance(e.type, types.Int):
-            self.out.append(f"{r} = {e.kind}({r}) if {r} else extreme({self.node(e)}, {r})")
-            return r
-        return self.temp(f"extreme({self.node(e)}, {r})")
-
-    def _joined(
-        self,
-        e: ir.Fold,
-        x: str,
-        over: str,
-        lines: list[str],
-        test: str,
-        inner: list[str],
-        value: str,
-    ) -> str:
-        """A fold that unites sets or concatenates sequences."""
-        wrap = "frozenset" if e.kind == "union" else "tuple"
-        if e.kind == "concat" and not over.startswith("range("):
-            over = f"sorted({over})"
-        if not lines and not inner:
-            one = (
-                e.body.args[0]
-                if isinstance(e.body, ir.Apply) and e.body.op == "seq" and len(e.body.args) == 1
-                else None
-            )
-            item, more = (value[1:-2], "") if one is not None else ("item", f" for item in {value}")
-            return (
-                f"{wrap}([{item} for {x} in {over}{'' if test == 'True' else f' if {test}'}{more}])"
-            )
-        r = self.temp("[]")
-        self.out.append(f"for {x} in {over}:")
-        self.nest([*lines, f"if {test}:", *(INDENT + line for line in [*inner, f"{r} += {value}"])])
-        return f"{wrap}({r})"
-
-    def _fit(self, e: ir.Fit) -> str:
+    def _write_conversion(self, e: ir.Fit) -> str:
+        module = self.module
         value = self.expr(e.value)
-        a = e.value.type
-        t = e.type
-        if isinstance(t, types.BagOf):  # the empty set is also the empty bag
-            self.faults += 1
-            return self.temp(
-                f"fit({self.node(e)}, {value}, {self.module.keep(t, 'T', ('type', t))})"
+        if isinstance(e.type, types.BagOf):  # the empty set is also the empty bag
+            return self.checked_temp(
+                f"fit({module.add_node(e)}, {value}, {module.add_type(e.type)})"
             )
-        if is_subtype(a, t):
+        if is_subtype(e.value.type, e.type):
             return value
-        x = self.atom(value)
-        self.fail(condition(x, a, t, self.module), f"misfit({self.node(e)}, {x}, {e.what!r})")
-        return x
+        value = self.atom(value)
+        fits = format_type_test(value, e.value.type, e.type, module)
+        self.add_check(fits, f"raise_misfit({module.add_node(e)}, {value}, {e.what!r})")
+        return value
 
-    def _apply(self, e: ir.Apply) -> str:
-        op = e.op
-        if op == "index" and self.cells and self._own(e.args):
-            return self.var(e.args[0].var)  # type: ignore[attr-defined]
-        if op == "index" and self._is_called(e.args[0]):  # unlike a map, it can fault
-            self.faults += 1
-            return self.temp(f"{self.expr(e.args[0])}[{self.expr(e.args[1])}]")
-        if op in ("member", "in_set"):
-            return self._member(e)
-        if (
-            op == "index"
-            and isinstance(e.args[1], ir.Local)
-            and (known := self.within.get(e.args[1].name))
-            and known[0] == e.args[0]
-        ):
-            return f"{known[1]}[{self.env[e.args[1].name]}]"
-        if (
-            op == "len"
-            and isinstance(x := e.args[0], ir.SetOf)
-            and isinstance(x.body, ir.Local)
-            and x.body.name == x.name
-        ):
-            return self._fold(
-                ir.Fold(
-                    e.type,
-                    "sum",
-                    x.name,
-                    x.domain,
-                    x.where,
-                    ir.Const(types.Int(1, 1), 1),
-                    span=e.span,
-                )
-            )
-        if op == "all":
-            self._check_size(e, e.attr, False)
-            return self.module.keep(frozenset(types.values(e.attr)), "K", ("set", e.attr))
-        args = [self.expr(a) for a in e.args]
-        return self.operator(e, args)
+    # recursive definitions
 
-    def _is_called(self, e: ir.Expr) -> bool:
-        return (
-            e.name in self.called
-            if isinstance(e, ir.Local)
-            else isinstance(e, ir.Const) and isinstance(e.value, LazyFunction)
+    def _write_recursive(self, function: LazyFunction) -> str:
+        """The name of a recursive definition, which is interpreted if it cannot be compiled."""
+        module = self.module
+        body_names: dict[str, str] = {}
+        compiled = CompiledFunction(function, body_names, module.namespace)
+        name = module.add_global(compiled, "K", ("recursive", function))
+        if module.namespace[name] is not compiled:  # it was compiled earlier
+            return name
+        try:
+            for i, (definition, (params, body)) in enumerate(function.bodies.items()):
+                body_names[definition] = f"{name}_body{i}"
+                writer = ExpressionWriter(module)
+                writer._write_body(body_names[definition], list(function.bodies), params, body)
+        except DomainTooLarge:
+            module.namespace[name] = function
+        return name
+
+    def _write_body(
+        self, name: str, callees: list[str], params: tuple[str, ...], body: ir.Expr
+    ) -> None:
+        """Writes the function for a body, with the signature that `CompiledFunction` expects."""
+        self._callees = callees
+        self.env = {variable: self.name(variable) for variable in (*callees, *params)}
+        result = self.expr(body)
+        signature = ", ".join(["S", "KNOWN", *(self.env[param] for param in params)])
+        prologue = [f"{self.env[callee]} = KNOWN[{callee!r}]" for callee in callees]
+        self.finish(f"def {name}({signature}):", prologue + self.load_state(), result)
+
+    def _is_recursive(self, e: ir.Expr) -> bool:
+        if isinstance(e, ir.Local):
+            return e.name in self._callees
+        return isinstance(e, ir.Const) and isinstance(e.value, LazyFunction)
+
+    # loops
+
+    def _write_quantifier(self, e: ir.Quant) -> str:
+        is_forall = e.kind == "forall"
+        if not is_forall:
+            where = e.body
+        elif isinstance(e.body, ir.If) and e.body.orelse == TRUE:  # an implication
+            where = e.body.cond
+        else:
+            where = TRUE
+        sources = find_source_fields(e.name, e.body, not is_forall) if self.log else None
+        iterable = self.domains.write_relevant(e.name, e.domain, where, True, sources)
+        element = self.name(e.name)
+        checks = self.checks
+        lines, body = self._nest.capture_body(e.name, element, lambda: self.expr(e.body))
+        result = self.temp(str(is_forall))
+        decide = [f"{result} = {not is_forall}"]
+        if self.checks == checks:  # a body that may be undefined is evaluated for every element
+            decide.append("break")
+        test = f"if not {body}:" if is_forall else f"if {body}:"
+        self.add_block(f"for {element} in {iterable}:", [*lines, test, *indent(decide)])
+        return result
+
+    def _prepare_loop(
+        self, name: str, domain: ir.Expr, where: ir.Expr, body: ir.Expr, allow_repeats: bool = True
+    ) -> _Comprehension:
+        def write_body() -> tuple[str, tuple[list[str], str]]:
+            return self.expr(where), self.capture(lambda: self.expr(body))
+
+        iterable = self.domains.write_relevant(name, domain, where, allow_repeats, None)
+        element = self.name(name)
+        test_lines, (test, (value_lines, value)) = self._nest.capture_body(
+            name, element, write_body
         )
+        return _Comprehension(element, iterable, test_lines, test, value_lines, value)
 
-    def _own(self, args: tuple[ir.Expr, ...]) -> bool:
-        """Are the arguments a process variable and `self`?"""
-        return (
-            isinstance(args[0], ir.Read)
-            and isinstance(args[1], ir.Local)
-            and args[1].name == "self"
-            and self.instance.vars[args[0].var].keyed
-        )
+    def _write_set(self, e: ir.SetOf) -> str:
+        loop = self._prepare_loop(e.name, e.domain, e.where, e.body)
+        if not loop.is_inline:
+            result = self.temp("set()")
+            loop.write_loop(self, f"{result}.add({loop.value})")
+            return f"frozenset({result})"
+        if loop.iterable == "()":
+            return "frozenset(())"
+        return f"frozenset({{{loop.value} {loop.format_clauses()}}})"
 
-    def _member(self, e: ir.Apply) -> str:
-        x = e.args[0]
-        c = as_range(e.args[1])
-        match c:
+    def _write_map(self, e: ir.Mapping) -> str:
+        assert isinstance(e.type, types.MapOf)
+        if types.is_sparse(e.type) and e.name not in free_names(e.body):
+            return f"Sparse({self.expr(e.body)})"
+        keys = ir.Apply(types.Set(e.type.key), "all", (), e.type.key)
+        loop = self._prepare_loop(e.name, keys, TRUE, e.body)
+        if loop.is_inline:
+            return f"Map({{{loop.element}: {loop.value} {loop.format_clauses()}}})"
+        result = self.temp("{}")
+        loop.write_loop(self, f"{result}[{loop.element}] = {loop.value}")
+        return f"Map({result})"
+
+    def _write_fold(self, e: ir.Fold) -> str:
+        loop = self._prepare_loop(e.name, e.domain, e.where, e.body, allow_repeats=False)
+        if e.kind in ("union", "concat"):
+            return self._write_flattening(e, loop)
+        if e.kind == "sum":
+            if loop.is_inline:
+                return f"sum([{loop.value} {loop.format_clauses()}])"
+            total = self.temp("0")
+            loop.write_loop(self, f"{total} += {loop.value}")
+            return total
+        values = self.temp("[]")
+        loop.write_loop(self, f"{values}.append({loop.value})")
+        general = f"find_extreme({self.module.add_node(e)}, {values})"
+        if not isinstance(e.type, types.Int):
+            return self.checked_temp(general)
+        self.checks += 1
+        self.out.append(f"{values} = {e.kind}({values}) if {values} else {general}")
+        return values
+
+    def _write_flattening(self, e: ir.Fold, loop: _Comprehension) -> str:
+        """A fold that unites sets or concatenates sequences."""
+        constructor = "frozenset" if e.kind == "union" else "tuple"
+        if e.kind == "concat" and not loop.iterable.startswith("range("):
+            loop.iterable = f"sorted({loop.iterable})"
+        if not loop.is_inline:
+            items = self.temp("[]")
+            loop.write_loop(self, f"{items} += {loop.value}")
+            return f"{constructor}({items})"
+        if isinstance(e.body, ir.Apply) and e.body.op == "seq" and len(e.body.args) == 1:
+            item = loop.value[1:-2]  # without the "(" and ",)" of its tuple
+            return f"{constructor}([{item} {loop.format_clauses()}])"
+        return f"{constructor}([item {loop.format_clauses()} for item in {loop.value}])"
+
+    # operators that need more than the texts of their arguments
+
+    def _write_apply(self, e: ir.Apply) -> str:
+        match e:
+            case ir.Apply(op="index", args=(ir.Read(var=var), ir.Local(name="self"))) if (
+                self.local and self.instance.vars[var].keyed
+            ):
+                return self.var(var)
+            case ir.Apply(op="index", args=(function, args)) if self._is_recursive(function):
+                return self.checked_temp(f"{self.expr(function)}[{self.expr(args)}]")
+            case ir.Apply(op="index", args=(sequence, ir.Local(name=index))):
+                indexed = self.domains.indexed.get(index)
+                if indexed and indexed[0] == sequence:  # the index is known to be in range
+                    return f"{indexed[1]}[{self.env[index]}]"
+            case ir.Apply(op="member" | "in_set"):
+                return self._write_membership(e)
+            case ir.Apply(op="len", args=(ir.SetOf(body=ir.Local(name=name)) as s,)) if (
+                name == s.name
+            ):
+                one = ir.Const(types.Int(1, 1), 1)
+                count = ir.Fold(e.type, "sum", name, s.domain, s.where, one, span=e.span)
+                return self._write_fold(count)
             case ir.Apply(op="all", attr=t):
-                return condition(self.atom(self.expr(x)), x.type, t, self.module)
-            case ir.Apply(op="range", args=(a, b)):
-                text = self.atom(self.expr(x))
-                return f"({self.expr(a)} <= {text} < {self.expr(b)})"
-            case ir.Apply(op="indices", args=(s,)):
-                text = self.atom(self.expr(x))
-                return f"(0 <= {text} < len({self.expr(s)}))"
-        # the set would be used only once
-        if isinstance(c, ir.SetOf) and self._hoisting_level(c) is None:
-            return self._quant(
-                ir.Quant(
-                    e.type,
-                    "exists",
-                    c.name,
-                    c.domain,
-                    both(c.where, ir.Apply(e.type, "eq", (c.body, x))),
-                )
-            )
-        text = self.expr(x)
-        return f"({text} in {self.expr(c)})"
+                check_size(e, t)
+                return self.module.add_global(frozenset(types.values(t)), "K", ("set", t))
+        return self._operators.apply(e, [self.expr(arg) for arg in e.args])
 
-    def _sent(self, e: ir.Sent) -> str:
-        m = self.instance.messages[e.message]
-        self.asked.add(e.message)
-        wanted = [*e.args, *([e.to] if m.to else []), *([e.sender] if m.sender else [])]
-        texts = [None if w is None else self.atom(self.expr(w)) for w in wanted]
-        given = [t for t in texts if t is not None]
+    def _write_membership(self, e: ir.Apply) -> str:
+        """`element in collection`; where possible, without building the collection."""
+        element = e.args[0]
+        collection = to_half_open(e.args[1])
+        match collection:
+            case ir.Apply(op="all", attr=t):
+                return format_type_test(self.atom(self.expr(element)), element.type, t, self.module)
+            case ir.Apply(op="range", args=(start, stop)):
+                text = self.atom(self.expr(element))
+                return f"({self.expr(start)} <= {text} < {self.expr(stop)})"
+            case ir.Apply(op="indices", args=(sequence,)):
+                text = self.atom(self.expr(element))
+                return f"(0 <= {text} < len({self.expr(sequence)}))"
+            case ir.SetOf() if self._nest.find_level(collection) is None:  # it would be used once
+                matches: ir.Expr = ir.Apply(e.type, "eq", (collection.body, element))
+                if collection.where != TRUE:
+                    matches = ir.If(e.type, collection.where, matches, FALSE)
+                exists = ir.Quant(e.type, "exists", collection.name, collection.domain, matches)
+                return self._write_quantifier(exists)
+        return f"({self.expr(element)} in {self.expr(collection)})"
+
+    def _write_sent(self, e: ir.Sent) -> str:
+        message = self.instance.messages[e.message]
+        self.queried_messages.add(e.message)
+        pattern = list(e.args)  # None matches anything
+        if message.to:
+            pattern.append(e.to)
+        if message.sender:
+            pattern.append(e.sender)
+        fields = {i: self.atom(self.expr(x)) for i, x in enumerate(pattern) if x is not None}
         if self.log:
-            at = tuple(i for i, t in enumerate(texts) if t is not None)
-            seen = self._log_result(f"LOG{'.after' * e.primed}.seen({m.name!r}, {at!r})")
-            return f"(({', '.join(given)}{',' if given else ''}) in {seen})"
-        content = self.var(m.var, e.primed)
-        if self.instance.network != "fifo" and len(given) == len(texts):
-            return f"(Rec({m.name!r}, {self._op_seq(e, *given)}) in {content})"  # type: ignore[arg-type]
-        tests = [
-            f"{x}.values[{i}] == {t}" for x in ("m",) for i, t in enumerate(texts) if t is not None
-        ]
-        every = f"m in {content}"
+            log = "LOG.after" if e.primed else "LOG"
+            seen = self.query_log(f"{log}.seen({message.name!r}, {tuple(fields)!r})")
+            return f"({format_tuple(list(fields.values()))} in {seen})"
+
+        network = self.var(message.var, e.primed)
         if self.instance.network == "fifo":
-            every = f"row in {content}.values() for q in row.values() for m in q"
-        return f"any([{' and '.join([f'm.name == {m.name!r}', *tests])} for {every}])"
+            clauses = f"for row in {network}.values() for q in row.values() for m in q"
+        elif len(fields) == len(pattern):
+            return f"({format_record(message.name, list(fields.values()))} in {network})"
+        else:
+            clauses = f"for m in {network}"
+        tests = [f"m.name == {message.name!r}"]
+        tests += [f"m.values[{i}] == {text}" for i, text in fields.items()]
+        return f"any([{' and '.join(tests)} {clauses}])"

@@ -13,73 +13,93 @@ from spectrace.core.typed.sequences import record_prefix
 from spectrace.core.typed.values import Bag, Map, Rec, Sparse
 
 
-def undefined(node: ir.Apply, *args: Any) -> Any:
-    """The operator's `meaning` on these arguments.  Raises EvaluationError."""
+def apply_operator(node: ir.Apply, *args: Any) -> Any:
+    """Calls the operator's function in the operator table. Raises EvaluationError."""
     try:
         return TABLE[node.op].meaning(node, *args)
-    except Undefined as why:
-        raise EvaluationError(node, str(why)) from None
+    except Undefined as error:
+        raise EvaluationError(node, str(error)) from None
 
 
-def misfit(node: ir.Node, value: Any, what: str) -> None:
-    raise EvaluationError(node, f"{render(value)} does not fit{' ' + what if what else ''}")
-
-
-def extreme(node: ir.Fold, found: list[Any]) -> Any:
-    """The least or greatest value of a fold."""
-    if not found:
-        raise EvaluationError(node, f"{node.kind} of nothing")
-    found.sort(key=sort_key(node.type))
-    return found[0] if node.kind == "min" else found[-1]
-
-
-def outside(node: ir.Node, key: Any, length: int) -> None:
-    raise EvaluationError(node, f"index {key} of a sequence of length {length}")
-
-
-def fault(node: ir.Node, text: str) -> None:
+def raise_error(node: ir.Node, text: str) -> None:
     raise EvaluationError(node, text)
 
 
-def places(s: tuple[Any, ...]) -> dict[Any, list[int]]:
+def raise_misfit(node: ir.Node, value: Any, target: str) -> None:
+    text = f"{render(value)} does not fit"
+    raise EvaluationError(node, f"{text} {target}" if target else text)
+
+
+def raise_out_of_range(node: ir.Node, index: Any, length: int) -> None:
+    raise EvaluationError(node, f"index {index} of a sequence of length {length}")
+
+
+def find_extreme(node: ir.Fold, candidates: list[Any]) -> Any:
+    """The least or greatest value of a fold."""
+    if not candidates:
+        raise EvaluationError(node, f"{node.kind} of nothing")
+    candidates.sort(key=sort_key(node.type))
+    return candidates[0] if node.kind == "min" else candidates[-1]
+
+
+def index_positions(sequence: tuple[Any, ...]) -> dict[Any, list[int]]:
     """The positions of each item in a sequence."""
-    found: dict[Any, list[int]] = {}
-    for i, x in enumerate(s):
-        found.setdefault(x, []).append(i)
-    return found
+    positions: dict[Any, list[int]] = {}
+    for i, item in enumerate(sequence):
+        positions.setdefault(item, []).append(i)
+    return positions
 
 
 MIN_CACHED = 32  # the set of items is cached only for sequences of at least this length
 MAX_CACHED = 16  # the most sets in the cache
-# the cache, by the identity of the sequence, which it keeps alive
+# The cache, by id(). Each entry holds its sequence, so that the id stays valid.
 SETS: dict[int, tuple[tuple[Any, ...], frozenset[Any]]] = {}
 _SETS_LOCK = threading.Lock()  # for writers
 
 
-def elements(s: tuple[Any, ...]) -> frozenset[Any]:
-    """The set of items of a sequence.
-
-    If the sequence extends a cached one, only the new items are added.
-    """
-    if len(s) < MIN_CACHED:
-        return frozenset(s)
-    if cached := SETS.get(id(s)):
+def elements(sequence: tuple[Any, ...]) -> frozenset[Any]:
+    """The set of items of a sequence. If it extends a cached one, only the new items are added."""
+    if len(sequence) < MIN_CACHED:
+        return frozenset(sequence)
+    if cached := SETS.get(id(sequence)):
         return cached[1]
     with _SETS_LOCK:
-        known = [
-            (t, found) for t, found in SETS.values() if len(t) <= len(s) and t[-1] is s[len(t) - 1]
-        ]
-        t, found = max(known, key=lambda one: len(one[0]), default=((), frozenset()))
-        found = found.union(s[len(t) :]) if s[: len(t)] == t else frozenset(s)
+        # The longest cached sequence that looks like a prefix, going by its last item.
+        prefix: tuple[Any, ...] = ()
+        items: frozenset[Any] = frozenset()
+        for other, other_items in SETS.values():
+            if len(prefix) < len(other) <= len(sequence) and other[-1] is sequence[len(other) - 1]:
+                prefix = other
+                items = other_items
+        if sequence[: len(prefix)] == prefix:
+            items = items.union(sequence[len(prefix) :])
+        else:
+            items = frozenset(sequence)
         if len(SETS) >= MAX_CACHED:
             del SETS[next(iter(SETS))]
-        SETS[id(s)] = s, found
-    return found
+        SETS[id(sequence)] = sequence, items
+    return items
 
 
-LIBRARY: dict[str, Any] = {
-    "Bag": Bag, "Map": Map, "Rec": Rec, "Sparse": Sparse, "member": types.is_member, "values": types.values,
-    "Fault": EvaluationError, "NEW": object(), "compare": compare, "elements": elements, "extreme": extreme, "fit": fit,
-    "in_order": sort_elements, "record_prefix": record_prefix, "misfit": misfit, "outside": outside, "places": places, "fault": fault,
-    "undefined": undefined,
-}  # fmt: skip
+# The global names of a generated module.
+HELPERS: dict[str, Any] = {
+    "Bag": Bag,
+    "EvaluationError": EvaluationError,
+    "Map": Map,
+    "NEW": object(),  # the value of a hoisted expression that is not computed yet
+    "Rec": Rec,
+    "Sparse": Sparse,
+    "apply_operator": apply_operator,
+    "compare": compare,
+    "elements": elements,
+    "find_extreme": find_extreme,
+    "fit": fit,
+    "index_positions": index_positions,
+    "is_member": types.is_member,
+    "raise_error": raise_error,
+    "raise_misfit": raise_misfit,
+    "raise_out_of_range": raise_out_of_range,
+    "record_prefix": record_prefix,
+    "sort_elements": sort_elements,
+    "values": types.values,
+}

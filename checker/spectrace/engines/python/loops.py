@@ -1,352 +1,254 @@
-"""Optimized loops over domains: fewer iterations, and less work in each.
+"""Writes the iterables of loops, and leaves out elements that cannot matter.
 
-- A costly loop-invariant expression is computed once, when the loop first needs it (`_hoisted`).
-  Evaluating it lazily introduces no new faults.
-- A search for an item in a sequence uses a table of positions (`matching`).
-- Comparisons at the start of a condition narrow a range (`narrowed`).
-- For a huge type only the values in messages are tried, if no others can matter (`carried`).
+- A search for an item in a sequence uses a table of positions.
+- Comparisons at the start of a condition restrict a range.
+- For a huge type only the values in messages are tried, if no others can matter.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass, field
-from typing import Any
 
 from spectrace.core.semantics.interpreter import sort_elements
 from spectrace.core.typed import ir, types
 from spectrace.core.typed.operators.table import FALSE, apply, number
-from spectrace.core.typed.traversal import free_names, parts
-from spectrace.core.typed.tree import memoized_in_tree
-from spectrace.engines.python.message_fields import Field, Known
-from spectrace.engines.python.module import DomainTooLarge, GeneratedModule
-from spectrace.engines.python.operators import Operators, condition
+from spectrace.core.typed.traversal import free_names
+from spectrace.engines.python.hoisting import LoopNest
+from spectrace.engines.python.lines import FunctionWriter
+from spectrace.engines.python.message_fields import SourceField, Sources
+from spectrace.engines.python.module import DomainTooLarge
+from spectrace.engines.python.operators import format_type_test
 
-# for types with more values, properties over a log try only values that messages carry
-MAX_TRIED = 8
-# a loop lists all values of a type only if it has at most so many
-MAX_LISTED = types.MAX_DENSE_KEYS
+MAX_TRIED = 8  # for types with more values, properties over a log try only values from messages
+MAX_LISTED = types.MAX_DENSE_KEYS  # the most values of a type that a loop enumerates
 
-CHEAP = frozenset({
-    "not", "eq", "ne", "lt", "le", "gt", "ge", "add", "sub", "mul", "neg", "min2", "max2", "div", "mod", "len", "index", "field",
-    "item", "last", "the", "is", "inject", "project", "fits", "member", "in_set", "all", "record", "tuple", "count",
-})  # fmt: skip
+MIRRORED = {"lt": "gt", "gt": "lt", "le": "ge", "ge": "le", "eq": "eq"}
 
-FLIPPED = {"lt": "gt", "gt": "lt", "le": "ge", "ge": "le", "eq": "eq"}
+Bounds = tuple[list[str], list[str]]  # the texts of inclusive lower bounds, and of upper bounds
 
 
-def conjuncts(e: ir.Expr) -> list[ir.Expr]:
+def split_conjunction(e: ir.Expr) -> list[ir.Expr]:
     """The operands of an `and`, in the order of evaluation."""
     if isinstance(e, ir.If) and e.orelse == FALSE:
-        return [*conjuncts(e.cond), *conjuncts(e.then)]
+        return [*split_conjunction(e.cond), *split_conjunction(e.then)]
     return [e]
 
 
-@memoized_in_tree
-def costly(e: ir.Expr) -> bool:
-    """Does it take more than a few steps to compute?"""
-    if isinstance(e, (ir.Quant, ir.Fold, ir.SetOf, ir.Mapping, ir.Sent)) or (
-        isinstance(e, ir.Apply) and e.op not in CHEAP
-    ):
-        return True
-    return any(map(costly, parts(e)))
+def to_half_open(domain: ir.Expr) -> ir.Expr:
+    """Rewrites `a..b` to `range(a, b + 1)`."""
+    if isinstance(domain, ir.Apply) and domain.op == "span":
+        start, last = domain.args
+        stop = apply("add", last, number(1))
+        return ir.Apply(domain.type, "range", (start, stop), span=domain.span)
+    return domain
 
 
-def heavy(e: ir.Expr) -> bool:
-    """Is it so costly that it pays to keep its value in a table, for each element of an inner
-    loop?
-    """
-    if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping) or (
-        isinstance(e, ir.Apply) and e.op in ("elems", "places")
-    ):
-        return True
-    return any(map(heavy, parts(e)))
+def check_size(e: ir.Expr, t: types.Type) -> None:
+    """Raises DomainTooLarge if a type has too many values to enumerate them."""
+    if types.card(t) > MAX_LISTED:
+        raise DomainTooLarge(e, types.card(t))
 
 
-def as_range(d: ir.Expr) -> ir.Expr:
-    """`a..b` as a range."""
-    if isinstance(d, ir.Apply) and d.op == "span":
-        return ir.Apply(
-            d.type, "range", (d.args[0], apply("add", d.args[1], number(1))), span=d.span
-        )
-    return d
+def _is_local(e: ir.Expr, name: str) -> bool:
+    return isinstance(e, ir.Local) and e.name == name
 
 
-@dataclass
-class Loop:
-    """A loop that is being written.  `element`: the Python name of its variable.  `heads`: lines to
-    put before the loop.  `known`: for each expression that is hoisted out of the loop, the Python
-    name that holds its value.
+class DomainWriter:
+    """Writes iterables into a function. `expr` writes an expression and returns its text.
+
+    The methods that take `name` and `where` are for a loop over the variable `name` whose body has
+    an effect only if `where` holds.
     """
 
-    element: str
-    heads: list[str] = field(default_factory=list)
-    known: dict[Any, str] = field(default_factory=dict)
+    def __init__(
+        self, code: FunctionWriter, nest: LoopNest, expr: Callable[[ir.Expr], str]
+    ) -> None:
+        self.code = code
+        self.module = code.module
+        self.nest = nest
+        self.expr = expr
+        # For each variable that ranges over the indices of a sequence: that, and its Python name.
+        self.indexed: dict[str, tuple[ir.Expr, str]] = {}
 
+    def write_all(
+        self, e: ir.Expr, allow_repeats: bool = False, lazily: bool = False
+    ) -> tuple[str, bool]:
+        """An iterable over a whole domain, and whether its order is the same in every run.
 
-class Loops(Operators):
-    """Writes loops."""
-
-    def __init__(self, module: GeneratedModule) -> None:
-        super().__init__(module)
-        self.loops: list[Loop] = []  # the enclosing loops, the outermost first
-        # the loops that the value of a name in `env` depends on
-        self.depends: dict[str, frozenset[int]] = {}
-        # loops for which the current expression is already hoisted
-        self.fixed: frozenset[int] = frozenset()
-        # index variable → the sequence that it ranges over, and its Python text
-        self.within: dict[str, tuple[ir.Expr, str]] = {}
-        self.answers: dict[str, str] = {}  # names for the results of calls of LOG, by the call
-
-    def _loops_of(self, e: ir.Expr) -> frozenset[int]:
-        """The enclosing loops that the value of an expression depends on."""
-        return frozenset[int]().union(
-            *(self.depends[n] for n in free_names(e) if n in self.depends)
-        )
-
-    def _hoisting_level(self, e: ir.Expr) -> int | None:
-        """The outermost loop that an expression does not depend on; None if there is none.  If it
-        depends on a loop nested in that one, hoisting needs a table, which pays off only for heavy
-        expressions.
+        allow_repeats: an element may occur several times.
+        lazily: the caller takes only the elements that it needs, so the domain may be huge.
         """
-        on = self._loops_of(e)
-        at = next((i for i in range(len(self.loops)) if i not in on | self.fixed), None)
-        return None if at is None or (any(i > at for i in on) and not heavy(e)) else at
+        match e:
+            case ir.Const(value=value):
+                if not value:
+                    return "()", True
+                ordered = tuple(sort_elements(value))
+                return self.module.add_global(ordered, "K", ("order", e.type, value)), True
+            case ir.Apply(op="all", attr=t):
+                if not lazily:
+                    check_size(e, t)
+                if isinstance(t, types.Int):
+                    return f"range({t.lo}, {t.hi} + 1)", True
+                if types.card(t) > MAX_LISTED:
+                    return f"values({self.module.add_type(t)})", True
+                return self.module.add_all_values(t), True
+            case ir.Apply(op="range", args=(start, stop)):
+                return f"range({self.expr(start)}, {self.expr(stop)})", True
+            case ir.Apply(op="indices", args=(sequence,)):
+                return f"range(len({self.expr(sequence)}))", True
+            case ir.Apply(op="elems", args=(sequence,)) if allow_repeats:
+                return self.expr(sequence), True
+        return self.expr(e), False
 
-    def _hoisted(self, key: Any, on: frozenset[int], at: int, write: Callable[[], str]) -> str:
-        """Computes an expression once for the loop `at`, or once for each combination of elements
-        of the inner loops that it depends on.
-        """
-        loop = self.loops[at]
-        within = [self.loops[i].element for i in sorted(on) if i > at]
-        if key not in loop.known:
-            loop.known[key] = self.name("h")
-            loop.heads.append(f"{loop.known[key]} = {'{}' if within else 'NEW'}")
-        name = loop.known[key]
-        element = within[0] if len(within) == 1 else f"({', '.join(within)})"
-        fixed = self.fixed
-        self.fixed = self.fixed | frozenset(range(at, len(self.loops)))
-        lines, text = self.inside(write)
-        self.fixed = fixed
-        value = f"{name}[{element}]" if within else name
-        self.out.append(f"if {element} not in {name}:" if within else f"if {name} is NEW:")
-        self.nest([*lines, f"{value} = {text}"])
-        return value
+    def write_ordered(self, e: ir.Expr, lazily: bool = False) -> str:
+        """An iterable over a whole domain, in the order of the reference interpreter."""
+        iterable, is_ordered = self.write_all(e, lazily=lazily)
+        return iterable if is_ordered else f"sort_elements({iterable})"
 
-    def _bound(self, name: str, text: str, on: frozenset[int], write: Callable[[], Any]) -> Any:
-        before = self.env.get(name), self.depends.get(name, frozenset())
-        self.env[name] = text
-        self.depends[name] = on
-        result = write()
-        if before[0] is not None:
-            self.env[name] = before[0]
-            self.depends[name] = before[1]
-        else:
-            del self.env[name], self.depends[name]
-        return result
-
-    def _loop(
+    def write_relevant(
         self,
         name: str,
         domain: ir.Expr,
         where: ir.Expr,
-        body: Callable[[], Any],
-        repeats: bool = True,
-        fields: frozenset[Field] | None = None,
-    ) -> tuple[str, str, list[str], Any, bool]:
-        """Prepares a loop whose body has an effect only if `where` holds.  Returns the Python name
-        of its variable, the iterable, the lines that `body` writes, the result of `body`, and
-        whether these lines can fault.
-        """
-        domain = as_range(domain)
-        over = (
-            self.matching(name, domain, where)
-            or self.narrowed(name, domain, where)
-            or self.carried(domain, fields)
+        allow_repeats: bool,
+        sources: Sources | None,
+    ) -> str:
+        """An iterable with at least the elements that matter. `sources`: see message_fields.py."""
+        domain = to_half_open(domain)
+        iterable = (
+            self._try_positions(name, domain, where)
+            or self.try_subrange(name, domain, where)
+            or self._try_message_fields(domain, sources)
         )
         if isinstance(domain, ir.Apply) and domain.op == "indices":
-            self.within[name] = domain.args[0], self.atom(self.expr(domain.args[0]))
-            over = over or f"range(len({self.within[name][1]}))"
-        over = over or self.domain(domain, repeats)[0]
-        x = self.name(name)
-        before = self.faults
-        self.loops.append(Loop(x))
-        lines, result = self.inside(
-            lambda: self._bound(name, x, frozenset({len(self.loops) - 1}), body)
-        )
-        self.out += self.loops.pop().heads
-        return x, over, lines, result, self.faults > before
+            sequence = self.code.atom(self.expr(domain.args[0]))
+            self.indexed[name] = domain.args[0], sequence
+            return iterable or f"range(len({sequence}))"
+        return iterable or self.write_all(domain, allow_repeats)[0]
 
-    def matching(self, name: str, domain: ir.Expr, where: ir.Expr) -> str:
-        """For a loop over the indices of a sequence whose condition starts with `s[i] == item`: the
-        positions of the item, from a table that an outer loop shares.  "" for other loops.
+    # positions of an item
+
+    def _try_positions(self, name: str, domain: ir.Expr, where: ir.Expr) -> str | None:
+        """For the indices of `s` and a condition that starts with `s[i] == item`, its positions.
+
+        They come from a table that all iterations of an outer loop share.
         """
-        match domain, conjuncts(where)[0]:
-            case ir.Apply(op="indices", args=(s,)), ir.Apply(op="eq", args=(a, b)):
+        match domain, split_conjunction(where)[0]:
+            case ir.Apply(op="indices", args=(sequence,)), ir.Apply(op="eq", args=(a, b)):
                 for x, item in ((a, b), (b, a)):
-                    at = (
-                        isinstance(x, ir.Apply) and x.op == "index" and x.args[0] == s and x.args[1]
-                    )
-                    if (
-                        isinstance(at, ir.Local)
-                        and at.name == name
-                        and name not in free_names(item)
-                    ):
-                        where_ = self._hoisting_level(s)
-                        return "" if where_ is None else self._positions_of(s, item, where_)
-        return ""
+                    if not (isinstance(x, ir.Apply) and x.op == "index" and x.args[0] == sequence):
+                        continue
+                    if _is_local(x.args[1], name) and name not in free_names(item):
+                        level = self.nest.find_level(sequence)
+                        return (
+                            None if level is None else self._write_positions(sequence, item, level)
+                        )
+        return None
 
-    def _positions_of(self, s: ir.Expr, item: ir.Expr, at: int) -> str:
-        items = self.atom(self.expr(s))
-        before = self.faults
-        index = self._hoisted(("places", s), self._loops_of(s), at, lambda: f"places({items})")
-        lines, text = self.inside(lambda: self.expr(item))
-        if self.faults == before:
-            self.out += lines
-            return f"{index}.get({text}, ())"
-        found = self.temp("()")  # an empty loop would not evaluate the item, which may fault
-        self.out.append(f"if {items}:")
-        self.nest([*lines, f"{found} = {index}.get({text}, ())"])
-        return found
+    def _write_positions(self, sequence: ir.Expr, item: ir.Expr, level: int) -> str:
+        code = self.code
+        items = code.atom(self.expr(sequence))
+        checks = code.checks
+        key = ("positions", sequence)
+        table = self.nest.hoist(key, sequence, level, lambda: f"index_positions({items})")
+        lines, text = code.capture(lambda: self.expr(item))
+        look_up = f"{table}.get({text}, ())"
+        if code.checks == checks:
+            code.out += lines
+            return look_up
+        # A loop over an empty sequence would not evaluate the item, which may be undefined.
+        positions = code.temp("()")
+        code.add_block(f"if {items}:", [*lines, f"{positions} = {look_up}"])
+        return positions
 
-    def carried(self, domain: ir.Expr, fields: frozenset[Field] | None) -> str:
-        """The values of a huge type that messages carry in these fields.
+    # values in messages
 
-        "" if the type is small or other values can matter.
-        """
-        if not (
-            fields
-            and isinstance(domain, ir.Apply)
-            and domain.op == "all"
-            and types.card(domain.attr) > MAX_TRIED
-        ):
-            return ""
-        found = sorted({self._carried_in(domain.attr, m, i, known) for m, i, known in fields})
-        return found[0] if len(found) == 1 else f"{{{', '.join(f'*{x}' for x in found)}}}"
+    def _try_message_fields(self, domain: ir.Expr, sources: Sources | None) -> str | None:
+        """The values of a huge type that messages carry in these fields."""
+        if not (sources and isinstance(domain, ir.Apply) and domain.op == "all"):
+            return None
+        if types.card(domain.attr) <= MAX_TRIED:
+            return None
+        iterables = sorted({self._write_field_values(domain.attr, source) for source in sources})
+        if len(iterables) == 1:
+            return iterables[0]
+        return "{" + ", ".join(f"*{iterable}" for iterable in iterables) + "}"
 
-    def _carried_in(self, t: types.Type, message: str, i: int, known: Known) -> str:
-        """The values of type t in field i of the messages whose `known` fields have the given
-        values.
-        """
-        test = condition("x", self.instance.messages[message].full.fields[i][1], t, self.module)
-        at = [(j, self.env[n]) for j, n in known if n in self.env]
-        every = f"LOG.having({message!r}, {i}, {tuple(j for j, _ in at)!r})"
-        every = self._log_result(every) + f".get(({''.join(f'{x}, ' for _, x in at)}), ())"
-        return every if test == "True" else f"[x for x in {every} if {test}]"
+    def _write_field_values(self, t: types.Type, source: SourceField) -> str:
+        """The values of type t in a field of the messages that meet the constraints."""
+        code = self.code
+        field_type = code.instance.messages[source.message].full.fields[source.position][1]
+        test = format_type_test("x", field_type, t, self.module)
+        in_scope = [(i, code.env[name]) for i, name in source.constraints if name in code.env]
+        positions = tuple(i for i, _ in in_scope)
+        index = code.query_log(f"LOG.having({source.message!r}, {source.position}, {positions!r})")
+        key = "".join(f"{text}, " for _, text in in_scope)
+        values = f"{index}.get(({key}), ())"
+        return values if test == "True" else f"[x for x in {values} if {test}]"
 
-    def _log_result(self, text: str) -> str:
-        """A name for the result of a call of LOG, which is made once at the start of the
-        function.
-        """
-        return self.answers.setdefault(text, f"log{len(self.answers)}")
+    # subranges
 
-    def narrowed(self, name: str, domain: ir.Expr, where: ir.Expr) -> str:
-        """The part of a range that the first comparisons of a condition allow.
-
-        "" if they do not restrict it.
-        """
+    def try_subrange(self, name: str, domain: ir.Expr, where: ir.Expr) -> str | None:
+        """The part of a range that the first comparisons of a condition allow; None if all."""
         match domain:
             case ir.Apply(op="all", attr=types.Int(lo, hi)):
-                low = [str(lo)]
-                high = [str(hi)]
-            case ir.Apply(op="range", args=(a, b)):
-                low = [self.expr(a)]
-                high = [f"{self.expr(b)} - 1"]
+                lower = [str(lo)]
+                upper = [str(hi)]
+            case ir.Apply(op="range", args=(start, stop)):
+                lower = [self.expr(start)]
+                upper = [f"{self.expr(stop)} - 1"]
             case _:
-                return ""
-        other = ""
-        for c in conjuncts(where):
-            limit = self._limit(name, c)
-            if limit is None and not other:
-                limit = ([], [])
-                other = self._sparse_keys(name, c)
-            if limit is None or not (limit[0] or limit[1] or other):
+                return None
+        sparse = None
+        for conjunct in split_conjunction(where):
+            bounds = self._find_bounds(name, conjunct)
+            if bounds is not None:
+                lower += bounds[0]
+                upper += bounds[1]
+            elif sparse is not None:
                 break
-            low += limit[0]
-            high += limit[1]
-        if len(low) + len(high) == 2 and not other:
-            return ""
-        ends = [
-            one[0] if len(one) == 1 else f"{f}({', '.join(one)})"
-            for f, one in (("max", low), ("min", high))
-        ]
-        return f"{other}, {ends[0]}, {ends[1]})" if other else f"range({ends[0]}, {ends[1]} + 1)"
+            else:
+                sparse = self._match_sparse_test(name, conjunct)
+                if sparse is None:
+                    break
+        first = lower[0] if len(lower) == 1 else f"max({', '.join(lower)})"
+        last = upper[0] if len(upper) == 1 else f"min({', '.join(upper)})"
+        if sparse is not None:
+            mapping, value = sparse
+            return f"{mapping}.other({value}, {first}, {last})"
+        return f"range({first}, {last} + 1)" if len(lower) + len(upper) > 2 else None
 
-    def _sparse_keys(self, name: str, c: ir.Expr) -> str:
-        """For a comparison `m[key] != value` of a sparse map: the start of a call that lists the
-        keys.  "" for others.
-        """
-        match c:
-            case ir.Apply(
-                op="ne", args=(ir.Apply(op="index", args=(m, ir.Local(name=key))), e)
-            ) if key == name:
-                if (
-                    isinstance(m.type, types.MapOf)
-                    and types.is_sparse(m.type)
-                    and name not in free_names(m) | free_names(e)
-                ):
-                    before = self.faults
-                    lines, (table, value) = self.inside(lambda: (self.expr(m), self.expr(e)))
-                    if self.faults == before:
-                        self.out += lines
-                        return f"{table}.other({value}"
-        return ""
+    def _match_sparse_test(self, name: str, cond: ir.Expr) -> tuple[str, str] | None:
+        """For `m[name] != value` with a sparse map, the texts of the map and the value."""
+        match cond:
+            case ir.Apply(op="ne", args=(ir.Apply(op="index", args=(mapping, key)), value)):
+                is_sparse = isinstance(mapping.type, types.MapOf) and types.is_sparse(mapping.type)
+                is_invariant = name not in free_names(mapping) | free_names(value)
+                if is_sparse and is_invariant and _is_local(key, name):
+                    return self.code.try_total(lambda: (self.expr(mapping), self.expr(value)))
+        return None
 
-    def _limit(self, name: str, c: ir.Expr) -> tuple[list[str], list[str]] | None:
-        """The lower and upper limits of `name` from a comparison.  None if it is not a comparison,
-        or cannot be evaluated before the loop.
-        """
-        if not (isinstance(c, ir.Apply) and c.op in FLIPPED):
+    def _find_bounds(self, name: str, cond: ir.Expr) -> Bounds | None:
+        """The bounds that a comparison puts on a variable, if they are known before the loop."""
+        if not (isinstance(cond, ir.Apply) and cond.op in MIRRORED):
             return None
-        (x, e) = c.args
-        op = c.op
-        if isinstance(e, ir.Local) and e.name == name:
-            x, e, op = e, x, FLIPPED[op]
-        if not (
-            isinstance(x, ir.Local) and x.name == name and isinstance(e.type, types.Int)
-        ) or name in free_names(e):
+        left, right = cond.args
+        op = cond.op
+        if _is_local(right, name):
+            left, right = right, left
+            op = MIRRORED[op]
+        if not (_is_local(left, name) and isinstance(right.type, types.Int)):
             return None
-        before = self.faults
-        lines, text = self.inside(lambda: self.expr(e))
-        if self.faults > before:
+        if name in free_names(right):
             return None
-        self.out += lines
-        return {
+        text = self.code.try_total(lambda: self.expr(right))
+        if text is None:
+            return None
+        bounds: dict[str, Bounds] = {
             "lt": ([], [f"{text} - 1"]),
             "le": ([], [text]),
             "gt": ([f"{text} + 1"], []),
             "ge": ([text], []),
             "eq": ([text], [text]),
-        }[op]
-
-    def domain(self, e: ir.Expr, repeats: bool = False, lazily: bool = False) -> tuple[str, bool]:
-        """An iterable over a domain, and whether its order is the same in every run.  `repeats`:
-        elements may occur twice.  `lazily`: the caller takes only the elements that it needs, so a
-        huge type does not raise TooLarge.
-        """
-        match e:
-            case ir.Const(value=v):
-                return (
-                    (self.module.keep(tuple(sort_elements(v)), "K", ("order", e.type, v)), True)
-                    if v
-                    else ("()", True)
-                )
-            case ir.Apply(op="all", attr=t) if isinstance(t, types.Int):
-                self._check_size(e, t, lazily)
-                return f"range({t.lo}, {t.hi} + 1)", True
-            case ir.Apply(op="all", attr=t):
-                if lazily and types.card(t) > MAX_LISTED:
-                    return f"values({self.module.keep(t, 'T', ('type', t))})", True
-                self._check_size(e, t, False)
-                return self.module.keep(tuple(types.values(t)), "K", ("all", t)), True
-            case ir.Apply(op="range", args=(a, b)):
-                return f"range({self.expr(a)}, {self.expr(b)})", True
-            case ir.Apply(op="indices", args=(s,)):
-                return f"range(len({self.expr(s)}))", True
-            case ir.Apply(op="elems", args=(s,)) if repeats:
-                return self.expr(s), True
-        return self.expr(e), False
-
-    def _check_size(self, e: ir.Expr, t: types.Type, lazily: bool) -> None:
-        if not lazily and types.card(t) > MAX_LISTED:
-            raise DomainTooLarge(e, types.card(t))
+        }
+        return bounds[op]

@@ -1,81 +1,92 @@
 """Finds the message fields that contain all relevant values of a quantified variable.
 
-In `forall v: Value. sent Chosen(v) implies …` only values that a Chosen message carries can make
-the body false.  The type may be huge, while a run has few messages.
+In `forall v: Value. sent Chosen(v) implies …`, only values that a Chosen message carries can make
+the body false. The type may be huge, while a run has few messages.
 """
 
 from __future__ import annotations
 
+from typing import NamedTuple
+
 from spectrace.core.typed import ir
 
-Known = tuple[tuple[int, str], ...]  # fields, by position, and the names that they must equal
-# a message, the position of the field, and the constraints on its other fields
-Field = tuple[str, int, Known]
+
+class SourceField(NamedTuple):
+    """A field of a message, in which values of the variable are found."""
+
+    message: str
+    position: int
+    constraints: tuple[tuple[int, str], ...]  # other positions, and the variables that they equal
 
 
-def find_source_fields(name: str, e: ir.Expr, wanted: bool) -> frozenset[Field] | None:
-    """Message fields such that `e` can equal `wanted` only if a sent message has the value of
-    `name` in one of them.  The empty set means that `e` never equals `wanted`.  None means that no
-    such fields were found, so any value can matter.
+Sources = frozenset[SourceField]
+
+
+def find_source_fields(name: str, e: ir.Expr, outcome: bool) -> Sources | None:
+    """Fields such that `e` equals `outcome` only if a sent message has `name` in one of them.
+
+    The empty set means that `e` never equals `outcome`. None means that no such fields were found,
+    so any value can matter.
     """
-    alias: dict[str, str] = {}  # names that stand for other names
+    aliases: dict[str, str] = {}  # names that `let` binds to other names
 
-    def union(*found: frozenset[Field] | None) -> frozenset[Field] | None:
-        return None if None in found else frozenset[Field]().union(*(f for f in found if f))
-
-    def look(
-        e: ir.Expr, wanted: bool, copies: frozenset[str], nonempty: frozenset[str]
-    ) -> frozenset[Field] | None:
-        """copies: `name` and the names that `let` binds to its value.
-
-        nonempty: names that stand for a non-empty set.
-        """
-
-        def again(e: ir.Expr, wanted: bool = wanted) -> frozenset[Field] | None:
-            return look(e, wanted, copies, nonempty)
-
+    def search(
+        e: ir.Expr, outcome: bool, copies: frozenset[str], nonempty: frozenset[str]
+    ) -> Sources | None:
+        """`copies` are the names for the value of `name`, and `nonempty` those of nonempty sets."""
         match e:
-            case ir.Const(value=bool(v)):
-                return frozenset() if v != wanted else None
-            case ir.Sent(primed=False) if wanted:
-                args = [a.value if isinstance(a, ir.Fit) else a for a in e.args]
-                at = [i for i, a in enumerate(args) if isinstance(a, ir.Local) and a.name in copies]
-                known = tuple(
-                    (i, alias.get(a.name, a.name))
-                    for i, a in enumerate(e.args)
-                    if isinstance(a, ir.Local) and i not in at[:1]
+            case ir.Const(value=bool(value)):
+                return frozenset() if value != outcome else None
+            case ir.Sent(primed=False) if outcome:
+                position = next(
+                    (i for i, arg in enumerate(e.args) if _is_one_of(arg, copies)), None
                 )
-                return frozenset({(e.message, at[0], known)}) if at else None
+                if position is None:
+                    return None
+                constraints = tuple(
+                    (i, aliases.get(arg.name, arg.name))
+                    for i, arg in enumerate(e.args)
+                    if isinstance(arg, ir.Local) and i != position
+                )
+                return frozenset({SourceField(e.message, position, constraints)})
             case ir.Apply(op="not"):
-                return again(e.args[0], not wanted)
+                return search(e.args[0], not outcome, copies, nonempty)
             case ir.If():
-                then = again(e.then)
-                orelse = again(e.orelse)
-                if_true = again(e.cond, True)
-                if_false = again(e.cond, False)
-                first = then if then is not None else if_true
-                second = orelse if orelse is not None else if_false
-                return union(first, second)
+                # Each side needs sources: its own, or those of the condition that leads to it.
+                then = search(e.then, outcome, copies, nonempty)
+                orelse = search(e.orelse, outcome, copies, nonempty)
+                if_true = search(e.cond, True, copies, nonempty)
+                if_false = search(e.cond, False, copies, nonempty)
+                then = if_true if then is None else then
+                orelse = if_false if orelse is None else orelse
+                return None if then is None or orelse is None else then | orelse
             case ir.Let():
-                value = e.value.value if isinstance(e.value, ir.Fit) else e.value
-                more = {e.name} if isinstance(value, ir.Local) and value.name in copies else set()
-                alias.pop(e.name, None)
+                if _is_one_of(e.value, copies):
+                    copies |= {e.name}
+                aliases.pop(e.name, None)
                 if isinstance(e.value, ir.Local):
-                    alias[e.name] = alias.get(e.value.name, e.value.name)
-                return look(e.body, wanted, copies | more, nonempty)
+                    aliases[e.name] = aliases.get(e.value.name, e.value.name)
+                return search(e.body, outcome, copies, nonempty)
             case ir.Quant():
-                all_nonempty = (
-                    isinstance(e.domain, ir.Const)
-                    and e.domain.value
-                    and all(isinstance(q, frozenset) and q for q in e.domain.value)
-                )
-                if wanted == (e.kind == "forall") and not (
-                    isinstance(e.domain, ir.Local) and e.domain.name in nonempty
-                ):
-                    return None  # the domain may be empty
-                return look(
-                    e.body, wanted, copies, nonempty | ({e.name} if all_nonempty else set())
-                )
+                may_be_empty = not (isinstance(e.domain, ir.Local) and e.domain.name in nonempty)
+                if outcome == (e.kind == "forall") and may_be_empty:
+                    return None  # an empty domain gives this outcome
+                if _has_only_nonempty_sets(e.domain):
+                    nonempty |= {e.name}
+                return search(e.body, outcome, copies, nonempty)
         return None
 
-    return look(e, wanted, frozenset({name}), frozenset())
+    return search(e, outcome, frozenset({name}), frozenset())
+
+
+def _is_one_of(e: ir.Expr | None, names: frozenset[str]) -> bool:
+    """Is it one of these variables, possibly converted to another type?"""
+    if isinstance(e, ir.Fit):
+        e = e.value
+    return isinstance(e, ir.Local) and e.name in names
+
+
+def _has_only_nonempty_sets(domain: ir.Expr) -> bool:
+    if not (isinstance(domain, ir.Const) and domain.value):
+        return False
+    return all(isinstance(element, frozenset) and element for element in domain.value)

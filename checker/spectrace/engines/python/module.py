@@ -1,6 +1,4 @@
-"""The generated Python module of an instance, and the errors for specs that cannot become Python
-code.
-"""
+"""The generated Python module of an instance, and the errors for specs that cannot become one."""
 
 from __future__ import annotations
 
@@ -9,22 +7,19 @@ from types import CodeType
 from typing import Any
 
 from spectrace.base.python_code import without_syntax_warnings
-from spectrace.core.typed import ir
+from spectrace.core.typed import ir, types
 from spectrace.core.typed.instance import Instance
-from spectrace.engines.python.helpers import LIBRARY
+from spectrace.engines.python.helpers import HELPERS
 
 INDENT = "    "
 
 
 class DomainTooLarge(Exception):
-    """The expression at `node` lists all values of a huge type."""
+    """The expression at `node` enumerates all values of a huge type."""
 
     def __init__(self, node: ir.Node, size: int) -> None:
-        super().__init__(
-            f"this goes through {size:,} values"
-            if size < 1 << 64
-            else "this goes through more values than can be counted"
-        )
+        count = f"{size:,} values" if size < 1 << 64 else "more values than can be counted"
+        super().__init__(f"this goes through {count}")
         self.node = node
 
 
@@ -41,40 +36,49 @@ class GeneratedModule:
 
     def __init__(self, instance: Instance) -> None:
         self.instance = instance
-        self.space: dict[str, Any] = dict(LIBRARY)
-        self.parts: list[str] = []
-        self.sites: list[ir.Node] = []
-        self._known: dict[Any, str] = {}
+        self.namespace: dict[str, Any] = dict(HELPERS)
+        self.sites: list[ir.Node] = []  # the statements that can disable an action
+        self._functions: list[str] = []
+        self._names: dict[Any, str] = {}
 
-    def keep(self, value: Any, prefix: str, key: Any = None) -> str:
-        """A global name for a value.  Equal keys get the same name."""
-        key = key if key is not None else (prefix, id(value))
-        if key not in self._known:
-            self._known[key] = name = f"{prefix}{len(self._known)}"
-            self.space[name] = value
-        return self._known[key]
+    def add_global(self, value: Any, prefix: str, key: Any) -> str:
+        """Returns a global name for a value. Equal keys get the same name."""
+        if key not in self._names:
+            self._names[key] = name = f"{prefix}{len(self._names)}"
+            self.namespace[name] = value
+        return self._names[key]
 
-    def site(self, node: ir.Node) -> int:
-        """The number of a statement; an action returns it if the statement disables it."""
-        self.sites.append(node)
+    def add_node(self, node: ir.Node) -> str:
+        """Returns a global name for a node, which gives an error its location."""
+        return self.add_global(node, "N", ("node", id(node)))
+
+    def add_type(self, t: types.Type) -> str:
+        return self.add_global(t, "T", ("type", t))
+
+    def add_all_values(self, t: types.Type) -> str:
+        """Returns a global name for the tuple of all values of a type."""
+        return self.add_global(tuple(types.values(t)), "K", ("all", t))
+
+    def add_site(self, statement: ir.Node) -> int:
+        """Numbers a statement. An action returns that number if the statement disables it."""
+        self.sites.append(statement)
         return len(self.sites) - 1
 
     def add(self, lines: list[str]) -> None:
-        self.parts.append("\n".join(lines) + "\n")
+        """Adds the source of a function."""
+        self._functions.append("\n".join(lines) + "\n")
 
     @property
     def source(self) -> str:
-        """The source of the module."""
-        return "\n\n".join(self.parts)
+        return "\n\n".join(self._functions)
 
     def execute(self) -> dict[str, Any]:
-        """Compiles and runs the module.  Returns its namespace, which holds the functions."""
-        exec(_code(self.source, self.instance.model.name), self.space)
-        return self.space
+        """Compiles and runs the module. Returns its namespace, which holds the functions."""
+        exec(_compile(self.source, self.instance.model.name), self.namespace)
+        return self.namespace
 
 
-@lru_cache(maxsize=256)
-def _code(source: str, name: str) -> CodeType:
-    """Cached, since several logs or seeds of one spec often need the same module."""
+@lru_cache(maxsize=256)  # several logs or seeds of one spec often need the same module
+def _compile(source: str, name: str) -> CodeType:
     with without_syntax_warnings():
         return compile(source, f"<{name}>", "exec")

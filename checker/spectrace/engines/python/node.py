@@ -1,12 +1,12 @@
 """The processes of a spec as compiled Python functions, which the nodes of a cluster execute.
 
-    nodes = Nodes(bind_local(model))
-    acceptor = nodes.processes["Acceptor"]
-    state = acceptor.start.first(None, me)                 # its own variables, by name
+    compiled = CompiledProcesses(bind_local(model))
+    acceptor = compiled.processes["Acceptor"]
+    state = acceptor.start.first(None, me).state  # its own variables, by name
     step = acceptor.handlers["Prepare"][0].first(state, me, fields=(3,), sender=None)
 
-A step takes the node's own variables and returns the new ones and the messages sent.  There is no
-network, no ghost and no other process.  The values are those of `meaning`.
+A step takes the node's own variables, and returns the new ones and the messages sent. There is no
+network, no ghost and no other process. The values are those of the reference interpreter.
 """
 
 from __future__ import annotations
@@ -14,25 +14,32 @@ from __future__ import annotations
 import random
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import field
-from functools import cached_property
-from itertools import islice, product
+from functools import cached_property, partial
+from itertools import islice, product, starmap
 from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.instantiate.bind import bind_expression
 from spectrace.core.instantiate.binder import Binder
 from spectrace.core.semantics.interpreter import EvaluationError
-from spectrace.core.typed.instance import Instance, MessageType, Transition
-from spectrace.core.typed.ir import Choose, Node, base_name
+from spectrace.core.typed import ir, types
+from spectrace.core.typed.instance import Instance, MessageType, Transition, Var
 from spectrace.core.typed.model import Def
-from spectrace.core.typed.types import Int, Sort, Type, card, is_member, values
 from spectrace.core.typed.values import Value
-from spectrace.engines.python.compiled import ChoiceEnumerator, write_action
+from spectrace.engines.python.choices import (
+    ChoiceEnumerator,
+    Pick,
+    find_given_choices,
+    get_chosen_name,
+    has_choices,
+)
+from spectrace.engines.python.expressions import ExpressionWriter
 from spectrace.engines.python.module import GeneratedModule, NotLocal
-from spectrace.engines.python.source import StatementWriter
+from spectrace.engines.python.source import write_action
 
 State = dict[str, Value]
-MAX_TRIED = 64  # all values of a parameter are tried only if its type has at most so many
+
+MAX_TRIED = 64  # all values of a parameter are tried only if its type has at most this many
 
 
 class UnstartedState(dict[str, Value]):
@@ -44,30 +51,26 @@ class UnstartedState(dict[str, Value]):
 
 @dataclass(frozen=True)
 class SentMessage:
-    """A message that was sent.  `to`: an identity, or None for all processes that handle it."""
-
-    message: str
+    message: str  # its name
     fields: tuple[Value, ...]
-    to: Value = None
+    to: Value = None  # an identity, or None for all processes that handle it
 
 
 @dataclass(frozen=True)
 class LocalStep:
-    """A step of a process: its variables after it, the messages sent, and the choices by their
-    names in the spec.
-    """
+    """A step of a process."""
 
     action: Transition
-    state: State
+    state: State  # the variables after the step
     sent: tuple[SentMessage, ...]
-    choices: tuple[tuple[str, Value], ...] = ()
+    choices: tuple[tuple[str, Value], ...] = ()  # by their names in the spec
 
 
 @dataclass(frozen=True)
 class BlockedStep:
-    """The step is not enabled.  `node`: the `require` or `choose` that stops it."""
+    """A step that is not enabled."""
 
-    node: Node
+    node: ir.Node  # the `require` or `choose` that stops it
 
 
 class _ReachedChoice(Exception):
@@ -80,25 +83,27 @@ def _refuse_to_choose(*_: object) -> Value:
 
 @dataclass(frozen=True)
 class LocalAction:
-    """An action or handler of a process.  `durable`: the variables it may write that survive a
-    crash.  `discards`: the `require` of a handler with `discard`; if it blocks, the message will
-    never be of use.
-    """
+    """An action or handler of a process."""
 
     action: Transition
-    run: Callable[..., Any]
-    writes: frozenset[str]
+    run: Callable[..., Any]  # as in `CompiledAction`
+    writes: frozenset[str]  # the variables that it may change
     chooses: bool
-    sites: list[Node] = field(repr=False)
-    durable: frozenset[str] = frozenset()
-    discards: Node | None = None
+    sites: list[ir.Node] = field(repr=False)  # the statements that can disable it, by number
+    durable: frozenset[str] = frozenset()  # those of `writes` that survive a crash
+    # The `require` of a handler with `discard`. If it blocks, the message will never be of use.
+    discards: ir.Node | None = None
 
     @cached_property
-    def params(self) -> tuple[tuple[str, Type], ...]:
+    def params(self) -> tuple[tuple[str, types.Type], ...]:
         """Its parameters by their names in the spec, without `self`."""
-        return tuple((base_name(n), t) for n, t in self.action.params if n != "self")
+        return tuple((ir.base_name(name), t) for name, t in self.action.params if name != "self")
 
-    def ways(
+    @cached_property
+    def _takes_self(self) -> bool:
+        return bool(self.action.params) and self.action.params[0][0] == "self"
+
+    def outcomes(
         self,
         state: State | None,
         me: Value,
@@ -106,34 +111,41 @@ class LocalAction:
         fields: tuple[Value, ...] = (),
         sender: Value = None,
         known: Mapping[str, Value] | None = None,
-        pick: Callable[[int, Iterable[Value], Any], Value] | None = None,
+        pick: Pick | None = None,
     ) -> Iterator[LocalStep | BlockedStep]:
-        """Generates the outcome for each combination of choices, Blocked if the step is not
-        enabled.  `known`: given choices, by name.  `pick`: a function that makes the choices
-        instead, for a single outcome.  Raises EvaluationError.
+        """Yields the outcome of each sequence of choices. Raises EvaluationError.
+
+        state: the variables of the process; None if it has not started.
+        me: its identity.
+        params: the parameters, without `self`.
+        fields: the fields of the received message.
+        sender: its sender.
+        known: given choices, by name.
+        pick: a function that makes the choices instead, for a single outcome.
         """
-        mine = (
-            (me, *params) if self.action.params and self.action.params[0][0] == "self" else params
+        if state is None:
+            state = UnstartedState()
+        run = partial(
+            self.run, state, (me, *params) if self._takes_self else params, fields, sender
         )
-        given = (state if state is not None else UnstartedState(), mine, fields, sender)
         if not self.chooses or pick is not None:
-            yield self._outcome(self.run(*given, pick), ())
+            yield self._make_outcome(run(pick), ())
             return
-        sites = (
-            {
-                i: known[n]
-                for i, s in enumerate(self.sites)
-                if isinstance(s, Choose) and (n := base_name(s.name)) in known
-            }
-            if known
-            else None
-        )
-        for choices, result in ChoiceEnumerator(lambda pick: self.run(*given, pick), sites):
+        given = find_given_choices(self.sites, known) if known else None
+        for choices, result in ChoiceEnumerator(run, given):
             if isinstance(result, EvaluationError):
                 raise result
-            yield self._outcome(
-                result, tuple((base_name(self.sites[i].name), x) for i, x in choices)
-            )  # type: ignore[attr-defined]
+            named = [(ir.base_name(get_chosen_name(self.sites, i)), value) for i, value in choices]
+            yield self._make_outcome(result, tuple(named))
+
+    ways = outcomes  # OLD
+
+    def _make_outcome(
+        self, result: Any, choices: tuple[tuple[str, Value], ...]
+    ) -> LocalStep | BlockedStep:
+        if isinstance(result, int):
+            return BlockedStep(self.sites[result])
+        return LocalStep(self.action, result[0], tuple(starmap(SentMessage, result[1])), choices)
 
     def only(
         self,
@@ -143,79 +155,66 @@ class LocalAction:
         fields: tuple[Value, ...],
         sender: Value,
     ) -> LocalStep | None:
-        """The outcome of an action without choices; None if it is not enabled.
-
-        Raises EvaluationError.
-        """
-        mine = (
-            (me, *params) if self.action.params and self.action.params[0][0] == "self" else params
-        )
+        """The step of an action without choices; None if it is disabled. Raises EvaluationError."""
+        if state is None:
+            state = UnstartedState()
         result = self.run(
-            state if state is not None else UnstartedState(), mine, fields, sender, None
+            state, (me, *params) if self._takes_self else params, fields, sender, None
         )
-        return (
-            None
-            if type(result) is int
-            else LocalStep(self.action, result[0], tuple(SentMessage(*s) for s in result[1]))
-        )
+        if type(result) is int:
+            return None
+        return LocalStep(self.action, result[0], tuple(starmap(SentMessage, result[1])))
+
+    def first(
+        self, state: State | None, me: Value, *args: Any, **kwargs: Any
+    ) -> LocalStep | BlockedStep:
+        """The first of `outcomes` that is a step; if there is none, the first of all."""
+        blocked = None
+        for outcome in self.outcomes(state, me, *args, **kwargs):
+            if isinstance(outcome, LocalStep):
+                return outcome
+            blocked = blocked or outcome
+        assert blocked is not None
+        return blocked
 
     def is_blocked_at_once(self, state: State, me: Value, params: tuple[Value, ...]) -> bool:
         """Does a `require` stop this spontaneous action before its first choice?
 
-        Cheaper than `ways`.
+        This is cheaper than `outcomes`.
         """
-        mine = (me, *params) if len(self.action.params) > len(params) else params
+        if len(self.action.params) > len(params):
+            params = (me, *params)
         try:
-            return type(self.run(state, mine, (), None, _refuse_to_choose)) is int
+            return type(self.run(state, params, (), None, _refuse_to_choose)) is int
         except (_ReachedChoice, EvaluationError):
             return False
-
-    def _outcome(
-        self, result: Any, choices: tuple[tuple[str, Value], ...]
-    ) -> LocalStep | BlockedStep:
-        if isinstance(result, int):
-            return BlockedStep(self.sites[result])
-        return LocalStep(self.action, result[0], tuple(SentMessage(*s) for s in result[1]), choices)
-
-    def first(
-        self, state: State | None, me: Value, *args: Any, **more: Any
-    ) -> LocalStep | BlockedStep:
-        """The first outcome that is a step, else the first Blocked."""
-        blocked: LocalStep | BlockedStep | None = None
-        for way in self.ways(state, me, *args, **more):
-            if isinstance(way, LocalStep):
-                return way
-            blocked = blocked or way
-        assert blocked is not None
-        return blocked
 
     def assignments(
         self,
         rng: random.Random,
         known: Mapping[str, Value],
-        ideas: Callable[[Type], Iterable[Value]],
+        ideas: Callable[[types.Type], Iterable[Value]],
     ) -> Iterator[Any]:
-        """Combinations of values for the parameters, in random order.  `known`: given values, by
-        name.  Of a large type only the values from `ideas` are tried, and also its first values
-        unless it is a range of numbers or a sort.
-        """
-        return product(*(self._candidates(n, t, rng, known, ideas) for n, t in self.params))
+        """Combinations of values for the parameters, in random order.
 
-    def _candidates(
-        self, name: str, t: Type, rng: random.Random, known: Mapping[str, Value], ideas: Any
-    ) -> list[Value]:
-        if name in known:
-            return [known[name]] if is_member(known[name], t) else []
-        if card(t) <= MAX_TRIED:
-            found = list(values(t))
-        else:
-            found = (
-                list(dict.fromkeys([*ideas(t), *islice(values(t), MAX_TRIED)]))
-                if not isinstance(t, Int | Sort)
-                else list(ideas(t))
-            )
-        rng.shuffle(found)
-        return found
+        known: given values, by name.
+        ideas: the values to try for a large type. Its first values are tried too, unless it is a
+            range of numbers or a sort.
+        """
+        columns = []
+        for name, t in self.params:
+            if name in known:
+                columns.append([known[name]] if types.is_member(known[name], t) else [])
+                continue
+            if types.card(t) <= MAX_TRIED:
+                candidates = list(types.values(t))
+            elif isinstance(t, types.Int | types.Sort):
+                candidates = list(ideas(t))
+            else:
+                candidates = list(dict.fromkeys([*ideas(t), *islice(types.values(t), MAX_TRIED)]))
+            rng.shuffle(candidates)
+            columns.append(candidates)
+        return product(*columns)
 
 
 @dataclass(frozen=True)
@@ -224,98 +223,101 @@ class CompiledProcess:
 
     name: str
     identities: tuple[Value, ...]  # (None,) for a single process
-    vars: dict[str, Type]
-    durable: frozenset[str]
-    spontaneous: dict[str, LocalAction]
-    handlers: dict[str, tuple[LocalAction, ...]]
+    vars: dict[str, types.Type]
+    durable: frozenset[str]  # the variables that survive a crash
+    spontaneous: dict[str, LocalAction]  # the actions that receive no message, by name
+    handlers: dict[str, tuple[LocalAction, ...]]  # by the name of the message
     start: LocalAction
     restart: LocalAction
 
 
 class CompiledProcesses:
-    """The process types of a local instance (see `bind_local`).  Raises NotLocal, TooLarge."""
+    """The process types of an instance from `bind_local`. Raises NotLocal and DomainTooLarge."""
 
     def __init__(self, instance: Instance) -> None:
         self.instance = instance
         self.module = GeneratedModule(instance)
-        made = [
-            write_action(self.module, f"local_{i}", a, True, False)
-            for i, a in enumerate(instance.actions)
+        writes = [
+            write_action(self.module, f"local_{i}", action, local=True, log=False)
+            for i, action in enumerate(instance.actions)
         ]
-        space = self.module.execute()
-        kept = frozenset(v.name for v in instance.vars.values() if v.durable)
+        namespace = self.module.execute()
+        durable = frozenset(var.name for var in instance.vars.values() if var.durable)
         self.actions = [
             LocalAction(
-                a, space[f"local_{i}"], *made[i], self.module.sites, made[i][0] & kept, _discards(a)
+                action=action,
+                run=namespace[f"local_{i}"],
+                writes=writes[i],
+                chooses=has_choices(action.body),
+                sites=self.module.sites,
+                durable=writes[i] & durable,
+                discards=_find_discard_guard(action),
             )
-            for i, a in enumerate(instance.actions)
+            for i, action in enumerate(instance.actions)
         ]
-        self.processes = {p: self._process(p) for p in instance.model.processes}
+        self.processes = {name: self._collect_process(name) for name in instance.model.processes}
 
-    def definition(self, found: Def, anybody: bool = False) -> Callable[[State, Value], Value]:
-        """A parameterless definition of a process, as a function of a node's variables and
-        identity.  anybody: refuse a definition that depends on the identity.  Raises NotLocal.
+    def definition(self, definition: Def, anybody: bool = False) -> Callable[[State, Value], Value]:
+        """Compiles a definition of a process to a function of a node's variables and identity.
+
+        Raises NotLocal if it reads anything else; with `anybody`, also if it reads the identity.
         """
-        module = GeneratedModule(self.instance)
-        w = StatementWriter(module, cells=True)
-        w.env["self"] = "SELF"
-        me = {n: Binder(self.instance.model, self.instance.sizes).type(t) for n, t in found.params}
-        value = w.expr(bind_expression(self.instance, found.body, me))
-        if ghost := next((v for v in w.vars if self.instance.vars[v].ghost), None):
-            raise NotLocal(found, f"`{found.name}` reads `{ghost}`, a ghost, which no node has")
-        if anybody and any("SELF" in line for line in (*w.out, value)):
-            raise NotLocal(
-                found, f"`{found.name}` depends on `self`: it has to tell from the variables alone"
-            )
-        lines = [
-            "def definition(S, SELF):",
-            *(f"    {local} = S[{v!r}]" for v, local in w.vars.items()),
-        ]
-        module.add([*lines, *(f"    {line}" for line in w.out), f"    return {value}"])
-        made: Callable[[State, Value], Value] = module.execute()["definition"]
-        return made
+        instance = self.instance
+        writer = ExpressionWriter(GeneratedModule(instance), local=True)
+        writer.env["self"] = "SELF"
+        binder = Binder(instance.model, instance.sizes)
+        params = {name: binder.type(t) for name, t in definition.params}
+        result = writer.expr(bind_expression(instance, definition.body, params))
+        for var in writer.vars:
+            if instance.vars[var].ghost:
+                text = f"`{definition.name}` reads `{var}`, a ghost, which no node has"
+                raise NotLocal(definition, text)
+        if anybody and any("SELF" in line for line in (*writer.out, result)):
+            text = f"`{definition.name}` depends on `self`: it has to tell from the variables alone"
+            raise NotLocal(definition, text)
+        writer.finish("def definition(S, SELF):", writer.load_state(), result)
+        function: Callable[[State, Value], Value] = writer.module.execute()["definition"]
+        return function
 
-    def _process(self, name: str) -> CompiledProcess:
-        mine = [a for a in self.actions if a.action.process == name]
-        ident = dict(mine[0].action.params).get("self") if mine else None
-        found = [v for v in self.instance.vars.values() if v.process == name and not v.ghost]
-        types = {v.name: v.type.val if v.keyed else v.type for v in found}  # type: ignore[attr-defined]
+    def _collect_process(self, name: str) -> CompiledProcess:
+        actions = [local for local in self.actions if local.action.process == name]
+        sort = dict(actions[0].action.params).get("self") if actions else None
+        variables = [v for v in self.instance.vars.values() if v.process == name and not v.ghost]
         handlers: dict[str, tuple[LocalAction, ...]] = {}
-        for a in mine:
-            if a.action.receive:
-                m = a.action.receive.message
-                handlers[m] = (*handlers.get(m, ()), a)
-        kinds = {k: [a for a in mine if a.action.kind == k] for k in ("start", "restart", "action")}
+        by_kind: dict[str, list[LocalAction]] = {}
+        for local in actions:
+            by_kind.setdefault(local.action.kind, []).append(local)
+            if local.action.receive:
+                message = local.action.receive.message
+                handlers[message] = (*handlers.get(message, ()), local)
         return CompiledProcess(
-            name,
-            tuple(values(ident)) if ident else (None,),
-            types,
-            frozenset(v.name for v in found if v.durable),
-            {a.action.name: a for a in kinds["action"]},
-            handlers,
-            kinds["start"][0],
-            kinds["restart"][0],
+            name=name,
+            identities=tuple(types.values(sort)) if sort else (None,),
+            vars={var.name: _get_local_type(var) for var in variables},
+            durable=frozenset(var.name for var in variables if var.durable),
+            spontaneous={local.action.name: local for local in by_kind.get("action", ())},
+            handlers=handlers,
+            start=by_kind["start"][0],
+            restart=by_kind["restart"][0],
         )
 
     def receivers(self, message: MessageType, to: Value) -> list[tuple[str, Value]]:
         """The possible receivers of a message as (process, identity), in order."""
-        kinds = [p for p in self.processes.values() if message.name in p.handlers]
-        everyone = [(p.name, i) for p in kinds for i in p.identities]
+        handling = [p for p in self.processes.values() if message.name in p.handlers]
+        everyone = [(p.name, identity) for p in handling for identity in p.identities]
         if to is None or message.to is None:
             return everyone
-        return [(p, i) for p, i in everyone if i == to or (i is None and p == to)]
+        # A single process is addressed by its name.
+        return [(name, me) for name, me in everyone if to == (name if me is None else me)]
 
 
-def _discards(a: Transition) -> Node | None:
-    return a.body[0] if a.receive and a.receive.discard is not None else None
+def _get_local_type(var: Var) -> types.Type:
+    """The type of a variable within one process."""
+    if not var.keyed:
+        return var.type
+    assert isinstance(var.type, types.MapOf)
+    return var.type.val
 
 
-__all__ = [
-    "BlockedStep",
-    "CompiledProcess",
-    "CompiledProcesses",
-    "LocalAction",
-    "LocalStep",
-    "SentMessage",
-    "State",
-]
+def _find_discard_guard(action: Transition) -> ir.Node | None:
+    return action.body[0] if action.receive and action.receive.discard is not None else None

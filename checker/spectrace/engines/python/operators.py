@@ -1,133 +1,181 @@
-"""Operators as Python text.  An operator without a rule here becomes a call of its `meaning`."""
+"""Operators as Python text.
+
+An operator is either in `TEMPLATES` or has a method `_op_NAME`. Any other becomes a call of its
+function in the operator table.
+"""
 
 from __future__ import annotations
 
-from typing import Any
+from collections.abc import Sequence
 
 from spectrace.core.typed import ir, types
 from spectrace.core.typed.subtyping import is_subtype, join
-from spectrace.engines.python.lines import Lines
+from spectrace.core.typed.values import Value
+from spectrace.engines.python.lines import FunctionWriter, format_tuple
 from spectrace.engines.python.module import DomainTooLarge, GeneratedModule
 
-SIMPLE = {
-    "not": "(not {})", "eq": "({} == {})", "ne": "({} != {})", "add": "({} + {})", "sub": "({} - {})", "mul": "({} * {})",
-    "neg": "(-{})", "min2": "min({}, {})", "max2": "max({}, {})", "union": "({} | {})", "inter": "({} & {})",
-    "diff": "({} - {})", "subset": "({} <= {})", "len": "len({})", "range": "frozenset(range({}, {}))",
+TEMPLATES = {
+    "not": "(not {})",
+    "eq": "({} == {})",
+    "ne": "({} != {})",
+    "add": "({} + {})",
+    "sub": "({} - {})",
+    "mul": "({} * {})",
+    "neg": "(-{})",
+    "min2": "min({}, {})",
+    "max2": "max({}, {})",
+    "union": "({} | {})",
+    "inter": "({} & {})",
+    "diff": "({} - {})",
+    "subset": "({} <= {})",
+    "len": "len({})",
+    "range": "frozenset(range({}, {}))",
     "span": "frozenset(range({}, {} + 1))",
-    "keys": "frozenset({})", "values": "{}.image()", "elems": "elements({})",
-    "indices": "frozenset(range(len({})))", "reversed": "{}[::-1]",
-    "enumerate": "tuple(enumerate({}))", "zip": "tuple(zip({}, {}))",
-    "concat": "({} + {})", "count": "{}[{}]", "bag_add": "{}.add({})",
-}  # fmt: skip
+    "keys": "frozenset({})",
+    "values": "{}.image()",
+    "elems": "elements({})",
+    "indices": "frozenset(range(len({})))",
+    "reversed": "{}[::-1]",
+    "enumerate": "tuple(enumerate({}))",
+    "zip": "tuple(zip({}, {}))",
+    "concat": "({} + {})",
+    "count": "{}[{}]",
+    "bag_add": "{}.add({})",
+    "inject": "{}",
+    "project": "{}",
+}
 
 
 def has_python_order(t: types.Type) -> bool:
-    """Are its values ordered as in Python?"""
+    """Does Python order the values of this type as the spec language does?"""
     match t:
         case types.Int():
             return True
-        case types.Tuple(es):
-            return all(map(has_python_order, es))
-        case types.Record(_, fs):
-            return all(has_python_order(f) for _, f in fs)
+        case types.Tuple(components):
+            return all(map(has_python_order, components))
+        case types.Record(_, fields):
+            return all(has_python_order(field_type) for _, field_type in fields)
     return False
 
 
-def condition(x: str, a: types.Type, t: types.Type, module: GeneratedModule) -> str:
-    """A Python condition: is `x`, a name or number of type a, a value of t?"""
-    if is_subtype(a, t):
+def format_type_test(
+    x: str, source: types.Type, target: types.Type, module: GeneratedModule
+) -> str:
+    """A Python condition: is `x`, a name or number of type `source`, a value of type `target`?"""
+    if is_subtype(source, target):
         return "True"
-    match a, t:
-        case types.Option(e), types.Option(f):
-            return f"({x} is None or {condition(x, e, f, module)})"
-        case types.Option(e), _:
-            return f"({x} is not None and {condition(x, e, t, module)})"
-        case _, types.Option(f):
-            return condition(x, a, f, module)
+    match source, target:
+        case types.Option(old), types.Option(new):
+            return f"({x} is None or {format_type_test(x, old, new, module)})"
+        case types.Option(old), _:
+            return f"({x} is not None and {format_type_test(x, old, target, module)})"
+        case _, types.Option(new):
+            return format_type_test(x, source, new, module)
         case types.Int(), types.Int(int(lo), int(hi)):
             return f"{lo} <= {x} <= {hi}"
-        case types.Seq(e, _), types.Seq(f, int(cap)) if is_subtype(e, f):
-            return f"len({x}) <= {cap}"
-    return f"member({x}, {module.keep(t, 'T', ('type', t))})"
+        case types.Seq(old, _), types.Seq(new, int(capacity)) if is_subtype(old, new):
+            return f"len({x}) <= {capacity}"
+    return f"is_member({x}, {module.add_type(target)})"
 
 
-class Operators(Lines):
-    """Writes operators, given the texts of their arguments."""
+def format_record(name: str, fields: Sequence[str]) -> str:
+    return f"Rec({name!r}, {format_tuple(fields)})"
 
-    def constant(self, v: Any, t: types.Type) -> str:
-        if (
-            v is None
-            or isinstance(v, bool | int)
-            or (isinstance(v, str) and isinstance(t, types.Enum | types.Option))
-        ):
-            return repr(v) if not isinstance(v, int) or v >= 0 else f"({v})"
-        return self.module.keep(v, "K", ("const", type(v), v))
 
-    def operator(self, e: ir.Apply, args: list[str]) -> str:
+def format_with_field(record: str, t: types.Record, position: int, value: str) -> str:
+    """A copy of the record with the name `record`, with one field replaced."""
+    fields = [f"{record}.values[{i}]" for i in range(len(t.fields))]
+    fields[position] = value
+    return format_record(t.name, fields)
+
+
+class OperatorWriter:
+    """Writes operators into a function, given the texts of their arguments."""
+
+    def __init__(self, code: FunctionWriter) -> None:
+        self.code = code
+        self.module = code.module
+
+    def constant(self, value: Value, t: types.Type) -> str:
+        if isinstance(value, int):
+            return repr(value) if value >= 0 else f"({value})"
+        if value is None or (isinstance(value, str) and isinstance(t, types.Enum | types.Option)):
+            return repr(value)
+        return self.module.add_global(value, "K", ("const", type(value), value))
+
+    def apply(self, e: ir.Apply, args: list[str]) -> str:
         """The text of an operator applied to the texts of its arguments."""
-        simple = SIMPLE.get(e.op)
-        if e.op == "keys" and isinstance(t := e.args[0].type, types.MapOf) and types.is_sparse(t):
-            raise DomainTooLarge(e, types.card(t.key))
+        if e.op == "keys":
+            t = e.args[0].type
+            if isinstance(t, types.MapOf) and types.is_sparse(t):
+                raise DomainTooLarge(e, types.card(t.key))
         if e.op in ("eq", "ne") and "None" in args:
-            return f"({args[args[0] == 'None']} is {'not ' if e.op == 'ne' else ''}None)"
-        if simple:
-            return simple.format(*args)
-        special = getattr(self, f"_op_{e.op}", None)
-        if special is not None:
-            return str(special(e, *args))
-        self.faults += 1
-        return self.temp(f"undefined({', '.join([self.node(e), *args])})")
+            other = args[1] if args[0] == "None" else args[0]
+            return f"({other} is None)" if e.op == "eq" else f"({other} is not None)"
+        if e.op in TEMPLATES:
+            return TEMPLATES[e.op].format(*args)
+        method = getattr(self, f"_op_{e.op}", None)
+        if method is not None:
+            return str(method(e, *args))
+        return self.code.checked_temp(self._format_table_call(e, *args))
 
-    def _undefined(self, guard: str, e: ir.Apply, *args: str) -> None:
-        self.fail(guard, f"undefined({', '.join([self.node(e), *args])})")
+    def _format_table_call(self, e: ir.Apply, *args: str) -> str:
+        return f"apply_operator({', '.join([self.module.add_node(e), *args])})"
 
-    def _order(self, e: ir.Apply, a: str, b: str, sign: str) -> str:
-        """`a sign b` in the order of the language."""
-        x = e.args[0].type
-        y = e.args[1].type
-        t = join(x, y)
+    def _check_defined(self, condition: str, e: ir.Apply, *args: str) -> None:
+        """Unless the condition holds, calls the operator's function, which raises the error."""
+        self.code.add_check(condition, self._format_table_call(e, *args))
+
+    # order and arithmetic
+
+    def _compare(self, e: ir.Apply, a: str, b: str, sign: str) -> str:
+        """`a sign b` in the order of the spec language."""
+        a_type, b_type = (arg.type for arg in e.args)
+        t = join(a_type, b_type)
         if has_python_order(t):
             return f"({a} {sign} {b})"
         if isinstance(t, types.Enum):
-            rank = self.module.keep({m: i for i, m in enumerate(t.members)}, "K", ("rank", t))
-            return f"({rank}[{a}] {sign} {rank}[{b}])"
-        if isinstance(t, types.Option) and has_python_order(t.elem) and sign in "<>":
-            low, high, below, above = (a, b, x, y) if sign == "<" else (b, a, y, x)
-            low = self.atom(low)
-            high = self.atom(high)
-            some = f"{high} is not None and " if isinstance(above, types.Option) else ""
-            none = (
-                f"({low} is None or {low} < {high})"
-                if isinstance(below, types.Option)
-                else f"{low} < {high}"
-            )
-            return f"({some}{none})"
+            ranks = {member: i for i, member in enumerate(t.members)}
+            name = self.module.add_global(ranks, "K", ("rank", t))
+            return f"({name}[{a}] {sign} {name}[{b}])"
         if isinstance(t, types.Option) and has_python_order(t.elem):
-            return f"(not {self._order(e, a, b, '>' if sign == '<=' else '<')})"
-        return f"(compare({self.module.keep(t, 'T', ('type', t))}, {a}, {b}) {sign} 0)"
+            if sign in ("<", ">="):
+                is_less = self._compare_options(a, a_type, b, b_type)
+            else:
+                is_less = self._compare_options(b, b_type, a, a_type)
+            return is_less if sign in ("<", ">") else f"(not {is_less})"
+        return f"(compare({self.module.add_type(t)}, {a}, {b}) {sign} 0)"
+
+    def _compare_options(self, a: str, a_type: types.Type, b: str, b_type: types.Type) -> str:
+        """`a < b`, where none is less than any value."""
+        a = self.code.atom(a)
+        b = self.code.atom(b)
+        text = f"{a} < {b}"
+        if isinstance(a_type, types.Option):
+            text = f"({a} is None or {text})"
+        if isinstance(b_type, types.Option):
+            text = f"{b} is not None and {text}"
+        return f"({text})"
 
     def _op_lt(self, e: ir.Apply, a: str, b: str) -> str:
-        return self._order(e, a, b, "<")
+        return self._compare(e, a, b, "<")
 
     def _op_gt(self, e: ir.Apply, a: str, b: str) -> str:
-        return self._order(e, a, b, ">")
+        return self._compare(e, a, b, ">")
 
     def _op_le(self, e: ir.Apply, a: str, b: str) -> str:
-        return self._order(e, a, b, "<=")
+        return self._compare(e, a, b, "<=")
 
     def _op_ge(self, e: ir.Apply, a: str, b: str) -> str:
-        return self._order(e, a, b, ">=")
+        return self._compare(e, a, b, ">=")
 
     def _divide(self, e: ir.Apply, a: str, b: str, sign: str) -> str:
-        t = e.args[1].type
-        b = self.atom(b)
-        if not (
-            isinstance(t, types.Int)
-            and isinstance(t.lo, int)
-            and isinstance(t.hi, int)
-            and (t.lo > 0 or t.hi < 0)
-        ):
-            self._undefined(f"{b} != 0", e, a, b)
+        b = self.code.atom(b)
+        match e.args[1].type:
+            case types.Int(int(lo), int(hi)) if lo > 0 or hi < 0:
+                pass  # the divisor cannot be 0
+            case _:
+                self._check_defined(f"{b} != 0", e, a, b)
         return f"({a} {sign} {b})"
 
     def _op_div(self, e: ir.Apply, a: str, b: str) -> str:
@@ -136,93 +184,91 @@ class Operators(Lines):
     def _op_mod(self, e: ir.Apply, a: str, b: str) -> str:
         return self._divide(e, a, b, "%")
 
-    def _op_set(self, e: ir.Apply, *xs: str) -> str:
-        return f"frozenset(({', '.join(xs)},))" if xs else "frozenset()"
+    # records, tuples, options and unions
 
-    def _op_seq(self, e: ir.Apply, *xs: str) -> str:
-        return f"({', '.join(xs)},)" if xs else "()"
+    def _op_record(self, e: ir.Apply, *fields: str) -> str:
+        return format_record(e.attr.name, fields)
 
-    _op_tuple = _op_seq
-
-    def _op_record(self, e: ir.Apply, *xs: str) -> str:
-        return f"Rec({e.attr.name!r}, {self._op_seq(e, *xs)})"
-
-    def _op_field(self, e: ir.Apply, r: str) -> str:
-        return f"{r}.values[{e.args[0].type.index(e.attr)}]"  # type: ignore[attr-defined]
-
-    def _op_with_field(self, e: ir.Apply, r: str, v: str) -> str:
+    def _op_field(self, e: ir.Apply, record: str) -> str:
         t = e.args[0].type
         assert isinstance(t, types.Record)
-        r, at = self.atom(r), t.index(e.attr)
-        return (
-            f"Rec({t.name!r}, "
-            f"({', '.join(v if i == at else f'{r}.values[{i}]' for i in range(len(t.fields)))},))"
+        return f"{record}.values[{t.index(e.attr)}]"
+
+    def _op_with_field(self, e: ir.Apply, record: str, value: str) -> str:
+        t = e.args[0].type
+        assert isinstance(t, types.Record)
+        return format_with_field(self.code.atom(record), t, t.index(e.attr), value)
+
+    def _op_tuple(self, e: ir.Apply, *items: str) -> str:
+        return format_tuple(items)
+
+    def _op_item(self, e: ir.Apply, whole: str) -> str:
+        return f"{whole}[{e.attr}]"
+
+    def _op_with_item(self, e: ir.Apply, whole: str, value: str) -> str:
+        t = e.args[0].type
+        assert isinstance(t, types.Tuple)
+        whole = self.code.atom(whole)
+        return format_tuple(
+            [value if i == e.attr else f"{whole}[{i}]" for i in range(len(t.elems))]
         )
 
-    def _op_item(self, e: ir.Apply, t: str) -> str:
-        return f"{t}[{e.attr}]"
-
-    def _op_with_item(self, e: ir.Apply, t: str, v: str) -> str:
-        assert isinstance(e.args[0].type, types.Tuple)
-        t = self.atom(t)
-        return f"({', '.join(v if i == e.attr else f'{t}[{i}]' for i in range(len(e.args[0].type.elems)))},)"
-
-    def _op_the(self, e: ir.Apply, x: str) -> str:
-        x = self.atom(x)
+    def _op_the(self, e: ir.Apply, option: str) -> str:
+        option = self.code.atom(option)
         if isinstance(e.args[0].type, types.Option):
-            self._undefined(f"{x} is not None", e, x)
-        return x
+            self._check_defined(f"{option} is not None", e, option)
+        return option
 
-    def _op_fits(self, e: ir.Apply, x: str) -> str:
-        return condition(self.atom(x), e.args[0].type, e.attr, self.module)
+    def _op_fits(self, e: ir.Apply, value: str) -> str:
+        return format_type_test(self.code.atom(value), e.args[0].type, e.attr, self.module)
 
-    def _op_is(self, e: ir.Apply, u: str) -> str:
-        return f"({u}.name == {e.attr!r})"
+    def _op_is(self, e: ir.Apply, union: str) -> str:
+        return f"({union}.name == {e.attr!r})"
 
-    def _op_inject(self, e: ir.Apply, u: str) -> str:
-        return u
+    # collections
 
-    _op_project = _op_inject
+    def _op_set(self, e: ir.Apply, *items: str) -> str:
+        return f"frozenset({format_tuple(items)})" if items else "frozenset()"
 
-    def _op_index(self, e: ir.Apply, c: str, i: str) -> str:
+    _op_seq = _op_tuple
+
+    def _op_index(self, e: ir.Apply, collection: str, key: str) -> str:
         if not isinstance(e.args[0].type, types.MapOf):
-            c = self.atom(c)
-            i = self.atom(i)
-            self._undefined(f"0 <= {i} < len({c})", e, c, i)
-        return f"{c}[{i}]"
+            collection, key = map(self.code.atom, (collection, key))
+            self._check_defined(f"0 <= {key} < len({collection})", e, collection, key)
+        return f"{collection}[{key}]"
 
-    def _op_with_index(self, e: ir.Apply, c: str, i: str, v: str) -> str:
+    def _op_with_index(self, e: ir.Apply, collection: str, key: str, value: str) -> str:
         if isinstance(e.args[0].type, types.MapOf):
-            return f"{c}.set({i}, {v})"
-        c = self.atom(c)
-        i = self.atom(i)
-        self._undefined(f"0 <= {i} < len({c})", e, c, i, v)
-        return f"(*{c}[:{i}], {v}, *{c}[{i} + 1:])"
+            return f"{collection}.set({key}, {value})"
+        collection, key = map(self.code.atom, (collection, key))
+        self._check_defined(f"0 <= {key} < len({collection})", e, collection, key, value)
+        return f"(*{collection}[:{key}], {value}, *{collection}[{key} + 1:])"
 
-    def _op_last(self, e: ir.Apply, s: str) -> str:
-        s = self.atom(s)
-        self._undefined(s, e, s)
-        return f"{s}[-1]"
+    def _op_last(self, e: ir.Apply, sequence: str) -> str:
+        sequence = self.code.atom(sequence)
+        self._check_defined(sequence, e, sequence)
+        return f"{sequence}[-1]"
 
-    def _op_slice(self, e: ir.Apply, s: str, a: str, b: str) -> str:
-        s = self.atom(s)
-        a = self.atom(a)
-        b = self.atom(b)
-        self._undefined(f"0 <= {a} <= {b} <= len({s})", e, s, a, b)
-        return f"{s}[{a}:{b}]"
+    def _op_slice(self, e: ir.Apply, sequence: str, start: str, stop: str) -> str:
+        sequence, start, stop = map(self.code.atom, (sequence, start, stop))
+        self._check_defined(f"0 <= {start} <= {stop} <= len({sequence})", e, sequence, start, stop)
+        return f"{sequence}[{start}:{stop}]"
 
-    def _op_bag_remove(self, e: ir.Apply, b: str, x: str) -> str:
-        b = self.atom(b)
-        x = self.atom(x)
-        self._undefined(f"{x} in {b}", e, b, x)
-        return f"{b}.add({x}, -1)"
+    def _op_bag_remove(self, e: ir.Apply, bag: str, element: str) -> str:
+        bag, element = map(self.code.atom, (bag, element))
+        self._check_defined(f"{element} in {bag}", e, bag, element)
+        return f"{bag}.add({element}, -1)"
 
-    def _extreme_of(self, e: ir.Apply, s: str) -> str:
+    def _op_minset(self, e: ir.Apply, collection: str) -> str:
+        return self._find_extreme(e, "min", collection)
+
+    def _op_maxset(self, e: ir.Apply, collection: str) -> str:
+        return self._find_extreme(e, "max", collection)
+
+    def _find_extreme(self, e: ir.Apply, builtin: str, collection: str) -> str:
         if not isinstance(e.type, types.Int):
-            self.faults += 1
-            return self.temp(f"undefined({self.node(e)}, {s})")
-        s = self.atom(s)
-        self._undefined(s, e, s)
-        return f"{e.op[:3]}({s})"
-
-    _op_minset = _op_maxset = _extreme_of
+            return self.code.checked_temp(self._format_table_call(e, collection))
+        collection = self.code.atom(collection)
+        self._check_defined(collection, e, collection)
+        return f"{builtin}({collection})"

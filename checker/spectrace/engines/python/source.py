@@ -1,147 +1,140 @@
-"""Actions and properties of an instance as Python source, which is compiled once and executed
-often.
+"""Statements as Python source, which is compiled once and executed often.
 
-States and values are those of `meaning` (core/typed/values.py); nothing is packed or converted.
-Partial operators raise the Fault that `meaning` raises.  An action becomes straight-line code that
-calls `pick` at each `choose`, so its caller decides how to choose.
+States and values are those of the reference interpreter (core/typed/values.py); nothing is packed
+or converted. Partial operators raise the same errors as there. An action becomes straight-line code
+that calls `pick` at each `choose`, so its caller decides how to choose.
 """
 
 from __future__ import annotations
 
-from spectrace.core.semantics.interpreter import capacity_node, render
+from collections.abc import Iterable
+
+from spectrace.core.semantics.interpreter import capacity_node
 from spectrace.core.typed import ir, types
-from spectrace.core.typed.instance import MessageType
+from spectrace.core.typed.instance import MessageType, Transition
 from spectrace.core.typed.operators.table import TRUE
-from spectrace.engines.python.expressions import Expressions
-from spectrace.engines.python.lines import NAME
-from spectrace.engines.python.loops import costly
-from spectrace.engines.python.module import INDENT, NotLocal
+from spectrace.engines.python.expressions import ExpressionWriter
+from spectrace.engines.python.hoisting import is_costly
+from spectrace.engines.python.lines import NAME, format_tuple, indent
+from spectrace.engines.python.module import GeneratedModule, NotLocal
+from spectrace.engines.python.operators import format_record, format_with_field
 
 
-class StatementWriter(Expressions):
-    """Writes the statements of one function.
+class StatementWriter(ExpressionWriter):
+    """Writes the function of an action.
 
-    With `cells` it leaves out assignments to ghosts and to the network.
+    The code of one process (`local`) leaves out assignments to ghosts and to the network.
     """
 
-    def block(self, body: tuple[ir.Stmt, ...]) -> None:
+    def write_block(self, body: tuple[ir.Stmt, ...]) -> None:
         for s in body:
-            self.statement(s)
+            self._write_statement(s)
 
-    def statement(self, s: ir.Stmt) -> None:
+    def _capture_block(self, body: tuple[ir.Stmt, ...]) -> list[str]:
+        return self.capture(lambda: self.write_block(body))[0]
+
+    def _write_statement(self, s: ir.Stmt) -> None:
         match s:
             case ir.Require():
-                c = self.expr(s.cond)
-                self.out.append(f"if not {c}: return {self.module.site(s)}")
+                cond = self.expr(s.cond)
+                self.out.append(f"if not {cond}: return {self.module.add_site(s)}")
             case ir.Check():
-                self.fail(self.expr(s.cond), f"fault({self.node(s)}, {s.fault!r})")
+                cond = self.expr(s.cond)
+                self.add_check(cond, f"raise_error({self.module.add_node(s)}, {s.fault!r})")
             case ir.LetStmt():
                 name = self.name(s.name)
-                self.out.append(f"{name} = {self.expr(s.value)}")
+                value = self.expr(s.value)
+                self.out.append(f"{name} = {value}")
                 self.env[s.name] = name
             case ir.Assign():
-                v = self.instance.vars[s.var]
-                if not (self.cells and v.ghost) and not (
-                    (self.cells or self.log) and v.hidden == "network"
-                ):
-                    self._assign(s)
+                variable = self.instance.vars[s.var]
+                lacks_ghost = self.local and variable.ghost
+                lacks_network = (self.local or self.log) and variable.hidden == "network"
+                if not (lacks_ghost or lacks_network):
+                    self._write_assignment(s)
             case ir.Send():
-                self.put(s)
+                self._write_send(s)
             case ir.IfStmt():
-                self._branch(s)
+                cond = self.expr(s.cond)
+                self.add_block(f"if {cond}:", self._capture_block(s.then))
+                orelse = self._capture_block(s.orelse)
+                if orelse:
+                    self.add_block("else:", orelse)
             case ir.ForAll():
-                self._for_all(s)
+                iterable = self.domains.write_ordered(s.domain)
+                element = self.env[s.name] = self.name(s.name)
+                self.add_block(f"for {element} in {iterable}:", self._capture_block(s.body))
             case ir.Choose():
-                self._choose(s)
+                self._write_choice(s)
             case _:
                 raise AssertionError(s)
 
-    def _branch(self, s: ir.IfStmt) -> None:
-        c = self.expr(s.cond)
-        for head, body in ((f"if {c}:", s.then), ("else:", s.orelse)):
-            if body or head != "else:":
-                lines, _ = self.inside(lambda body=body: self.block(body))  # type: ignore[misc]
-                if lines or head != "else:":
-                    self.out.append(head)
-                    self.nest(lines)
-
-    def _for_all(self, s: ir.ForAll) -> None:
-        over, ordered = self.domain(s.domain)
-        x = self.name(s.name)
-        self.env[s.name] = x
-        lines, _ = self.inside(lambda: self.block(s.body))
-        self.out.append(f"for {x} in {over if ordered else f'in_order({over})'}:")
-        self.nest(lines)
-
-    def _choose(self, s: ir.Choose) -> None:
-        over = self.narrowed(s.name, s.domain, s.where)
-        if not over:
-            over, ordered = self.domain(s.domain, lazily=True)
-            over = over if ordered else f"in_order({over})"
-        site = self.module.site(s)
-        x = self.name(s.name)
-        self.env[s.name] = x
+    def _write_choice(self, s: ir.Choose) -> None:
+        """Writes a call of `pick`, with a generator that filters the options by the condition."""
+        iterable = self.domains.try_subrange(s.name, s.domain, s.where)
+        iterable = iterable or self.domains.write_ordered(s.domain, lazily=True)
+        site = self.module.add_site(s)
+        chosen = self.env[s.name] = self.name(s.name)
         if s.where == TRUE:
-            self.out.append(f"{x} = pick({site}, {over}, None)")
+            self.out.append(f"{chosen} = pick({site}, {iterable}, None)")
             return
-        before = self.faults
-        fresh = self.fresh
-        lines, test = self.inside(lambda: self.expr(s.where))
-        inner = [*lines, f"if {test}: yield {x}"]
-        if self.faults > before:  # an option whose condition faults can be chosen, too
-            inner = [
-                "try:",
-                *(INDENT + line for line in inner),
-                f"except Fault as why: yield ({x}, why)",
-            ]
-        found = {n for line in inner for n in NAME.findall(line) if n in self.names and n != x}
-        known = sorted(n for n in found if self.names[n] <= fresh)
-        f = self.name("options")
-        self.out.append(
-            f"def {f}({', '.join(['every', *(f'{n}={n}' for n in known)])}):  # as things are now"
-        )
-        self.nest([f"for {x} in every:", *(INDENT + line for line in inner)])
-        self.out.append(f"{x} = pick({site}, {over}, {f})")
 
-    def _assign(self, s: ir.Assign) -> None:
+        checks = self.checks
+        name_count = self.name_count
+        lines, test = self.capture(lambda: self.expr(s.where))
+        body = [*lines, f"if {test}: yield {chosen}"]
+        if self.checks > checks:  # an option whose condition is undefined can be chosen, too
+            body = ["try:", *indent(body), f"except EvaluationError as why: yield ({chosen}, why)"]
+
+        # The generator may be resumed later, so it captures the current values of outer locals.
+        mentioned = {name for line in body for name in NAME.findall(line)} - {chosen}
+        outer = sorted(n for n in mentioned & self.locals.keys() if self.locals[n] <= name_count)
+        generator = self.name("options")
+        params = ", ".join(["every", *(f"{name}={name}" for name in outer)])
+        head = f"def {generator}({params}):  # as things are now"
+        self.add_block(head, [f"for {chosen} in every:", *indent(body)])
+        self.out.append(f"{chosen} = pick({site}, {iterable}, {generator})")
+
+    # assignments
+
+    def _write_assignment(self, s: ir.Assign) -> None:
         value = self.expr(s.value)
+        variable = self.instance.vars[s.var]
         path = s.path
-        v = self.instance.vars[s.var]
-        t = v.type
-        if self.cells and v.keyed:
+        t = variable.type
+        if self.local and variable.keyed:
             if not (path and isinstance(path[0], ir.Local) and path[0].name == "self"):
                 raise NotLocal(s, f"`{s.var}` of other processes")
             assert isinstance(t, types.MapOf)
             path = path[1:]
             t = t.val
         name = self.var(s.var)
-        self.written.add(s.var)
+        self.writes.add(s.var)
         if path or isinstance(s.value.type, types.Seq):
             value = self.atom(value)
         self._record_prefix(s.value, value)
-        self.out.append(f"{name} = {self._updated(s, name, t, path, value)}")
+        updated = self._write_update(s, name, t, path, value)
+        self.out.append(f"{name} = {updated}")
 
     def _record_prefix(self, e: ir.Expr, new: str) -> None:
-        """Records the common prefix if a sequence is made from another one; see
-        core/typed/sequences.py.
-        """
+        """Records the prefix that a sequence shares with its source (core/typed/sequences.py)."""
         while isinstance(e, ir.Fit) or (isinstance(e, ir.Apply) and e.op == "concat"):
             e = e.value if isinstance(e, ir.Fit) else e.args[0]
         match e:
-            case ir.Apply(op="slice", args=(old, ir.Const(value=0), end)) if not costly(
-                e.args[0]
-            ) and not costly(end):
-                keep = self.expr(end)
+            case ir.Apply(op="slice", args=(old, ir.Const(value=0), stop)):
+                if is_costly(old) or is_costly(stop):
+                    return
+                length = self.expr(stop)
             case ir.Read() | ir.Apply(op="index"):
                 old = e
-                keep = ""
+                length = None
             case _:
                 return
         if isinstance(old.type, types.Seq):
             text = self.atom(self.expr(old))
-            self.out.append(f"record_prefix({new}, {text}, {keep or f'len({text})'})")
+            self.out.append(f"record_prefix({new}, {text}, {length or f'len({text})'})")
 
-    def _updated(
+    def _write_update(
         self, s: ir.Assign, old: str, t: types.Type, path: tuple[ir.Expr | str, ...], new: str
     ) -> str:
         """The old value with the part at `path` replaced."""
@@ -149,78 +142,102 @@ class StatementWriter(Expressions):
             return new
         if isinstance(path[0], str):
             assert isinstance(t, types.Record)
-            old, at = self.atom(old), t.index(path[0])
-            inner = self._updated(s, f"{old}.values[{at}]", t.fields[at][1], path[1:], new)
-            return (
-                f"Rec({t.name!r}, "
-                f"({', '.join(inner if i == at else f'{old}.values[{i}]' for i in range(len(t.fields)))},))"
-            )
+            old = self.atom(old)
+            i = t.index(path[0])
+            inner = self._write_update(s, f"{old}.values[{i}]", t.fields[i][1], path[1:], new)
+            return format_with_field(old, t, i, inner)
         key = self.atom(self.expr(path[0]))
         old = self.atom(old)
         if isinstance(t, types.MapOf):
-            return f"{old}.set({key}, {self._updated(s, f'{old}[{key}]', t.val, path[1:], new)})"
+            inner = self._write_update(s, f"{old}[{key}]", t.val, path[1:], new)
+            return f"{old}.set({key}, {inner})"
         assert isinstance(t, types.Seq)
-        self.fail(f"0 <= {key} < len({old})", f"outside({self.node(s)}, {key}, len({old}))")
-        inner = self._updated(s, f"{old}[{key}]", t.elem, path[1:], new)
+        raise_call = f"raise_out_of_range({self.module.add_node(s)}, {key}, len({old}))"
+        self.add_check(f"0 <= {key} < len({old})", raise_call)
+        inner = self._write_update(s, f"{old}[{key}]", t.elem, path[1:], new)
         return f"(*{old}[:{key}], {inner}, *{old}[{key} + 1:])"
 
-    def put(self, s: ir.Send) -> None:
-        """Appends a message to SENT, and to the network if it is a variable."""
-        m = self.instance.messages[s.message]
-        fields = [self.expr(a) for a in s.args]
-        if self.cells:
-            to = self.expr(s.to) if s.to is not None and m.to else "None"
-            self.out.append(f"SENT.append(({m.name!r}, {self._op_seq(s, *fields)}, {to}))")  # type: ignore[arg-type]
-            return
-        sender = [self.expr(s.sender)] if m.sender and s.sender else []
-        if m.to and s.to is None:
-            to, fields, sender = (
-                self.name("to"),
-                [self.atom(f) for f in fields],
-                [self.atom(f) for f in sender],
-            )
-            self.out.append(
-                f"for {to} in {self.module.keep(tuple(types.values(m.to)), 'K', ('all', m.to))}:"
-            )
-            self.nest(self.inside(lambda: self._put_one(s, m, [*fields, to, *sender]))[0])
-        else:
-            self._put_one(s, m, [*fields, *([self.expr(s.to)] if m.to and s.to else []), *sender])
+    # messages
 
-    def _put_one(self, s: ir.Send, m: MessageType, fields: list[str]) -> None:
-        x = self.temp(f"Rec({m.name!r}, {self._op_seq(s, *fields)})")  # type: ignore[arg-type]
-        self.out.append(f"SENT.append({x})")
+    def _write_send(self, s: ir.Send) -> None:
+        """Appends a message to SENT, and to the network if that is a variable."""
+        message = self.instance.messages[s.message]
+        fields = [self.expr(arg) for arg in s.args]
+        if self.local:
+            to = self.expr(s.to) if s.to is not None and message.to else "None"
+            self.out.append(f"SENT.append(({message.name!r}, {format_tuple(fields)}, {to}))")
+            return
+        sender = [self.expr(s.sender)] if message.sender and s.sender else []
+        if message.to and s.to is None:  # a broadcast
+            to = self.name("to")
+            fields = [*map(self.atom, fields), to, *map(self.atom, sender)]
+            head = f"for {to} in {self.module.add_all_values(message.to)}:"
+            self.add_block(head, self.capture(lambda: self._write_one_send(s, message, fields))[0])
+            return
+        if message.to and s.to:
+            fields.append(self.expr(s.to))
+        self._write_one_send(s, message, fields + sender)
+
+    def _write_one_send(self, s: ir.Send, message: MessageType, fields: list[str]) -> None:
+        record = self.temp(format_record(message.name, fields))
+        self.out.append(f"SENT.append({record})")
         if self.log:
             return
-        net = self.var(m.var)
-        t = self.instance.vars[m.var].type
-        self.written.add(m.var)
+        network = self.var(message.var)
+        self.writes.add(message.var)
+        sender = f"{record}.values[-1]"
+        receiver = f"{record}.values[-2]"
         if self.instance.network == "set":
-            self.out.append(f"{net} = {net} | {{{x}}}")
+            self.out.append(f"{network} = {network} | {{{record}}}")
         elif self.instance.network == "bag":
-            self.out.append(f"{net} = {net}.add({x})")
+            self.out.append(f"{network} = {network}.add({record})")
         else:
-            self._append(net, x)
-        self._check_capacity(s, net, t, x)
+            queues = self.temp(f"{network}[{sender}]")
+            extended = f"{queues}.set({receiver}, (*{queues}[{receiver}], {record}))"
+            self.out.append(f"{network} = {network}.set({sender}, {extended})")
 
-    def _append(self, net: str, x: str) -> None:
-        row = self.temp(f"{net}[{x}.values[-1]]")
-        at = f"{x}.values[-2]"
-        self.out.append(
-            f"{net} = {net}.set({x}.values[-1], {row}.set({at}, ({'*'}{row}[{at}], {x})))"
-        )
+        node = self.module.add_node(capacity_node(s))
+        raise_call = f"raise_misfit({node}, {network}, {ir.NETWORK_CAPACITY!r})"
+        match self.instance.vars[message.var].type:
+            case types.MapOf(_, types.MapOf(_, types.Seq(_, capacity))):
+                self.add_check(f"len({network}[{sender}][{receiver}]) <= {capacity}", raise_call)
+            case types.Set(_, capacity) | types.BagOf(_, capacity) if capacity is not None:
+                self.add_check(f"len({network}) <= {capacity}", raise_call)
 
-    def _check_capacity(self, s: ir.Send, net: str, t: types.Type, x: str) -> None:
-        """Checks the capacity of the network."""
-        full = (
-            f"fault({self.module.keep(capacity_node(s), 'N')}, "
-            f"f'{{render({net})}} does not fit {ir.NETWORK_CAPACITY}')"
-        )
-        self.module.space["render"] = render
-        if (
-            isinstance(t, types.MapOf)
-            and isinstance(t.val, types.MapOf)
-            and isinstance(t.val.val, types.Seq)
-        ):
-            self.fail(f"len({net}[{x}.values[-1]][{x}.values[-2]]) <= {t.val.val.cap}", full)
-        elif isinstance(t, types.Set | types.BagOf) and t.cap is not None:
-            self.fail(f"len({net}) <= {t.cap}", full)
+
+def write_action(
+    module: GeneratedModule, name: str, action: Transition, local: bool, log: bool
+) -> frozenset[str]:
+    """Adds the function of an action, and returns the variables that it may write."""
+    writer = StatementWriter(module, local, log)
+
+    def bind(variables: Iterable[str]) -> list[str]:
+        return [writer.env.setdefault(variable, writer.name(variable)) for variable in variables]
+
+    params = bind(param for param, _ in action.params)
+    fields = bind(action.receive.fields) if action.receive else []
+    if action.receive and action.receive.sender:
+        writer.env[action.receive.sender] = "SENDER"
+    writer.write_block(action.body)
+
+    prologue = []
+    if params:
+        prologue.append(f"{format_tuple(params)} = PARAMS")
+    if fields:
+        prologue.append(f"{format_tuple(fields)} = FIELDS")
+    prologue += [f"{writer.vars[var]} = S[{var!r}]" for var in sorted(writer.reads)]
+    prologue.append("SENT = []")
+    updates = "".join(f", {var!r}: {writer.vars[var]}" for var in sorted(writer.writes))
+    next_state = f"{{**S{updates}}}" if updates else "S"
+    head = f"def {name}(S, PARAMS, FIELDS, SENDER, pick):  # {action.name}"
+    writer.finish(head, prologue, f"{next_state}, SENT")
+    return frozenset(writer.writes)
+
+
+def write_property(module: GeneratedModule, name: str, e: ir.Expr, log: bool) -> ExpressionWriter:
+    """Adds the function of an expression over a state, the next state and a log."""
+    writer = ExpressionWriter(module, log=log)
+    result = writer.expr(e)
+    queries = [f"{local} = {call}" for call, local in writer.log_queries.items()]
+    writer.finish(f"def {name}(S, AFTER, LOG):", writer.load_state() + queries, result)
+    return writer

@@ -1,4 +1,4 @@
-"""Statements → machine code: an action writes its successors into the output buffer.
+"""Compiles statements: an action writes its successors into the output buffer.
 
 The source state is copied there at the first assignment of a path, so a path that is disabled
 earlier copies nothing.
@@ -8,486 +8,463 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from functools import cached_property
-from typing import Any
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.lower.layout import layout
-from spectrace.core.lower.packing import StateLayout
-from spectrace.core.lower.program import ErrorSite, StepCheck
+from spectrace.core.lower.program import StepCheck
 from spectrace.core.typed import ir, types
 from spectrace.core.typed.operators.table import apply
 from spectrace.core.typed.traversal import assigned_variables, reads, statements
-from spectrace.engines.native.codegen import filter_memos, memos
+from spectrace.engines.native.codegen.compounds import get_part
 from spectrace.engines.native.codegen.costs import (
     ACTION_BUDGET,
     STEP_BUDGET,
-    CostModel,
     estimate_step_property_cost,
 )
 from spectrace.engines.native.codegen.differences import StateDiff
-from spectrace.engines.native.codegen.emit import UNROLLED_WORDS, Bit, FunctionBuilder, Num, signed
+from spectrace.engines.native.codegen.emit import UNROLLED_WORDS, Bit, Num, signed
+from spectrace.engines.native.codegen.events import (
+    STEP_COUNT,
+    SiteNumbers,
+    emit_runtime_check,
+    emit_step_checks,
+)
 from spectrace.engines.native.codegen.expressions import Env, ExpressionEmitter
-from spectrace.engines.native.codegen.filters import is_filter, write_filter
-from spectrace.engines.native.codegen.module import ModuleBuilder
-from spectrace.engines.native.codegen.operands import Mem, Val
+from spectrace.engines.native.codegen.filters import get_filter_function, is_filter
+from spectrace.engines.native.codegen.memos import memoise_guard
+from spectrace.engines.native.codegen.operands import Val, element_type, locate_variable
+from spectrace.engines.native.codegen.packed import as_word, load_if_small, snapshot, store
+from spectrace.engines.native.codegen.ranks import get_entry
 from spectrace.engines.native.codegen.unaffected import is_unaffected
+from spectrace.engines.native.codegen.updates import insert_element, remove_element
+from spectrace.engines.native.kernels.event_fields import CUT
 from spectrace.engines.native.kernels.fields import NARROW_WORDS
 
+Block = tuple[ir.Stmt, ...]
+Continuation = Callable[[Env], None]  # emits the code that follows a block
 
-class ActionEmitter(ExpressionEmitter):
-    """Statements: from a source state to successors in the output buffer."""
+
+@dataclass(frozen=True)
+class ActionOptions:
+    """What the function of an action does besides computing successors."""
+
+    steps: tuple[StepCheck, ...] = ()  # the step properties to check
+    bound: ir.Expr | None = None  # successors in which it is false are cut
+    # The filters that remove nothing from the source state.
+    redundant_filters: frozenset[ir.Assign] = frozenset()
+    is_initial: bool = False  # the statements build the initial states
+    has_memo: bool = False  # the function has the parameter `%memo`
+    walking: bool = False  # for random walks: successors that equal their source are dropped
+
+
+class ActionEmitter:
+    """Emits the function of one action: `act(src, out, cap, count, event)`.
+
+    The function appends its successors to the `count` rows at `out`, and returns the new count.
+    Those beyond `cap` are counted, but all written to one spare row.
+    """
 
     def __init__(
-        self,
-        fn: FunctionBuilder,
-        module: ModuleBuilder,
-        state: StateLayout,
-        costs: CostModel,
-        sites: dict[ErrorSite, int],
-        steps: tuple[StepCheck, ...] = (),
-        bound: ir.Expr | None = None,
-        settled: frozenset[ir.Assign] = frozenset(),
-        starts: bool = False,
-        memo: bool = False,
-        walking: bool = False,
+        self, gen: ExpressionEmitter, body: Block, sites: SiteNumbers, options: ActionOptions
     ) -> None:
-        """sites: the number of each fault site; new ones are added.  steps: the step properties to
-        check.  settled: filters that remove nothing from the source state.  starts: the statements
-        build the initial states.  memo: the function has the parameter `%memo`.  walking:
-        successors that equal their source are dropped.
-        """
-        super().__init__(fn, module, state, costs)
-        self.sites = sites
-        self.steps = steps
-        self.bound = bound
-        self.starts = starts
-        self.settled = settled
-        self.memo = memo
-        self.walking = walking
-        self.body: tuple[ir.Stmt, ...] = ()
-        self.written: dict[str, set[str]] = {}  # see _written_beside
-        self.dirty = False  # is `cur` the copy in the output buffer, which this path may change?
-        self.counter = fn.alloca()  # the number of successors so far
-
-    def action(self, body: tuple[ir.Stmt, ...]) -> None:
-        """All successors by one action."""
+        self.gen = gen
+        self.fn = gen.fn
+        self.state = gen.state
         self.body = body
-        self.written = {}
-        end = self.fn.fresh("end")
-        self.block(body, {}, end, lambda env: self._commit(end))
-        self.fn.label(end)
+        self.sites = sites
+        self.options = options
+        self._count = gen.fn.alloca()  # the number of successors so far
+        self._writable = False  # `gen.row` is the copy in the output buffer, which may be changed
+        self._written_by_others: dict[str, set[str]] = {}  # see `_get_other_writes`
+        gen.return_early = self._return_count
+        if options.is_initial:
+            gen.must_stop = self._is_buffer_full  # the caller then retries with a larger buffer
 
-    def block(
-        self, body: tuple[ir.Stmt, ...], env: Env, fail: str, k: Callable[[Env], None]
-    ) -> None:
-        """Emits the statements, then calls `k` to emit what follows them.  The code jumps to `fail`
-        where a path is disabled or done.
+    def emit(self) -> None:
+        """Emits the whole body of the function."""
+        fn = self.fn
+        if self.options.is_initial:
+            self.gen.row = fn.alloca(self.state.words)
+            fn.zero(self.gen.row, self.state.words)
+        fn.store("%count", self._count)
+        end = fn.fresh("end")
+        self._emit_block(self.body, {}, end, lambda _: self._finish_successor())
+        fn.label(end)
+        self._return_count()
+
+    def _return_count(self) -> None:
+        self.fn.ret(f"i64 {self.fn.load(self._count)}")
+
+    def _is_buffer_full(self) -> Bit:
+        return self.fn.icmp("ult", "%cap", self.fn.load(self._count))
+
+    # control flow
+
+    def _emit_block(self, body: Block, env: Env, backtrack: str, then: Continuation) -> None:
+        """Emits statements and what follows them.
+
+        The code jumps to `backtrack` where a path is disabled or finished.
         """
-        if not body:
-            k(env)
-            self.fn.jump(fail)
-            return
-        s = body[0]
-        rest = body[1:]
-        match s:
-            case ir.Require():
-                go = self.fn.fresh("go")
-                if self.memo and (bit := memos.guard(self, s.cond, env)) is not None:
-                    self.fn.branch(bit, go, fail)
-                else:
-                    self.branch(s.cond, go, fail, env)
-                self.fn.label(go)
-                self.block(rest, env, fail, k)
-            case ir.Check():
-                self._check(s, env, fail)
-                self.block(rest, env, fail, k)
-            case ir.LetStmt():
-                v = self.value(s.value, env)
-                v = self.snapshot(v) if self.dirty or assigned_variables(rest) else self.loaded(v)
-                self.block(rest, {**env, s.name: v}, fail, k)
-            case ir.Assign():
-                self._assign(s, env)
-                self.block(rest, env, fail, k)
-            case ir.Choose():
-                self._choose(s, rest, env, fail, k)
-            case ir.IfStmt():
-                self._if_stmt(s, rest, env, fail, k)
-            case ir.ForAll():
-                self._for_all(s, env, fail)
-                self.block(rest, env, fail, k)
-            case _:
-                raise AssertionError(s)
+        gen = self.gen
+        for i, s in enumerate(body):
+            rest = body[i + 1 :]
+            match s:
+                case ir.Require():
+                    self._emit_guard(s.cond, env, backtrack)
+                case ir.Check():
+                    emit_runtime_check(gen, self.sites, s, env, backtrack)
+                case ir.LetStmt():
+                    value = gen.value(s.value, env)
+                    may_change = self._writable or assigned_variables(rest)
+                    value = snapshot(gen, value) if may_change else load_if_small(gen, value)
+                    env = {**env, s.name: value}
+                case ir.Assign():
+                    self._emit_assignment(s, env)
+                case ir.ForAll():
+                    self._emit_for_all(s, env, backtrack)
+                case ir.Choose():
+                    self._emit_choice(s, rest, env, backtrack, then)
+                    return
+                case ir.IfStmt() if _contains_choice(s):
+                    # A choice is a loop around all that follows it, so each side gets a copy.
+                    self._emit_if(
+                        s.cond, (*s.then, *rest), (*s.orelse, *rest), env, backtrack, then
+                    )
+                    return
+                case ir.IfStmt():
+                    if assigned_variables((s,)):
+                        self._make_writable()
+                    self._emit_if(s.cond, s.then, s.orelse, env, backtrack, None)
+                case _:
+                    raise AssertionError(s)
+        then(env)
+        self.fn.jump(backtrack)
 
-    def _check(self, s: ir.Check, env: Env, fail: str) -> None:
-        bad = self.fn.fresh("fault")
+    def _emit_guard(self, cond: ir.Expr, env: Env, backtrack: str) -> None:
         go = self.fn.fresh("go")
-        self.branch(s.cond, go, bad, env)
-        self.fn.label(bad)
-        self._fault(ErrorSite.of(s))
-        self.fn.jump(fail)
+        bit = memoise_guard(self.gen, cond, env) if self.options.has_memo else None
+        if bit is None:
+            self.gen.branch(cond, go, backtrack, env)
+        else:
+            self.fn.branch(bit, go, backtrack)
         self.fn.label(go)
 
-    def _fault(self, site: ErrorSite) -> None:
-        """Records the first fault of the call."""
-        code = self.sites.setdefault(site, len(self.sites)) + 1
-        old = self.fn.load("%event", 1)
-        self.fn.store(self.fn.select(self.fn.icmp("eq", old, 0), code, old), "%event", 1)
-
-    def _should_stop(self) -> Bit:
-        """Also stops if the initial states overflow the buffer; the caller then retries with a
-        larger one.
-        """
-        halted = super()._should_stop()
-        return (
-            halted
-            if not self.starts
-            else self.fn.or1(halted, self.fn.icmp("ult", "%cap", self.fn.load(self.counter)))
-        )
-
-    def _leave(self) -> None:
-        """Emits a return; its value, if it has one, is the number of successors so far."""
-        if self.fn.returns == "i64":
-            self.fn.ret(f"i64 {self.fn.load(self.counter)}")
-        else:
-            self.fn.leave()
-
-    # choices
-
-    def _choose(
-        self, s: ir.Choose, rest: tuple[ir.Stmt, ...], env: Env, fail: str, k: Callable[[Env], None]
+    def _emit_if(
+        self,
+        cond: ir.Expr,
+        if_true: Block,
+        if_false: Block,
+        env: Env,
+        backtrack: str,
+        then: Continuation | None,
     ) -> None:
-        if self.dirty:  # all choices start from this state
-            kept = self.fn.alloca(self.state.words)
-            self.fn.copy(kept, self.cur, self.state.words)
-            self.cur = kept
-            self.dirty = False
-        cur = self.cur
+        """Emits both sides, each followed by `then`. If that is None, they join again."""
+        fn = self.fn
+        true_label, false_label, join = fn.fresh_labels("then", "else", "join")
+        self.gen.branch(cond, true_label, false_label, env)
+        row = self.gen.row
+        writable = self._writable
+        for label, side in ((true_label, if_true), (false_label, if_false)):
+            fn.label(label)
+            self._emit_block(side, env, backtrack, then or (lambda _: fn.jump(join)))
+            self._use_row(row, writable)
+        if then is None:
+            fn.label(join)
 
-        def body(x: Val, more: str) -> None:
-            self.cur = cur
-            self.dirty = False
-            self.block(rest, {**env, s.name: self.loaded(x)}, more, k)
+    def _emit_choice(
+        self, s: ir.Choose, rest: Block, env: Env, backtrack: str, then: Continuation
+    ) -> None:
+        gen = self.gen
+        row = gen.row
+        if self._writable:  # every choice starts from this state, so it has to be saved
+            row = self.fn.alloca(self.state.words)
+            self.fn.copy(row, gen.row, self.state.words)
+            self._use_row(row, writable=False)
 
-        cost = 2 + self._rest_cost(rest)
-        self.each_in(
-            s.domain, cost, ACTION_BUDGET, env, body, rounds=self.module.rounds.block(rest)
-        )
-        self.cur = cur
-        self.dirty = False
-        self.fn.jump(fail)
+        def visit(element: Val, more: str) -> None:
+            self._use_row(row, writable=False)
+            self._emit_block(rest, {**env, s.name: load_if_small(gen, element)}, more, then)
 
-    def _rest_cost(self, rest: tuple[ir.Stmt, ...]) -> int:
+        cost = 2 + self._estimate_rest(rest)
+        iterations = gen.module.iterations.bound_block(rest)
+        gen.for_each(s.domain, env, visit, cost, ACTION_BUDGET, iterations)
+        self._use_row(row, writable=False)
+        self.fn.jump(backtrack)
+
+    def _estimate_rest(self, rest: Block) -> int:
         """The cost of the code after a choice, with its own choices unrolled."""
+        costs = self.gen.costs
         total = 0
         for i, s in enumerate(rest):
             if isinstance(s, ir.Choose):
-                return total + self.costs.loop(
-                    s.domain, 2 + self._rest_cost(rest[i + 1 :]), ACTION_BUDGET
-                )
-            total += self.costs(s)
+                body_cost = 2 + self._estimate_rest(rest[i + 1 :])
+                return total + costs.estimate_loop(s.domain, body_cost, ACTION_BUDGET)
+            total += costs(s)
         return total + 8
 
-    def _if_stmt(
-        self, s: ir.IfStmt, rest: tuple[ir.Stmt, ...], env: Env, fail: str, k: Callable[[Env], None]
-    ) -> None:
-        chooses = any(isinstance(x, ir.Choose) for x in statements((s,)))
-        if not chooses and assigned_variables((s,)):
-            self._materialise()
-        then, orelse, join = (self.fn.fresh(x) for x in ("then", "else", "join"))
-        self.branch(s.cond, then, orelse, env)
-        cur = self.cur
-        dirty = self.dirty
-        for label, side in ((then, s.then), (orelse, s.orelse)):
-            self.cur = cur
-            self.dirty = dirty
-            self.fn.label(label)
-            if chooses:
-                self.block((*side, *rest), env, fail, k)
-            else:
-                self.block(side, env, fail, lambda _: self.fn.jump(join))
-        self.cur = cur
-        self.dirty = dirty
-        if not chooses:
-            self.fn.label(join)
-            self.block(rest, env, fail, k)
-
-    def _for_all(self, s: ir.ForAll, env: Env, fail: str) -> None:
-        cost = 2 + sum(map(self.costs, s.body))
+    def _emit_for_all(self, s: ir.ForAll, env: Env, backtrack: str) -> None:
+        gen = self.gen
+        cost = 2 + sum(map(gen.costs, s.body))
         if assigned_variables((s,)):
-            self._materialise()
+            self._make_writable()
 
-        def body(x: Val, more: str) -> None:
-            self.block(s.body, {**env, s.name: self.loaded(x)}, fail, lambda _: self.fn.jump(more))
+        def visit(element: Val, more: str) -> None:
+            inner = {**env, s.name: load_if_small(gen, element)}
+            self._emit_block(s.body, inner, backtrack, lambda _: self.fn.jump(more))
 
-        rounds = self.module.rounds.block(s.body)
-        self.each_in(s.domain, cost, self.costs.budget, env, body, stable=True, rounds=rounds)
+        iterations = gen.module.iterations.bound_block(s.body)
+        gen.for_each(s.domain, env, visit, cost, gen.costs.budget, iterations, stable=True)
 
-    # writing
+    # assignments
 
-    def _materialise(self) -> None:
-        """Copies the current state to the output buffer, where it may be changed."""
-        if self.dirty:
+    def _use_row(self, row: str, writable: bool) -> None:
+        self.gen.row = row
+        self._writable = writable
+
+    def _make_writable(self) -> None:
+        """Copies the current state to the output buffer, unless it is there already."""
+        if self._writable:
             return
-        at = self.fn.load(self.counter)
-        row = self.fn.new(f"call i64 @llvm.umin.i64(i64 {at}, i64 %cap)")
-        to = self.fn.word("%out", self.fn.bin("mul", row, self.state.words))
-        self.fn.copy(to, self.cur, self.state.words, NARROW_WORDS)
-        # LLVM cannot see values through a copy of many words
-        if self.memo and NARROW_WORDS < self.state.words <= UNROLLED_WORDS:
-            for word in self._narrow_words(self.state.types):
-                self.fn.store(self.fn.load(self.cur, word), to, word)
-        self.cur = to
-        self.dirty = True
+        fn = self.fn
+        words = self.state.words
+        index = fn.emit(f"call i64 @llvm.umin.i64(i64 {fn.load(self._count)}, i64 %cap)")
+        successor = fn.word("%out", fn.mul(index, words))
+        fn.copy(successor, self.gen.row, words, NARROW_WORDS)
+        if self.options.has_memo and NARROW_WORDS < words <= UNROLLED_WORDS:
+            # LLVM cannot track values through memcpy, so the narrow variables are copied again.
+            for word in self._find_narrow_words(self.state.types):
+                fn.store(fn.load(self.gen.row, word), successor, word)
+        self._use_row(successor, writable=True)
 
-    def _narrow_words(self, variables: Iterable[str]) -> list[int]:
-        """The indices of the words that hold those of the variables that fit in one word."""
-        narrow = (var for var in variables if not layout(self.state.types[var]).wide)
-        return [word for word, mask in enumerate(self.state.mask(narrow)) if mask]
+    def _find_words(self, variables: Iterable[str]) -> list[int]:
+        """The indices of the words that hold these variables."""
+        return [word for word, mask in enumerate(self.state.mask(variables)) if mask]
 
-    def _assign(self, s: ir.Assign, env: Env) -> None:
-        if self._in_place(s, env):
-            return
-        if self.module.shortcuts.filters and is_filter(s):
-            self._materialise()
-            self._filter(s)
-            return
-        path = [p if isinstance(p, str) else self.loaded(self.value(p, env)) for p in s.path]
-        v = self.value(s.value, env)
-        if v.mem is not None and (self.dirty or not layout(v.type).wide):
-            v = self.snapshot(v)
-        self._materialise()
-        m = self._place(s.var, path).mem
-        assert m
-        self.store(m, v)
+    def _find_narrow_words(self, variables: Iterable[str]) -> list[int]:
+        """`_find_words` for those of the variables that fit in one word."""
+        return self._find_words(v for v in variables if not layout(self.state.types[v]).wide)
 
-    def _place(self, var: str, path: list[Any]) -> Val:
-        slot = self.state.slots[var]
-        v = Val(self.state.types[var], mem=Mem(self.cur, slot.word, slot.shift))
-        for p in path:
-            v = self.part(v, v.type.index(p)) if isinstance(p, str) else self.index(v, p)  # type: ignore[attr-defined]
-        return v
-
-    def _in_place(self, s: ir.Assign, env: Env) -> bool:
-        """`x := x | {e}` and similar assignments change x in place, instead of building a new
-        collection.  False, and no code, for other assignments.
-        """
-        e = s.value
-        while isinstance(e, ir.Fit) and _collection(e.type) == _collection(e.value.type):
-            e = e.value
-        if not (
-            isinstance(e, ir.Apply)
-            and e.op in ("union", "diff", "bag_add", "bag_remove")
-            and e.args
-        ):
-            return False
-        old, new = e.args
-        while isinstance(old, ir.Fit) and _collection(old.type) == _collection(old.value.type):
-            old = old.value
-        if not _is_read_of(old, s.var, s.path):
-            return False
-        if e.op in ("union", "diff"):
-            while isinstance(new, ir.Fit) and new.type == new.value.type:
-                new = new.value
-            if not (isinstance(new, ir.Apply) and new.op == "set") or (
-                isinstance(s.value.type, types.Set) and _elements_differ(s.value.type, new.type)
-            ):
-                return False
-            elements = new.args
+    def _emit_assignment(self, s: ir.Assign, env: Env) -> None:
+        gen = self.gen
+        update = _match_update(s)
+        if update:
+            operator, operands = update
+            elements = [snapshot(gen, load_if_small(gen, gen.value(x, env))) for x in operands]
+            target = self._locate_for_writing(s.var, self._evaluate_path(s, env))
+            change = insert_element if operator in ("union", "bag_add") else remove_element
+            for element in elements:
+                change(gen, target, element)
+        elif gen.module.shortcuts.filters and is_filter(s):
+            self._make_writable()
+            self._call_filter(s)
         else:
-            elements = (new,)
-        target: types.Type = s.value.type.elem  # type: ignore[attr-defined]
-        if any(x.type != target for x in elements):
-            return False
-        xs = [self.snapshot(self.loaded(self.value(x, env))) for x in elements]
-        path = [p if isinstance(p, str) else self.loaded(self.value(p, env)) for p in s.path]
-        self._materialise()
-        place = self._place(s.var, path)
-        for x in xs:
-            (self.insert if e.op in ("union", "bag_add") else self.remove)(place, x)
-        return True
+            path = self._evaluate_path(s, env)
+            value = gen.value(s.value, env)
+            if self._writable or not layout(value.type).wide:
+                value = snapshot(gen, value)
+            store(gen, self._locate_for_writing(s.var, path).location, value)
 
-    def _filter(self, s: ir.Assign) -> None:
+    def _evaluate_path(self, s: ir.Assign, env: Env) -> list[str | Val]:
+        """The field names and the values of the indices on the left of an assignment."""
+        gen = self.gen
+        return [x if isinstance(x, str) else load_if_small(gen, gen.value(x, env)) for x in s.path]
+
+    def _locate_for_writing(self, var: str, path: list[str | Val]) -> Val:
+        self._make_writable()
+        target = locate_variable(self.state, var, self.gen.row)
+        for selector in path:
+            if isinstance(selector, str):
+                assert isinstance(target.type, types.Record)
+                target = get_part(self.gen, target, target.type.index(selector))
+            else:
+                target = get_entry(self.gen, target, selector)
+        return target
+
+    def _call_filter(self, s: ir.Assign) -> None:
         """Calls the function of a filter, unless it cannot remove anything."""
-        key = ("filter", s)
-        if key not in self.module.filters:
-            fn = FunctionBuilder(
-                f"filter{len(self.module.filters)}",
-                filter_memos.PARAMETERS,
-                "void",
-                "nounwind",
-                "internal",
-            )
-            self.module.filters[key] = fn
-            inner = ExpressionEmitter(fn, self.module, self.state, self.costs)
-            inner.cur = "%row"
-            slot = self.state.slots[s.var]
-            write_filter(
-                inner, s.value, Val(s.value.type, mem=Mem("%row", slot.word, slot.shift)), self.memo
-            )
-            fn.ret("void")
-        look, some, after = (self.fn.fresh(x) for x in ("look", "some", "after"))
-        # comparing the set would cost as much as filtering it
-        if s in self.settled and s.var not in self._written_beside(s):
-            self.fn.branch(self._changed(reads(s.value) & self._written_beside(s)), look, after)
-            self.fn.label(look)
-        if self.memo:  # many sets are empty
-            n = self.value(apply("len", ir.Read(s.value.type, s.var)), {})
-            self.fn.branch(self.fn.icmp("ne", self.num(n), 0), some, after)
-            self.fn.label(some)
-        self.fn.line(
-            f"call void @{self.module.filters[key].name}(ptr {self.cur}, "
-            f"ptr {'%memo' if self.memo else 'null'})"
-        )
-        self.fn.label(after)
+        gen = self.gen
+        fn = self.fn
+        name = get_filter_function(gen, s, self.options.has_memo).name
+        changed, nonempty, after = fn.fresh_labels("look", "some", "after")
+        # If the action writes the set itself, comparing it would cost as much as filtering it.
+        if s in self.options.redundant_filters and s.var not in self._get_other_writes(s):
+            inputs = reads(s.value) & self._get_other_writes(s)
+            fn.branch(self._has_changed(inputs), changed, after)
+            fn.label(changed)
+        if self.options.has_memo:  # many sets are empty
+            length = gen.value(apply("len", ir.Read(s.value.type, s.var)), {})
+            fn.branch(fn.is_nonzero(as_word(gen, length)), nonempty, after)
+            fn.label(nonempty)
+        memo = "%memo" if self.options.has_memo else "null"
+        fn.emit_void(f"call void @{name}(ptr {gen.row}, ptr {memo})")
+        fn.label(after)
 
-    def _written_beside(self, f: ir.Assign) -> set[str]:
-        """The variables written by the action, which may give the filter work to do.
+    def _get_other_writes(self, filter_: ir.Assign) -> set[str]:
+        """The variables that the action writes, apart from filters of the same set."""
+        var = filter_.var
+        if var not in self._written_by_others:
+            others = (s for s in self.body if not (is_filter(s) and s.var == var))
+            self._written_by_others[var] = assigned_variables(others)
+        return self._written_by_others[var]
 
-        Filters of the same set do not count.
-        """
-        if f.var not in self.written:
-            self.written[f.var] = assigned_variables(
-                s for s in self.body if not (is_filter(s) and s.var == f.var)
-            )
-        return self.written[f.var]
-
-    def _changed(self, variables: Iterable[str]) -> Bit:
+    def _has_changed(self, variables: Iterable[str]) -> Bit:
         """Has the step changed any of these variables?"""
-        found: Num = 0
+        fn = self.fn
+        changed: Num = 0
         for var in sorted(variables):
             slot = self.state.slots[var]
             for word, mask in self.state.extent(self.state.types[var], slot.word, slot.shift):
-                differ = self.fn.bin(
-                    "xor", self.fn.load(self.cur, word), self.fn.load("%src", word)
-                )
-                found = self.fn.bin("or", found, self.fn.bin("and", differ, signed(mask)))
-        return self.fn.icmp("ne", found, 0)
+                difference = fn.xor_words(self.gen.row, "%src", word)
+                changed = fn.or_(changed, fn.and_(difference, signed(mask)))
+        return fn.is_nonzero(changed)
 
     # the end of a path
 
-    def _commit(self, end: str) -> None:
-        """Ends a successor: checks step properties and the bound, then counts it unless it is cut
-        or dropped.
-        """
-        self._materialise()
-        done = self.fn.fresh("done")
-        if self.steps:
-            self._judge()
-        if self.bound is not None:
-            keep = self.fn.fresh("keep")
-            cut = self.fn.fresh("cut")
-            self.branch(self.bound, keep, cut, {})
-            self.fn.label(cut)
-            self.fn.store(self.fn.bin("add", self.fn.load("%event", 0), 1), "%event", 0)
-            self.fn.jump(done)
-            self.fn.label(keep)
-        new = self.fn.fresh("new")
-        kept = self._differs() if self.walking else self._is_kept(new) if self.memo else True
-        if (
-            self.state.words > NARROW_WORDS and kept is not True
-        ):  # with a branch, the next successor has no data dependency on this one
-            self.fn.branch(kept, new, done)
-            self.fn.label(new)
-            self.fn.line("call void @llvm.sideeffect()")  # or LLVM would remove the jump
-            kept = True
-        self.fn.store(
-            self.fn.bin("add", self.fn.load(self.counter), self.fn.zext(kept)), self.counter
-        )
-        self.fn.label(done)
+    def _finish_successor(self) -> None:
+        """Checks the step properties and the bound, and counts the successor if it is kept."""
+        fn = self.fn
+        self._make_writable()
+        done = fn.fresh("done")
+        if self.options.steps:
+            self._check_step_properties()
+        if self.options.bound is not None:
+            keep, cut = fn.fresh_labels("keep", "cut")
+            self.gen.branch(self.options.bound, keep, cut, {})
+            fn.label(cut)
+            fn.increment("%event", CUT)
+            fn.jump(done)
+            fn.label(keep)
+
+        new = fn.fresh("new")
+        is_kept: Bit = True
+        if self.options.walking or self.options.has_memo:  # self-loops are counted, but dropped
+            fn.increment("%event", STEP_COUNT)
+            is_kept = self._differs() if self.options.walking else self._differs_or_no_memo(new)
+        if self.state.words > NARROW_WORDS and is_kept is not True:
+            # With a branch, the next successor has no data dependency on this one.
+            fn.branch(is_kept, new, done)
+            fn.label(new)
+            fn.emit_void("call void @llvm.sideeffect()")  # or LLVM would remove the branch
+            is_kept = True
+        fn.store(fn.add(fn.load(self._count), fn.zext(is_kept)), self._count)
+        fn.label(done)
 
     def _differs(self) -> Bit:
-        """Does the successor differ from its source?  `%event` counts it either way."""
-        fn = self.fn
-        masks = self.state.mask(assigned_variables(self.body))
-        fn.store(fn.bin("add", fn.load("%event", 3), 1), "%event", 3)
-        return fn.icmp("ne", StateDiff(fn, self.cur, "%src", self.state.words).among(masks), 0)
+        """Does the successor differ from its source?"""
+        diff = StateDiff(self.fn, self.gen.row, "%src", self.state.words)
+        return self.fn.is_nonzero(diff.within(self.state.mask(assigned_variables(self.body))))
 
-    def _is_kept(self, new: str) -> Bit:
-        """Is the successor kept?  A search with a memo drops self-loops, though `%event` still
-        counts them.  In a wide state, jumps to `new` early if a one-word variable has changed.
+    def _differs_or_no_memo(self, new: str) -> Bit:
+        """Does the successor differ from its source, or is `%memo` null?
+
+        The answer is always true if the action writes very many words. If it writes more than a
+        few, the code jumps to `new` as soon as it finds that a narrow variable has changed.
         """
         fn = self.fn
-        fn.store(fn.bin("add", fn.load("%event", 3), 1), "%event", 3)
-        written = [
-            word for word, mask in enumerate(self.state.mask(assigned_variables(self.body))) if mask
-        ]
+        written = self._find_words(assigned_variables(self.body))
         if len(written) > UNROLLED_WORDS:
             return True
-        first = self._narrow_words(assigned_variables(self.body))
-        different = fn.zext(fn.new("icmp eq ptr %memo, null"))
-        for i, word in enumerate([*first, *(word for word in written if word not in first)]):
-            if i == len(first) > 0 and len(written) > NARROW_WORDS:
-                fn.branch(fn.icmp("ne", different, 0), new, rest := fn.fresh("rest"))
-                fn.label(rest)
-            different = fn.bin("or", different, fn.differ(self.cur, "%src", word))
-        return fn.icmp("ne", different, 0)
+        narrow = self._find_narrow_words(assigned_variables(self.body))
+        wide = [word for word in written if word not in narrow]
+        differences = fn.zext(fn.emit("icmp eq ptr %memo, null"))
+        for word in narrow:
+            differences = fn.or_(differences, fn.xor_words(self.gen.row, "%src", word))
+        if narrow and wide and len(written) > NARROW_WORDS:
+            has_changed = fn.is_nonzero(differences)
+            compare_wide = fn.fresh("rest")
+            fn.branch(has_changed, new, compare_wide)
+            fn.label(compare_wide)
+        for word in wide:
+            differences = fn.or_(differences, fn.xor_words(self.gen.row, "%src", word))
+        return fn.is_nonzero(differences)
 
-    def _judge(self) -> None:
-        """Checks the step properties from the source to the new row.  Short ones are inlined, so
-        that LLVM can remove what the action does not affect; otherwise all actions call one shared
-        function.
+    def _check_step_properties(self) -> None:
+        """Checks the step from the source to the successor.
+
+        Short properties are inlined, so that LLVM can remove what the action does not affect.
+        Otherwise all actions call one shared function.
         """
-        if estimate_step_property_cost(self.steps, self.costs) > STEP_BUDGET:
-            look = self.fn.fresh("look")
-            after = self.fn.fresh("after")
-            self.fn.branch(
-                self._changed(self._step_inputs) if self._step_inputs is not None else True,
-                look,
-                after,
-            )
-            self.fn.label(look)
-            self.fn.line(f"call void @judge(ptr %src, ptr {self.cur}, ptr %event)")
-            self.fn.label(after)
+        gen = self.gen
+        fn = self.fn
+        successor = gen.row
+        if estimate_step_property_cost(self.options.steps, gen.costs) > STEP_BUDGET:
+            check, after = fn.fresh_labels("look", "after")
+            inputs = self._step_inputs
+            fn.branch(True if inputs is None else self._has_changed(inputs), check, after)
+            fn.label(check)
+            fn.emit_void(f"call void @judge(ptr %src, ptr {successor}, ptr %event)")
+            fn.label(after)
             return
-        row = self.cur
-        self.after = self.cur
-        self.cur = "%src"
-        self.state_known = True
-        self.judge()
-        self.cur = row
-        self.state_known = False
+        gen.row = "%src"
+        gen.next_row = successor
+        gen.state_known = True
+        emit_step_checks(gen, self.sites, self.options.steps)
+        gen.row = successor
+        gen.state_known = False
 
     @cached_property
     def _step_inputs(self) -> set[str] | None:
-        """The variables that the step properties read and the action writes: a step that changes
-        none of them needs no check.  None if every step is checked: without a memo, or if a
-        property may be false of a step that changes nothing.
+        """The variables that the step properties read and the action writes.
+
+        A step that changes none of them needs no check. None if every step is checked: without a
+        memo, or if a stuttering step may violate a property.
         """
-        if not (self.memo and all(is_unaffected(p, set()) for p in self.steps)):
+        steps = self.options.steps
+        if not (self.options.has_memo and all(is_unaffected(step, set()) for step in steps)):
             return None
-        return {
-            v for p in self.steps for e in (p.expr, *(c.cond for c in p.checks)) for v in reads(e)
-        } & assigned_variables(self.body)
-
-    def judge(self) -> None:
-        """Sets a bit in word 2 of `%event` for each step property that is false of the step from
-        `cur` to `after`.
-        """
-        for i, p in enumerate(self.steps):
-            bad = self.fn.fresh("bad")
-            after = self.fn.fresh("after")
-            for c in p.checks:
-                self._check(c, {}, after)
-            self.branch(p.expr, after, bad, {})
-            self.fn.label(bad)
-            self.fn.store(self.fn.bin("or", self.fn.load("%event", 2), 1 << i), "%event", 2)
-            self.fn.label(after)
+        inputs: set[str] = set()
+        for step in steps:
+            inputs.update(reads(step.expr), *(reads(check.cond) for check in step.checks))
+        return inputs & assigned_variables(self.body)
 
 
-def _is_read_of(e: ir.Expr, var: str, path: tuple[Any, ...]) -> bool:
-    """Is `e` exactly var[path]?"""
-    if not path:
-        return isinstance(e, ir.Read) and e.var == var and not e.primed
-    last = path[-1]
-    if not isinstance(e, ir.Apply) or e.op != ("field" if isinstance(last, str) else "index"):
-        return False
-    same = e.attr == last if isinstance(last, str) else e.args[1] == last
-    return same and _is_read_of(e.args[0], var, path[:-1])
+def _contains_choice(s: ir.Stmt) -> bool:
+    return any(isinstance(inner, ir.Choose) for inner in statements((s,)))
 
 
-def _collection(t: types.Type) -> Any:
-    """The type of a set or bag without its capacity."""
+def _match_update(s: ir.Assign) -> tuple[str, tuple[ir.Expr, ...]] | None:
+    """The operator and elements of an assignment like `x := x | {e}`, which works in place."""
+    e = _strip_capacity_changes(s.value)
+    if not (isinstance(e, ir.Apply) and e.op in ("union", "diff", "bag_add", "bag_remove")):
+        return None
+    old, operand = e.args
+    if not _is_read_of(_strip_capacity_changes(old), s.var, s.path):
+        return None
+    t = s.value.type
+    elements: tuple[ir.Expr, ...] = (operand,)
+    if e.op in ("union", "diff"):
+        while isinstance(operand, ir.Fit) and operand.type == operand.value.type:
+            operand = operand.value
+        if not (isinstance(operand, ir.Apply) and operand.op == "set"):
+            return None
+        if element_type(operand.type) != element_type(t):
+            return None
+        elements = operand.args
+    if any(element.type != element_type(t) for element in elements):
+        return None
+    return e.op, elements
+
+
+def _strip_capacity_changes(e: ir.Expr) -> ir.Expr:
+    """Removes conversions that change no more than the capacity of a set or bag."""
+    while isinstance(e, ir.Fit) and _without_capacity(e.type) == _without_capacity(e.value.type):
+        e = e.value
+    return e
+
+
+def _without_capacity(t: types.Type) -> object:
     return (type(t), t.elem) if isinstance(t, types.Set | types.BagOf) else t
 
 
-def _elements_differ(a: types.Type, b: types.Type) -> bool:
-    return not (isinstance(b, types.Set) and a.elem == b.elem)  # type: ignore[attr-defined]
+def _is_read_of(e: ir.Expr, var: str, path: tuple[str | ir.Expr, ...]) -> bool:
+    """Is `e` exactly var[path]?"""
+    if not path:
+        return isinstance(e, ir.Read) and e.var == var and not e.primed
+    if not isinstance(e, ir.Apply):
+        return False
+    last = path[-1]
+    if isinstance(last, str):
+        matches = e.op == "field" and e.attr == last
+    else:
+        matches = e.op == "index" and e.args[1] == last
+    return matches and _is_read_of(e.args[0], var, path[:-1])

@@ -1,74 +1,76 @@
-"""Program → machine code: the functions that the search calls.
+"""Compiles a program to the functions that the search calls.
 
-Their ABI: see `Kernel` in searching/partition.py.
+../searching/partition.py describes how they are called, and events.py the words `event` and
+`result`.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import contextmanager
 from itertools import pairwise
-from typing import Any
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.lower.packing import StateLayout, state_layout
 from spectrace.core.lower.program import ErrorSite, Program
-from spectrace.core.typed.ir import Check, Expr, If
-from spectrace.core.typed.operators.table import FALSE, apply
-from spectrace.core.typed.traversal import reads, statements
-from spectrace.engines.native.codegen import memos
-from spectrace.engines.native.codegen.actions import ActionEmitter
+from spectrace.core.typed import ir
+from spectrace.core.typed.traversal import statements
+from spectrace.engines.native.codegen.actions import ActionEmitter, ActionOptions, Block
 from spectrace.engines.native.codegen.costs import (
     PREDICATE_BUDGET,
     STEP_BUDGET,
     CostModel,
     estimate_step_property_cost,
 )
-from spectrace.engines.native.codegen.differences import StateDiff
-from spectrace.engines.native.codegen.emit import FunctionBuilder
+from spectrace.engines.native.codegen.emit import FunctionBuilder, Num, format_num
+from spectrace.engines.native.codegen.events import STEP_COUNT, emit_step_checks, merge_into_result
 from spectrace.engines.native.codegen.expressions import ExpressionEmitter
 from spectrace.engines.native.codegen.filters import find_redundant_filters
-from spectrace.engines.native.codegen.module import ModuleBuilder
-from spectrace.engines.native.codegen.predicates import Predicates
+from spectrace.engines.native.codegen.memos import (
+    emit_screen,
+    emit_suspects,
+    group_by_footprint,
+    is_worth_screening,
+)
+from spectrace.engines.native.codegen.module import Emitter, ModuleBuilder
+from spectrace.engines.native.codegen.predicates import emit_check, emit_touched
 from spectrace.engines.native.codegen.property_bits import merge_properties
 from spectrace.engines.native.codegen.shortcuts import ALL, Shortcuts
-from spectrace.engines.native.codegen.signatures import Signatures
-from spectrace.engines.native.codegen.standalone import render_module
-from spectrace.engines.native.codegen.symmetry import Symmetry, unary
+from spectrace.engines.native.codegen.signatures import emit_refine
+from spectrace.engines.native.codegen.symmetry import (
+    Identities,
+    emit_key,
+    emit_permute,
+    has_exact_keys,
+)
 from spectrace.engines.native.codegen.unaffected import find_affected
 from spectrace.engines.native.jit.compiled import IMPROVED, MachineCode, Recipe
 from spectrace.engines.native.jit.machine import has_fast_bmi2
 from spectrace.engines.native.jit.objects import hash_module, load_module
+from spectrace.engines.native.kernels.event_fields import CUT, EVENT_WORDS, NO_DEADLOCK
 
-# `event` and `result` have four words.  0: the steps that the bound cut.  1: the number of the
-# first fault site + 1.  2: a bit for each false step property.  3 in `event`: the steps, dropped
-# self-loops included; in `result`: not 0 if a state without successors is no deadlock.
-EXPAND = [
-    ("ptr noalias nocapture readonly", "src"),
-    ("ptr noalias", "out"),
-    ("i64", "cap"),
-    ("ptr", "stats"),
-    ("ptr", "result"),
-]
-ACT = [
-    ("ptr noalias nocapture readonly", "src"),
-    ("ptr noalias", "out"),
-    ("i64", "cap"),
-    ("i64", "count"),
-    ("ptr noalias", "event"),
-]
-JUDGE = [
-    ("ptr noalias nocapture readonly", "src"),
-    ("ptr noalias nocapture readonly", "row"),
-    ("ptr noalias", "event"),
-]
-CHECK = [("ptr nocapture readonly", "src"), ("ptr nocapture readonly", "old"), ("i64", "want")]
-SUSPECTS = [("ptr noalias nocapture readonly", "rows"), ("i64", "n"), ("i64", "want")]
+READ_ONLY = "ptr noalias nocapture readonly"
+SRC = (READ_ONLY, "src")
+OUT = ("ptr noalias", "out")
 MEMO = ("ptr noalias", "memo")
+
+# The parameters of each function, as (type, name).
+EXPAND = [SRC, OUT, ("i64", "cap"), ("ptr", "stats"), ("ptr", "result")]
+ACTION = [SRC, OUT, ("i64", "cap"), ("i64", "count"), ("ptr noalias", "event")]
+CHECK_STEP = [SRC, (READ_ONLY, "row"), ("ptr noalias", "event")]
+CHECK = [("ptr nocapture readonly", "src"), ("ptr nocapture readonly", "old"), ("i64", "want")]
+TOUCHED = [SRC, (READ_ONLY, "old")]
+SUSPECTS = [(READ_ONLY, "rows"), ("i64", "n"), ("i64", "want")]
+REFINE = [SRC, ("ptr noalias", "colours"), ("ptr noalias", "sig")]
+PERMUTE = [SRC, ("ptr noalias", "perm"), OUT]
+KEY = [SRC, ("ptr noalias", "keys")]
 
 
 class ProgramCompiler:
-    """Builds the modules of one program: one for the search and, with symmetry, one for canonical
-    forms.  Thus runs with and without symmetry share the cached search module, which is the larger
-    one.
+    """Builds the modules of a program: one for the search, and one for symmetry if that is used.
+
+    Runs with and without symmetry thus share the cached search module, which is the larger one.
+    See `generate_ir` for the arguments.
     """
 
     def __init__(
@@ -78,363 +80,310 @@ class ProgramCompiler:
         shortcuts: Shortcuts = ALL,
         places: StateLayout | None = None,
         unoptimised: bool = False,
+        walking: bool = False,
     ) -> None:
-        """places: a state layout to use instead of the default.
-
-        draft: the code will not be optimised.
-        """
-        program = merge_properties(program)
-        self.program = program
-        self.module = ModuleBuilder(
-            extracts=has_fast_bmi2(), shortcuts=shortcuts, unoptimised=unoptimised
-        )
+        self.program = program = merge_properties(program)
         self.layout = places or state_layout(program.vars)
-        self.costs = CostModel(unoptimised=unoptimised)
-        self.unoptimised = unoptimised
-        # Numbered alike in drafts and optimised code.
-        self.sites = {site: i for i, site in enumerate(dict.fromkeys(_sites(program)))}
-        self.settled = find_redundant_filters(program)
         self.sorts = program.instance.sorts if symmetry else {}
-        self.functions: list[FunctionBuilder] = []
-        self.walking = False  # see `generate_ir`
+        self.unoptimised = unoptimised
+        self.walking = walking
+        self.costs = CostModel(unoptimised=unoptimised)
+        # Numbered in advance, so that optimised and unoptimised code agree.
+        self.sites = {site: i for i, site in enumerate(dict.fromkeys(_find_sites(program)))}
+        self.redundant_filters = find_redundant_filters(program)
+        self._start_module(shortcuts)
 
-    def build(self) -> list[str]:
-        """The modules as LLVM IR."""
-        p = self.program
-        if estimate_step_property_cost(p.steps, self.costs) > STEP_BUDGET:
-            self._judge()
-        lines = self._check("check", [q.expr for q in p.predicates])
-        if memo := not (self.unoptimised or self.walking):
-            self._screen([q.expr for q in p.predicates], lines)
-            self._expand_without_memo()
-        for i, a in enumerate(p.actions):
-            self._action(f"act{i}", a.body, True, memo)
-        self._expand(
-            "successors" if memo else "expand", [f"act{i}" for i in range(len(p.actions))], memo
-        )
-        self._action("start", p.initial, False)
-        self._expand("initial", ["start"])
-        self._touched("touched", [q.expr for q in p.predicates])
-        found = [self._text()]
-        if self.sorts:
-            self.module = ModuleBuilder(
-                extracts=has_fast_bmi2(),
-                shortcuts=self.module.shortcuts,
-                unoptimised=self.unoptimised,
-            )
-            self.functions = []
-            self._symmetry()
-            found.append(self._text())
-        return found
-
-    def _text(self) -> str:
-        return render_module(self.module, *self.functions)
+    # BEGIN OLD
+    settled = property(None, lambda self, x: setattr(self, "redundant_filters", x))
 
     def _judge(self) -> None:
-        fn = FunctionBuilder("judge", JUDGE, "void", "nounwind", "internal")
-        gen = ActionEmitter(
-            fn, self.module, self.layout, self.costs, self.sites, self.program.steps
-        )
-        gen.after = "%row"
-        gen.cur = "%src"
-        gen.judge()
-        fn.ret("void")
+        self.add_step_check()
+
+    def _action(self, name: str, *_: object) -> None:
+        self.add_action(int(name[3:]))
+
+    def _expand(self, *_: object) -> None:
+        self.add_expand()
+
+    def _text(self) -> str:
+        return self.render()
+
+    # END OLD
+
+    def _start_module(self, shortcuts: Shortcuts) -> None:
+        self.module = ModuleBuilder(has_fast_bmi2(), shortcuts, self.unoptimised)
+        self.functions: list[FunctionBuilder] = []
+
+    def render(self) -> str:
+        """The LLVM IR of the functions that were added to the current module."""
+        return self.module.render(*self.functions)
+
+    def build(self) -> list[str]:
+        """Adds all functions, and returns the modules as LLVM IR."""
+        program = self.program
+        predicates = [predicate.expr for predicate in program.predicates]
+        has_memo = not (self.unoptimised or self.walking)
+        self.add_step_check()
+        lines = self.add_check("check", predicates)
+        if has_memo:
+            self._add_screen(predicates, lines)
+            self._add_expand_wrapper()
+        for i in range(len(program.actions)):
+            self.add_action(i, has_memo)
+        self.add_expand(has_memo)
+        self._add_initial()
+        emit_touched(self._add_function("touched", TOUCHED), self.layout, predicates)
+        modules = [self.render()]
+        if self.sorts:
+            self._start_module(self.module.shortcuts)
+            self._add_symmetry()
+            modules.append(self.render())
+        return modules
+
+    def _add_function(
+        self, name: str, params: list[tuple[str, str]], returns: str = "i64", linkage: str = ""
+    ) -> FunctionBuilder:
+        fn = FunctionBuilder(name, params, returns, "nounwind", linkage)
         self.functions.append(fn)
+        return fn
 
-    def _screen(self, exprs: list[Expr], lines: list[int]) -> None:
-        """Emits `screen` and `suspects`, which use the memo to avoid calls of `check`, if the
-        predicates cost more than the look-ups.  lines: the length of each predicate's code.
-        """
-        found = memos.groups(self.layout, exprs)
-        covered = [n for k, n in enumerate(lines) if any(bits >> k & 1 for bits in found.values())]
-        if sum(covered) > memos.SCREEN_LINES * len(found) and len(found) <= memos.MAX_GROUPS:
-            self.functions.append(
-                fn := FunctionBuilder("screen", [*CHECK, MEMO], "i64", "nounwind")
-            )
-            memos.screen(fn, self.module, found)
-            self.functions.append(
-                fn := FunctionBuilder("suspects", [*SUSPECTS, MEMO], "i64", "nounwind")
-            )
-            memos.suspects(fn, self.module, found, self.layout.words)
+    def _make_emitter(self, fn: FunctionBuilder) -> ExpressionEmitter:
+        return ExpressionEmitter(fn, self.module, self.layout, self.costs)
 
-    def _expand_without_memo(self) -> None:
-        self.functions.append(fn := FunctionBuilder("expand", EXPAND, "i64", "nounwind"))
-        fn.ret(
-            "i64 "
-            + fn.new(
-                "call i64 @successors(ptr %src, ptr %out, i64 %cap, ptr %stats, ptr %result, "
-                "ptr null) noinline"
-            )
-        )
+    # properties
 
-    def _action(self, name: str, body: tuple[Any, ...], is_step: bool, memo: bool = False) -> None:
-        fn = FunctionBuilder(name, ACT + [MEMO] * memo, "i64", "nounwind", "internal")
-        p = self.program
-        gen = ActionEmitter(
-            fn,
-            self.module,
-            self.layout,
-            self.costs,
-            self.sites,
-            find_affected(p.steps, body) if is_step else (),
-            p.bound,
-            settled=self.settled if is_step else frozenset(),
-            starts=not is_step,
-            memo=memo,
-            walking=self.walking and is_step,
-        )
-        if not is_step:
-            gen.cur = fn.alloca(self.layout.words)
-            fn.zero(gen.cur, self.layout.words)
-        fn.store("%count", gen.counter)
-        gen.action(body)
-        fn.ret(f"i64 {fn.load(gen.counter)}")
-        self.functions.append(fn)
+    def add_check(self, name: str, predicates: list[ir.Expr]) -> list[int]:
+        """Adds a function like `check`, and returns the lines of code of each predicate."""
+        fn = self._add_function(name, CHECK)
+        costs = CostModel(PREDICATE_BUDGET, self.unoptimised)
+        return emit_check(ExpressionEmitter(fn, self.module, self.layout, costs), predicates)
 
-    def _expand(self, name: str, acts: list[str], memo: bool = False) -> None:
-        """Emits a function that calls the action functions `acts`.  It writes the statistics and
-        `%result` only if the buffer was large enough.
-        """
-        fn = FunctionBuilder(name, EXPAND + [MEMO] * memo, "i64", "nounwind")
-        walking = self.walking and name != "initial"
-        event = fn.alloca(4)
-        fn.zero(event, 4)
-        rows: Any = 0
-        counts: list[Any] = [0]
-        kept: list[Any] = [0]
-        cut: list[Any] = [0]
-        for a in acts:
-            args = (
-                f"ptr %src, ptr %out, i64 %cap, i64 {fn.num(rows)}, ptr {event}"
-                + ", ptr %memo" * memo
-            )
-            rows = fn.new(f"call i64 @{a}({args})")
-            counts.append(fn.load(event, 3) if memo or walking else rows)
-            kept.append(rows)
-            cut.append(fn.load(event, 0) if self.program.bound is not None else 0)
-        full = fn.fresh("full")
-        fits = fn.fresh("fits")
-        done = fn.fresh("done")
-        fn.branch(fn.icmp("ule", rows, "%cap"), fits, full)
-        fn.label(fits)
-        if memo and acts:
-            idle = fn.fresh("idle")
-            counted = fn.fresh("counted")
-            fn.branch(fn.new("icmp ne ptr %memo, null"), idle, counted)
-            fn.label(idle)
-            fn.store(fn.bin("sub", counts[-1], rows), "%memo")
-            fn.label(counted)
-        if walking:
-            # a step that changes nothing is no deadlock
-            fn.store(fn.zext(fn.icmp("ne", counts[-1], 0)), "%result", 3)
-            for i, (steps, changes) in enumerate(
-                zip(_increments(fn, counts), _increments(fn, kept), strict=True)
-            ):
-                fn.store(
-                    fn.bin("or", changes, fn.bin("shl", fn.bin("sub", steps, changes), 32)),
-                    "%stats",
-                    i,
-                )
-        elif name != "initial":
-            for i, (steps, outside) in enumerate(
-                zip(_increments(fn, counts), _increments(fn, cut), strict=True)
-            ):
-                fn.store(
-                    fn.bin("add", fn.load("%stats", i), fn.bin("add", steps, outside)), "%stats", i
-                )
-        self._report(fn, event, counts[-1] if name != "initial" else None)
-        fn.jump(done)
-        fn.label(full)
-        fn.label(done)
-        fn.ret(f"i64 {fn.num(rows)}")
-        self.functions.append(fn)
-
-    def _report(self, fn: FunctionBuilder, event: str, count: Any) -> None:
-        fn.store(fn.bin("add", fn.load("%result", 0), fn.load(event, 0)), "%result", 0)
-        old = fn.load("%result", 1)
-        fn.store(fn.select(fn.icmp("eq", old, 0), fn.load(event, 1), old), "%result", 1)
-        fn.store(fn.bin("or", fn.load("%result", 2), fn.load(event, 2)), "%result", 2)
-        if count is None:
+    def add_step_check(self) -> None:
+        """Adds the function for the step properties, if they are too large to be inlined."""
+        if estimate_step_property_cost(self.program.steps, self.costs) <= STEP_BUDGET:
             return
-        stuck = fn.fresh("stuck")
-        done = fn.fresh("moves")
-        fn.branch(fn.icmp("eq", count, 0), stuck, done)
-        fn.label(stuck)
-        gen = ExpressionEmitter(fn, self.module, self.layout, self.costs)
-        fn.store(fn.zext(gen.bit(gen.value(self.program.terminal, {}))), "%result", 3)
-        fn.label(done)
+        gen = self._make_emitter(self._add_function("judge", CHECK_STEP, "void", "internal"))
+        gen.fn.alloca()  # UNUSED
+        gen.next_row = "%row"
+        emit_step_checks(gen, self.sites, self.program.steps)
+        gen.fn.ret("void")
 
-    def _check(self, name: str, exprs: list[Expr]) -> list[int]:
-        """Emits a function whose result has bit k set if expression k is in `want` and true in
-        `src`.  `old` is null, or a predecessor in which the wanted expressions were false.  This
-        method returns the lines of code of each expression.
-        """
-        fn = FunctionBuilder(name, CHECK, "i64", "nounwind")
-        gen = Predicates(
-            fn, self.module, self.layout, CostModel(PREDICATE_BUDGET, self.unoptimised)
+    def _add_screen(self, predicates: list[ir.Expr], lines: list[int]) -> None:
+        """Adds `screen` and `suspects`, if the predicates cost more than look-ups in the memo."""
+        groups = group_by_footprint(self.layout, predicates)
+        if is_worth_screening(groups, lines):
+            emit_screen(Emitter(self._add_function("screen", [*CHECK, MEMO]), self.module), groups)
+            gen = Emitter(self._add_function("suspects", [*SUSPECTS, MEMO]), self.module)
+            emit_suspects(gen, groups, self.layout.words)
+
+    # successors
+
+    def add_action(self, i: int, has_memo: bool = False) -> None:
+        """Adds the function `act{i}` for action i of the program."""
+        body = self.program.actions[i].body
+        options = ActionOptions(
+            steps=find_affected(self.program.steps, body),
+            bound=self.program.bound,
+            redundant_filters=self.redundant_filters,
+            has_memo=has_memo,
+            walking=self.walking,
         )
-        rest = []
-        lines = [0] * len(exprs)
-        for k, e in enumerate(exprs):
-            mark = len(fn.body)
-            rest += [] if gen.evaluate_if_short(k, e) else [k]
-            lines[k] = len(fn.body) - mark
-        while rest:
-            k = rest.pop(0)
-            mark = len(fn.body)
-            look = fn.fresh("look")
-            hit = fn.fresh("hit")
-            after = fn.fresh("after")
-            defined = _sharing_condition(exprs, k) if k + 1 in rest else None
-            fn.branch(
-                fn.icmp("ne", fn.bin("and", "%want", (3 if defined else 1) << k), 0), look, after
-            )
-            fn.label(look)
-            if defined:
-                fault = fn.fresh("fault")
-                gen.jump_if_true(apply("not", defined.cond), fault)
-                k = rest.pop(0)
-            gen.jump_if_true(defined.then if defined else exprs[k], hit)
-            fn.jump(after)
-            if defined:
-                fn.label(fault)
-                gen.note(k - 1)
-                fn.jump(after)
-            fn.label(hit)
-            gen.note(k)
-            fn.label(after)
-            lines[k] = len(fn.body) - mark
-        fn.ret(f"i64 {fn.num(fn.bin('and', fn.load(gen.found), '%want'))}")
-        self.functions.append(fn)
-        return lines
+        self._add_statements(f"act{i}", body, options)
 
-    def _touched(self, name: str, exprs: list[Expr]) -> None:
-        """Emits a function whose result has bit k set if two states differ in a variable that
-        expression k reads.
-        """
-        fn = FunctionBuilder(
-            name,
-            [("ptr noalias nocapture readonly", "src"), ("ptr noalias nocapture readonly", "old")],
-            "i64",
-            "nounwind",
-        )
-        found: Any = 0
-        alike: dict[tuple[int, ...], int] = {}
-        for k, e in enumerate(exprs):
-            where = self.layout.mask(reads(e))
-            alike[where] = alike.get(where, 0) | 1 << k
-        different = StateDiff(fn, "%src", "%old", self.layout.words)
-        for where, bits in alike.items():
-            found = fn.bin(
-                "or", found, fn.select(fn.icmp("ne", different.among(where), 0), bits, 0)
-            )
-        fn.ret(f"i64 {fn.num(found)}")
-        self.functions.append(fn)
+    def _add_statements(self, name: str, body: Block, options: ActionOptions) -> None:
+        params = [*ACTION, MEMO] if options.has_memo else ACTION
+        gen = self._make_emitter(self._add_function(name, params, linkage="internal"))
+        ActionEmitter(gen, body, self.sites, options).emit()
 
-    def add_predicates(self, name: str, exprs: list[Expr]) -> None:
-        """Adds a function like `check` for other expressions."""
-        self._check(name, exprs)
+    def _add_initial(self) -> None:
+        """Adds `initial`, which is like `expand` but writes the initial states."""
+        options = ActionOptions(bound=self.program.bound, is_initial=True)
+        self._add_statements("start", self.program.initial, options)
+        fn = self._add_function("initial", EXPAND)
+        totals = self._call_actions(fn, ["start"], has_memo=False, drops_self_loops=False)
+        with _if_buffer_suffices(fn, totals.rows[-1]):
+            merge_into_result(fn, totals.event)
 
-    def _symmetry(self) -> None:
-        src = ("ptr noalias nocapture readonly", "src")
-        for name, extra in (
-            ("refine", [("ptr noalias", "colours"), ("ptr noalias", "sig")]),
-            ("permute", [("ptr noalias", "perm"), ("ptr noalias", "out")]),
-            ("key", [("ptr noalias", "keys")]),
-        ):
-            if name == "key" and not unary(self.program.vars, self.sorts):
-                continue
-            fn = FunctionBuilder(name, [src, *extra], "void", "nounwind")
-            gen = (Signatures if name == "refine" else Symmetry)(
-                fn, self.module, self.layout, self.costs
-            )
-            gen.sizes = self.sorts
-            getattr(gen, name)()
+    def _add_expand_wrapper(self) -> None:
+        """Adds `expand` as a call of `successors` without a memo."""
+        fn = self._add_function("expand", EXPAND)
+        arguments = "ptr %src, ptr %out, i64 %cap, ptr %stats, ptr %result, ptr null"
+        fn.ret("i64 " + fn.emit(f"call i64 @successors({arguments}) noinline"))
+
+    def add_expand(self, has_memo: bool = False) -> None:
+        """Adds the function that calls all actions: `expand`, or with a memo `successors`."""
+        if has_memo:
+            fn = self._add_function("successors", [*EXPAND, MEMO])
+        else:
+            fn = self._add_function("expand", EXPAND)
+        names = [f"act{i}" for i in range(len(self.program.actions))]
+        totals = self._call_actions(fn, names, has_memo, has_memo or self.walking)
+        with _if_buffer_suffices(fn, totals.rows[-1]):
+            if has_memo and names:
+                _store_self_loop_count(fn, totals)
+            if self.walking:
+                _store_walk_statistics(fn, totals)
+            else:
+                _add_search_statistics(fn, totals)
+            merge_into_result(fn, totals.event)
+
+            stuck, moves = fn.fresh_labels("stuck", "moves")
+            fn.branch(fn.is_zero(totals.steps[-1]), stuck, moves)
+            fn.label(stuck)
+            is_terminal = self._make_emitter(fn).condition(self.program.terminal, {})
+            fn.store(fn.zext(is_terminal), "%result", NO_DEADLOCK)
+            fn.label(moves)
+
+    def _call_actions(
+        self, fn: FunctionBuilder, names: list[str], has_memo: bool, drops_self_loops: bool
+    ) -> _Totals:
+        event = fn.alloca(EVENT_WORDS)
+        fn.zero(event, EVENT_WORDS)
+        totals = _Totals(event, rows=[0], steps=[0], cut=[0])
+        for name in names:
+            arguments = f"ptr %src, ptr %out, i64 %cap, i64 {totals.rows[-1]}, ptr {event}"
+            if has_memo:
+                arguments += ", ptr %memo"
+            rows = fn.emit(f"call i64 @{name}({arguments})")
+            totals.rows.append(rows)
+            totals.steps.append(fn.load(event, STEP_COUNT) if drops_self_loops else rows)
+            totals.cut.append(0 if self.program.bound is None else fn.load(event, CUT))
+        return totals
+
+    # symmetry
+
+    def _add_symmetry(self) -> None:
+        functions = [("refine", REFINE, emit_refine), ("permute", PERMUTE, emit_permute)]
+        if has_exact_keys(self.program.vars, self.sorts):
+            functions.append(("key", KEY, emit_key))
+        for name, params, emit_body in functions:
+            fn = self._add_function(name, params, "void")
+            emit_body(Emitter(fn, self.module), self.layout, Identities(self.sorts))
             fn.ret("void")
-            self.functions.append(fn)
 
 
-def _increments(fn: FunctionBuilder, totals: list[Any]) -> list[Any]:
-    return [fn.bin("sub", after, before) for before, after in pairwise(totals)]
+@dataclass
+class _Totals:
+    """The running totals in `expand`: before the first action, and after each."""
+
+    event: str  # the pointer that the actions get as `%event`
+    rows: list[Num]  # successors written
+    steps: list[Num]  # steps within the bound, including dropped self-loops
+    cut: list[Num]  # steps that the bound cut
 
 
-def _sites(p: Program) -> Iterator[ErrorSite]:
-    """The places where a step or an initial value can fault."""
-    for body in (p.initial, *(a.body for a in p.actions), *(s.checks for s in p.steps)):
-        yield from (ErrorSite.of(s) for s in statements(body) if isinstance(s, Check))
+@contextmanager
+def _if_buffer_suffices(fn: FunctionBuilder, rows: Num) -> Iterator[None]:
+    """The code in this context runs only if all rows were stored. Then the function returns `rows`.
 
-
-def _sharing_condition(exprs: list[Expr], k: int) -> If | None:
-    """Expression k + 1, if it is `c and …` and expression k is `not c`: c is then evaluated once
-    for both.
+    Otherwise the caller repeats the call with a larger buffer, so nothing may be counted yet.
     """
-    e = exprs[k + 1] if k + 1 < len(exprs) else None
-    return (
-        e if isinstance(e, If) and e.orelse == FALSE and exprs[k] == apply("not", e.cond) else None
-    )
+    full, fits, done = fn.fresh_labels("full", "fits", "done")
+    fn.branch(fn.icmp("ule", rows, "%cap"), fits, full)
+    fn.label(fits)
+    yield
+    fn.jump(done)
+    fn.label(full)
+    fn.label(done)
+    fn.ret(f"i64 {format_num(rows)}")
+
+
+def _split_by_action(fn: FunctionBuilder, totals: list[Num]) -> list[Num]:
+    return [fn.sub(after, before) for before, after in pairwise(totals)]
+
+
+def _store_self_loop_count(fn: FunctionBuilder, totals: _Totals) -> None:
+    """Writes the number of dropped self-loops to word 0 of the memo, if there is one."""
+    with_memo, done = fn.fresh_labels("idle", "counted")
+    fn.branch(fn.emit("icmp ne ptr %memo, null"), with_memo, done)
+    fn.label(with_memo)
+    fn.store(fn.sub(totals.steps[-1], totals.rows[-1]), "%memo")
+    fn.label(done)
+
+
+def _add_search_statistics(fn: FunctionBuilder, totals: _Totals) -> None:
+    """Adds the transitions of each action to `%stats`."""
+    steps = _split_by_action(fn, totals.steps)
+    cut = _split_by_action(fn, totals.cut)
+    for i in range(len(steps)):
+        fn.store(fn.add(fn.load("%stats", i), fn.add(steps[i], cut[i])), "%stats", i)
+
+
+def _store_walk_statistics(fn: FunctionBuilder, totals: _Totals) -> None:
+    """Sets `%stats` for each action: its successors in the low half, its self-loops in the high."""
+    has_steps = fn.is_nonzero(totals.steps[-1])  # a state with a self-loop is not a deadlock
+    fn.store(fn.zext(has_steps), "%result", NO_DEADLOCK)
+    steps = _split_by_action(fn, totals.steps)
+    rows = _split_by_action(fn, totals.rows)
+    for i in range(len(steps)):
+        fn.store(fn.or_(rows[i], fn.shl(fn.sub(steps[i], rows[i]), 32)), "%stats", i)
+
+
+def _find_sites(program: Program) -> Iterator[ErrorSite]:
+    """The locations where a step or an initial value can have an evaluation error."""
+    bodies = [program.initial]
+    bodies += [action.body for action in program.actions]
+    bodies += [step.checks for step in program.steps]
+    for body in bodies:
+        yield from (ErrorSite.of(s) for s in statements(body) if isinstance(s, ir.Check))
 
 
 def compile_program(
     program: Program,
     symmetry: bool,
-    extra: dict[str, list[Expr]] | None = None,
+    extra: dict[str, list[ir.Expr]] | None = None,
     shortcuts: Shortcuts = ALL,
     places: StateLayout | None = None,
     seconds: float = 0.0,
 ) -> MachineCode:
-    """Machine code for a program.
+    """Compiles a program to machine code. Raises TooWide.
 
-    `seconds`: its expected running time, if known.  Raises TooWide.
+    `seconds` is its expected running time, which decides whether optimisation pays off. See
+    `generate_ir` for the other arguments.
     """
-    recipe, modules = generate_ir(program, symmetry, extra, shortcuts, places, unoptimised=True)
-    drafted = recipe.skips_optimisation(seconds)
 
-    def write() -> list[str]:
+    def generate_for_optimisation() -> list[str]:
         return generate_ir(program, symmetry, extra, shortcuts, places)[1]
 
-    texts = modules if drafted else write()
-    return recipe.compiled(
-        [load_module(ir, drafted, name) for ir, name in zip(texts, recipe.modules, strict=True)],
-        write,
-    )
+    recipe, modules = generate_ir(program, symmetry, extra, shortcuts, places, unoptimised=True)
+    unoptimised = recipe.skips_optimisation(seconds)
+    if not unoptimised:
+        modules = generate_for_optimisation()
+    named = zip(modules, recipe.modules, strict=True)
+    loaded = [load_module(text, unoptimised, name) for text, name in named]
+    return recipe.compiled(loaded, generate_for_optimisation)
 
 
 def generate_ir(
     program: Program,
     symmetry: bool,
-    extra: dict[str, list[Expr]] | None = None,
+    extra: dict[str, list[ir.Expr]] | None = None,
     shortcuts: Shortcuts = ALL,
     places: StateLayout | None = None,
     walking: bool = False,
     unoptimised: bool = False,
 ) -> tuple[Recipe, list[str]]:
-    """The modules of a program as LLVM IR.  `extra`: more functions like `check`, by name;
-    `places`: a state layout to use instead of the default; `draft`: the modules will not be
-    optimised.  Raises TooWide.
+    """Generates the modules of a program as LLVM IR, with their recipe. Raises TooWide.
 
-    `walking`: for random walks.  `expand` leaves out successors that equal their source, and sets
-    the statistics of each action instead of adding to them: the lower 32 bits count its successors,
-    the upper ones those that were left out.
+    symmetry: also generate the functions for canonical forms.
+    extra: further functions like `check`: the predicates of each, by its name.
+    shortcuts: the optimisations to apply.
+    places: a state layout to use instead of the default.
+    walking: for random walks. `expand` drops self-loops, and overwrites the statistics.
+    unoptimised: LLVM will not optimise the modules, so less is unrolled and nothing is memoised.
     """
-    compiler = ProgramCompiler(program, symmetry, shortcuts, places, unoptimised)
-    compiler.walking = walking
-    for name, exprs in (extra or {}).items():
-        compiler.add_predicates(name, exprs)
+    extra = extra or {}
+    compiler = ProgramCompiler(program, symmetry, shortcuts, places, unoptimised, walking)
+    for name, predicates in extra.items():
+        compiler.add_check(name, predicates)
     modules = compiler.build()
-    sites = sorted(compiler.sites, key=lambda s: compiler.sites[s])
-    sorts = tuple(compiler.sorts.values())
-    functions = ("initial", *IMPROVED, *(extra or {}))
-    lines = sum(ir.count("\n") for ir in modules)
     recipe = Recipe(
-        compiler.layout,
-        sites,
-        sorts,
-        functions,
-        tuple(map(hash_module, modules)),
-        lines,
-        unoptimised,
+        layout=compiler.layout,
+        sites=list(compiler.sites),
+        sorts=tuple(compiler.sorts.values()),
+        functions=("initial", *IMPROVED, *extra),
+        modules=tuple(map(hash_module, modules)),
+        lines=sum(text.count("\n") for text in modules),
+        unoptimised=unoptimised,
     )
     return recipe, modules
-
-
-__all__ = ["ProgramCompiler", "compile_program", "generate_ir"]

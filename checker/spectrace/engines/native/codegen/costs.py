@@ -1,61 +1,61 @@
-"""Estimates of code size, in nodes after unrolling, and the budgets that decide what is
-unrolled.
-"""
+"""Estimates of code size, in nodes after unrolling, and the budgets for unrolling."""
 
 from __future__ import annotations
 
-from typing import Any
+from collections.abc import Iterable
 
 from spectrace.core.lower.layout import MASK_BITS, is_mask, layout
+from spectrace.core.lower.program import StepCheck
 from spectrace.core.typed import ir, types
+from spectrace.engines.native.codegen.operands import element_type
 
 # The most nodes after unrolling, for each:
-EXPR_BUDGET = 300  # quantifier in an action, whose code is repeated at each end of the action
+EXPR_BUDGET = 300  # quantifier in an action, whose code is repeated for each path of the action
 QUORUM_BUDGET = 1500  # quantifier over constant sets
 PREDICATE_BUDGET = 4000  # quantifier in a predicate, whose code is not repeated
 ACTION_BUDGET = 4000  # action
 
-# fraction of the budgets for unoptimised code, which then runs no slower and compiles in 2/3 of the
-# time
-DRAFT_SHARE = 0.1
+# The fraction of the budgets for unoptimised code, which then runs no slower and compiles in two
+# thirds of the time.
+UNOPTIMISED_SHARE = 0.1
 
-STEP_BUDGET = 250  # most nodes of step properties that are inlined at each end of an action
+STEP_BUDGET = 250  # the most nodes of step properties that are inlined into each path of an action
 
 
 class CostModel:
-    """The cost of expressions and statements, memoised.  draft: the code will not be optimised."""
+    """Call it with an expression or a statement to get its cost. The results are memoised."""
 
     def __init__(self, budget: int = EXPR_BUDGET, unoptimised: bool = False) -> None:
         self.budget = budget
         self.unoptimised = unoptimised
-        self._known: dict[int, tuple[Any, int]] = {}
+        # By id(); each entry holds its node, so that the id stays valid.
+        self._cache: dict[int, tuple[ir.Expr | ir.Stmt, int]] = {}
 
-    def __call__(self, e: Any) -> int:
-        if id(e) not in self._known:
-            self._known[id(e)] = (e, self._cost(e))
-        return self._known[id(e)][1]
+    def __call__(self, node: ir.Expr | ir.Stmt) -> int:
+        if id(node) not in self._cache:
+            self._cache[id(node)] = (node, self._estimate(node))
+        return self._cache[id(node)][1]
 
-    def _cost(self, e: Any) -> int:
+    def _estimate(self, e: ir.Expr | ir.Stmt) -> int:
         match e:
             case ir.Const() | ir.Local():
                 return 0
             case ir.Read():
                 return 1
             case ir.Apply():
-                return sum(map(self, e.args)) + self._operator_cost(e)
+                return sum(map(self, e.args)) + _estimate_operator(e)
             case ir.If():
                 return 1 + self(e.cond) + self(e.then) + self(e.orelse)
             case ir.Quant():
-                return self(e.domain) + self.loop(e.domain, 1 + self(e.body), self.budget)
+                return self(e.domain) + self.estimate_loop(e.domain, 1 + self(e.body), self.budget)
             case ir.SetOf() | ir.Fold():
-                return self(e.domain) + self.loop(
-                    e.domain, 3 + self(e.where) + self(e.body), self.budget
-                )
+                body_cost = 3 + self(e.where) + self(e.body)
+                return self(e.domain) + self.estimate_loop(e.domain, body_cost, self.budget)
             case ir.Mapping():
                 assert isinstance(e.type, types.MapOf)
-                n = types.card(e.type.key)
-                each = 2 + self(e.body)
-                return n * each if n * each <= self.budget else 8 + each
+                body_cost = 2 + self(e.body)
+                unrolled = types.card(e.type.key) * body_cost
+                return unrolled if unrolled <= self.budget else 8 + body_cost
             case ir.Let():
                 return self(e.value) + self(e.body)
             case ir.Fit():
@@ -65,45 +65,46 @@ class CostModel:
             case ir.LetStmt():
                 return self(e.value)
             case ir.Assign():
-                return 4 + self(e.value) + sum(self(p) for p in e.path if isinstance(p, ir.Expr))
+                return 4 + self(e.value) + sum(self(i) for i in e.path if isinstance(i, ir.Expr))
             case ir.IfStmt():
                 return 2 + self(e.cond) + sum(map(self, e.then)) + sum(map(self, e.orelse))
             case ir.ForAll():
-                return self.loop(e.domain, 2 + sum(map(self, e.body)), self.budget)
+                return self.estimate_loop(e.domain, 2 + sum(map(self, e.body)), self.budget)
             case ir.Choose():
                 return 2 + self(e.domain)
         raise AssertionError(e)
 
-    def _operator_cost(self, e: ir.Apply) -> int:
-        # too large to build as a value, but a loop can iterate over it
-        if e.op == "all" and types.card(e.attr) > MASK_BITS:
-            return 2
-        if layout(e.type).wide:
-            return 8 + layout(e.type).words
-        return 12 if any(layout(a.type).kind == "counted" for a in e.args) else 2
+    def estimate_loop(self, domain: ir.Expr, body_cost: int, budget: int) -> int:
+        """The cost of a loop, which is unrolled if that fits the budget."""
+        if self.should_unroll(domain, body_cost, budget):
+            return _count_copies(domain) * body_cost
+        return 10 + body_cost
 
-    def loop(self, domain: ir.Expr, each: int, budget: int) -> int:
-        """The cost of a loop whose body costs `each`; it is unrolled if that fits the budget."""
-        return self.times(domain) * each if self.unrolls(domain, each, budget) else 10 + each
-
-    def unrolls(self, domain: ir.Expr, each: int, budget: float) -> bool:
-        budget *= DRAFT_SHARE if self.unoptimised else 1
+    def should_unroll(self, domain: ir.Expr, body_cost: int, budget: float) -> bool:
+        if self.unoptimised:
+            budget *= UNOPTIMISED_SHARE
         if (isinstance(domain, ir.Apply) and domain.op == "all") or isinstance(domain, ir.Const):
-            return self.times(domain) * max(1, each) <= budget
-        assert isinstance(domain.type, types.Set | types.BagOf)
-        return (
-            isinstance(domain.type, types.Set)
-            and self.times(domain) * (each + 2) <= budget
-            and is_mask(domain.type)
-        )
-
-    def times(self, domain: ir.Expr) -> int:
-        """The copies of the body in an unrolled loop."""
-        if isinstance(domain, ir.Const):
-            return len(domain.value)
-        return types.card(domain.type.elem)  # type: ignore[attr-defined]
+            return _count_copies(domain) * max(1, body_cost) <= budget
+        if isinstance(domain.type, types.BagOf):
+            return False
+        return _count_copies(domain) * (body_cost + 2) <= budget and is_mask(domain.type)
 
 
-def estimate_step_property_cost(steps: Any, costs: CostModel) -> int:
+def _estimate_operator(e: ir.Apply) -> int:
+    if e.op == "all" and types.card(e.attr) > MASK_BITS:
+        return 2  # too large to build as a value, but a loop can iterate over it
+    if layout(e.type).wide:
+        return 8 + layout(e.type).words
+    return 12 if any(layout(arg.type).kind == "counted" for arg in e.args) else 2
+
+
+def _count_copies(domain: ir.Expr) -> int:
+    """The number of copies of the body in an unrolled loop."""
+    if isinstance(domain, ir.Const):
+        return len(domain.value)
+    return types.card(element_type(domain.type))
+
+
+def estimate_step_property_cost(steps: Iterable[StepCheck], costs: CostModel) -> int:
     """The cost of all step properties."""
-    return sum(costs(p.expr) + sum(costs(c.cond) for c in p.checks) for p in steps)
+    return sum(costs(step.expr) + sum(costs(check.cond) for check in step.checks) for step in steps)

@@ -1,44 +1,42 @@
-"""In which bits do two states differ?"""
+"""Finds the bits in which two states differ."""
 
 from __future__ import annotations
 
+from functools import partial
 from itertools import groupby
 
 from spectrace.engines.native.codegen.emit import UNROLLED_WORDS, FunctionBuilder, Num, signed
 
 
 class StateDiff:
-    """Generates code that compares two states.  Short states are compared up front, when this
-    object is created; the words of long ones on demand.
+    """Emits comparisons of two states.
+
+    Short states are compared when this object is created; the words of long ones on demand.
     """
 
     def __init__(self, fn: FunctionBuilder, a: str, b: str, words: int) -> None:
-        self.fn = fn
-        self.a = a
-        self.b = b
-        self.known = [fn.differ(a, b, w) for w in range(words)] if words <= UNROLLED_WORDS else []
+        self._fn = fn
+        self._a = a
+        self._b = b
+        self._differences: list[Num] = []
+        if words <= UNROLLED_WORDS:
+            self._differences = [fn.xor_words(a, b, i) for i in range(words)]
 
-    def among(self, masks: tuple[int, ...]) -> Num:
+    def within(self, masks: tuple[int, ...]) -> Num:
         """0 if the states are equal in the bits of `masks`, which has one mask for each word."""
-        found: Num = 0
-        for mask, alike in groupby(range(len(masks)), lambda w: signed(masks[w])):
-            first, *more = alike
+        fn = self._fn
+        result: Num = 0
+        start = 0
+        for mask, run in groupby(map(signed, masks)):
+            stop = start + len(list(run))
             if mask:
-                words = self.fn.total(
-                    "or",
-                    first + len(more) + 1,
-                    lambda w: self.fn.bin("and", self._word(w), mask),
-                    first,
-                )  # noqa: B023
-                found = self.fn.bin("or", found, words)
-        return found
+                result = fn.or_(
+                    result, fn.fold_words("or", stop, partial(self._compare, mask), start)
+                )
+            start = stop
+        return result
 
-    def _word(self, w: Num) -> Num:
-        return (
-            self.known[w]
-            if self.known and isinstance(w, int)
-            else self.fn.differ(self.a, self.b, w)
-        )
-
-
-__all__ = ["StateDiff"]
+    def _compare(self, mask: int, index: Num) -> Num:
+        if self._differences and isinstance(index, int):
+            return self._fn.and_(self._differences[index], mask)
+        return self._fn.and_(self._fn.xor_words(self._a, self._b, index), mask)

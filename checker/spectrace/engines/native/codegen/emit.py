@@ -1,8 +1,9 @@
-"""LLVM IR as text: one function under construction, with constants folded as they are written.
+"""Builds the text of one LLVM function, and folds constants on the way.
 
 An operand is a Python int (a constant), a Python bool (an i1 constant), or a string (the name of an
-SSA value).  Numbers have 64 bits by default.  Constants are equal if their low bits are: 2^64 - 1
-and -1 are the same.
+SSA value). Numbers have 64 bits by default. Constants are equal if their low bits are: 2^64 - 1 and
+-1 are the same.
+
 Invariant: after a terminator (jump, branch, return) the next line is a label.
 """
 
@@ -12,10 +13,11 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 UNROLLED_WORDS = 16  # more words are handled in a loop
+INLINE_WORDS = 8  # more words are copied by memcpy, or cleared by memset
 
-HALF = 1 << 63  # signed 64-bit numbers are less than this
-Num = int | str
-Bit = bool | str
+SIGN_BIT = 1 << 63
+Num = int | str  # an integer operand
+Bit = bool | str  # an i1 operand
 
 
 def ones(bits: int) -> int:
@@ -24,12 +26,23 @@ def ones(bits: int) -> int:
 
 def signed(x: int, bits: int = 64) -> int:
     """The signed number with these low bits: the normal form of a constant."""
-    if -HALF <= x < HALF and bits == 64:
+    if -SIGN_BIT <= x < SIGN_BIT and bits == 64:
         return x
     top = 1 << (bits - 1)
     return ((x + top) & (2 * top - 1)) - top
 
 
+def format_num(x: Num, bits: int = 64) -> str:
+    return str(signed(x, bits)) if isinstance(x, int) else x
+
+
+def format_bit(x: Bit) -> str:
+    if isinstance(x, bool):
+        return "true" if x else "false"
+    return x
+
+
+# Each entry computes an instruction on the constants a and b, which have n bits.
 _FOLD: dict[str, Callable[[int, int, int], int]] = {
     "add": lambda a, b, _: a + b,
     "sub": lambda a, b, _: a - b,
@@ -50,72 +63,87 @@ _COMPARE: dict[str, Callable[[int, int, int], bool]] = {
     "ult": lambda a, b, n: a & ones(n) < b & ones(n),
     "ule": lambda a, b, n: a & ones(n) <= b & ones(n),
 }
-_NEUTRAL_RIGHT = {
-    ("add", 0),
-    ("sub", 0),
-    ("mul", 1),
-    ("or", 0),
-    ("xor", 0),
-    ("shl", 0),
-    ("lshr", 0),
-    ("udiv", 1),
-    ("and", -1),
+_RIGHT_IDENTITY = {
+    "add": 0,
+    "sub": 0,
+    "mul": 1,
+    "and": -1,
+    "or": 0,
+    "xor": 0,
+    "shl": 0,
+    "lshr": 0,
+    "udiv": 1,
 }
 
 
 class FunctionBuilder:
-    """One LLVM function.  params: (type, name) pairs; ret: the return type."""
+    """One LLVM function under construction. `params` are (type, name) pairs."""
 
     def __init__(
         self,
         name: str,
         params: list[tuple[str, str]],
-        ret: str,
+        returns: str,
         attributes: str = "",
         linkage: str = "",
     ) -> None:
-        ps = ", ".join(f"{t} %{n}" for t, n in params)
-        self.head = f"define {linkage} {ret} @{name}({ps}) {attributes} {{".replace("  ", " ")
         self.name = name
-        self.returns = ret
-        self.entry: list[str] = []
+        self.returns = returns
+        declared = ", ".join(f"{type_} %{param}" for type_, param in params)
+        head = f"define {linkage} {returns} @{name}({declared}) {attributes} {{"
+        self._head = head.replace("  ", " ")
+        self._allocas: list[str] = []
         self.body: list[str] = []
-        self.count = 0
-        self.open = True
+        self._names = 0  # values and labels named so far
+        self._in_block = True  # False after a terminator
 
     def text(self) -> str:
-        return "\n".join(
-            [self.head, "entry:", *self.entry, "  br label %start", "start:", *self.body, "}"]
-        )
+        entry = ["entry:", *self._allocas, "  br label %start"]
+        return "\n".join([self._head, *entry, "start:", *self.body, "}"])
 
-    # values
-
-    def new(self, text: str) -> str:
-        """A new SSA value."""
-        assert self.open, text
-        self.count += 1
-        name = f"%t{self.count}"
-        self.body.append(f"  {name} = {text}")
+    def emit(self, instruction: str) -> str:
+        """Appends an instruction, and returns the name of its result."""
+        assert self._in_block, instruction
+        self._names += 1
+        name = f"%t{self._names}"
+        self.body.append(f"  {name} = {instruction}")
         return name
 
-    def line(self, text: str) -> None:
-        assert self.open, text
-        self.body.append("  " + text)
+    # BEGIN OLD
+    new = emit
+    # END OLD
+
+    def emit_void(self, instruction: str) -> None:
+        """Appends an instruction without a result."""
+        assert self._in_block, instruction
+        self.body.append("  " + instruction)
+
+    def mark(self) -> int:
+        """The current position in the body, for code that may be taken back."""
+        return len(self.body)
+
+    def lines_since(self, mark: int) -> int:
+        return len(self.body) - mark
+
+    def roll_back(self, mark: int) -> None:
+        """Removes the code after `mark`."""
+        del self.body[mark:]
+
+    # integers
 
     def bin(self, op: str, a: Num, b: Num, bits: int = 64) -> Num:
-        """An operation on two numbers of `bits` bits."""
-        # the common case: nothing to simplify
-        if isinstance(a, str) and (isinstance(b, str) or (1 < b < HALF and bits == 64)):
-            return self.new(f"{op} i{bits} {a}, {b}")
+        """A binary instruction on numbers of `bits` bits."""
+        if isinstance(a, str) and (isinstance(b, str) or (1 < b < SIGN_BIT and bits == 64)):
+            return self.emit(f"{op} i{bits} {a}, {b}")  # the common case: nothing to simplify
         if isinstance(a, int):
             a = signed(a, bits)
         if isinstance(b, int):
             b = signed(b, bits)
             if isinstance(a, int):
                 return signed(_FOLD[op](a, b, bits), bits)
-            if (op, b) in _NEUTRAL_RIGHT:
+            if b == _RIGHT_IDENTITY.get(op):
                 return a
-        if isinstance(a, int) and op in ("add", "or", "xor") and a == 0:
+        if op in ("add", "or", "xor") and a == 0:
             return b
         if op in ("mul", "and") and 0 in (a, b):
             return 0
@@ -123,254 +151,296 @@ class FunctionBuilder:
             return 0
         if op in ("shl", "lshr") and a == 0:
             return 0
-        return self.new(f"{op} i{bits} {a}, {b}")
+        return self.emit(f"{op} i{bits} {a}, {b}")
 
-    def num(self, x: Num, bits: int = 64) -> str:
-        return str(signed(x, bits)) if isinstance(x, int) else x
+    def add(self, a: Num, b: Num, bits: int = 64) -> Num:
+        return self.bin("add", a, b, bits)
 
-    def bit(self, x: Bit) -> str:
-        return ("true" if x else "false") if isinstance(x, bool) else x
+    def sub(self, a: Num, b: Num, bits: int = 64) -> Num:
+        return self.bin("sub", a, b, bits)
 
-    def icmp(self, how: str, a: Num, b: Num, bits: int = 64) -> Bit:
-        if isinstance(a, int) and isinstance(b, int):
-            return _COMPARE[how](signed(a, bits), signed(b, bits), bits)
-        return self.new(f"icmp {how} i{bits} {self.num(a, bits)}, {self.num(b, bits)}")
+    def mul(self, a: Num, b: Num, bits: int = 64) -> Num:
+        return self.bin("mul", a, b, bits)
 
-    def resized(self, x: Num, bits: int, to: int, sign: bool = True) -> Num:
-        """A number of `bits` bits truncated or extended to `to` bits, by its sign or, without
-        `sign`, by zeros.
-        """
+    def and_(self, a: Num, b: Num) -> Num:
+        return self.bin("and", a, b)
+
+    def or_(self, a: Num, b: Num, bits: int = 64) -> Num:
+        return self.bin("or", a, b, bits)
+
+    def xor(self, a: Num, b: Num, bits: int = 64) -> Num:
+        return self.bin("xor", a, b, bits)
+
+    def invert(self, a: Num) -> Num:
+        return self.bin("xor", a, -1)
+
+    def shl(self, a: Num, b: Num, bits: int = 64) -> Num:
+        return self.bin("shl", a, b, bits)
+
+    def lshr(self, a: Num, b: Num, bits: int = 64) -> Num:
+        return self.bin("lshr", a, b, bits)
+
+    def bit_field(self, word: Num, shift: Num, bits: int) -> Num:
+        """The `bits` bits of a word from bit `shift` on."""
+        return self.bin("and", self.bin("lshr", word, shift), ones(bits))
+
+    def join(self, fields: list[tuple[Num, Num]]) -> Num:
+        """A word that is made of bit fields, given as (value, shift)."""
+        word: Num = 0
+        for value, shift in fields:
+            word = self.or_(word, self.shl(value, shift))
+        return word
+
+    def resize(self, x: Num, bits: int, to: int, sign: bool = True) -> Num:
+        """Truncates or extends a number from `bits` to `to` bits; without `sign`, by zeros."""
         if isinstance(x, int):
             return signed(signed(x, bits) if sign else x & ones(bits), to)
         if bits == to:
             return x
-        return self.new(
-            f"{'trunc' if to < bits else 'sext' if sign else 'zext'} i{bits} {x} to i{to}"
-        )
+        if to < bits:
+            return self.emit(f"trunc i{bits} {x} to i{to}")
+        return self.emit(f"{'sext' if sign else 'zext'} i{bits} {x} to i{to}")
+
+    def zext(self, a: Bit, bits: int = 64) -> Num:
+        return int(a) if isinstance(a, bool) else self.emit(f"zext i1 {a} to i{bits}")
+
+    def select(self, condition: Bit, a: Num, b: Num, bits: int = 64) -> Num:
+        if isinstance(condition, bool):
+            return a if condition else b
+        if a == b:
+            return a
+        operands = f"i{bits} {format_num(a, bits)}, i{bits} {format_num(b, bits)}"
+        return self.emit(f"select i1 {condition}, {operands}")
+
+    def popcount(self, a: Num) -> Num:
+        if isinstance(a, int):
+            return (a & ones(64)).bit_count()
+        return self.emit(f"call i64 @llvm.ctpop.i64(i64 {a})")
+
+    def trailing_zeros(self, a: Num) -> Num:
+        assert isinstance(a, str)
+        return self.emit(f"call i64 @llvm.cttz.i64(i64 {a}, i1 true)")
+
+    def pext(self, a: Num, mask: Num) -> Num:
+        """The bits of `a` at the ones of the mask, moved together (needs BMI2)."""
+        operands = f"i64 {format_num(a)}, i64 {format_num(mask)}"
+        return self.emit(f"call i64 @llvm.x86.bmi.pext.64({operands})")
+
+    def pdep(self, a: Num, mask: int) -> Num:
+        """The lowest bits of `a`, moved to the ones of the mask (needs BMI2)."""
+        return self.emit(f"call i64 @llvm.x86.bmi.pdep.64(i64 {format_num(a)}, i64 {signed(mask)})")
+
+    # conditions: values of type i1
+
+    def icmp(self, predicate: str, a: Num, b: Num, bits: int = 64) -> Bit:
+        if isinstance(a, int) and isinstance(b, int):
+            return _COMPARE[predicate](signed(a, bits), signed(b, bits), bits)
+        return self.emit(f"icmp {predicate} i{bits} {format_num(a, bits)}, {format_num(b, bits)}")
+
+    def is_zero(self, a: Num) -> Bit:
+        return self.icmp("eq", a, 0)
+
+    def is_nonzero(self, a: Num) -> Bit:
+        return self.icmp("ne", a, 0)
 
     def not1(self, a: Bit) -> Bit:
-        return not a if isinstance(a, bool) else self.new(f"xor i1 {a}, true")
+        return not a if isinstance(a, bool) else self.emit(f"xor i1 {a}, true")
 
     def and1(self, a: Bit, b: Bit) -> Bit:
         if isinstance(a, bool):
             return b if a else False
         if isinstance(b, bool):
             return a if b else False
-        return self.new(f"and i1 {a}, {b}")
+        return self.emit(f"and i1 {a}, {b}")
 
     def or1(self, a: Bit, b: Bit) -> Bit:
-        return (
-            self.not1(self.and1(self.not1(a), self.not1(b)))
-            if isinstance(a, bool) or isinstance(b, bool)
-            else self.new(f"or i1 {a}, {b}")
-        )
+        if isinstance(a, bool) or isinstance(b, bool):
+            return self.not1(self.and1(self.not1(a), self.not1(b)))
+        return self.emit(f"or i1 {a}, {b}")
 
-    def likely(self, c: Bit) -> Bit:
-        """A condition that is nearly always true."""
-        return self.new(f"call i1 @llvm.expect.i1(i1 {self.bit(c)}, i1 true)")
+    def xor1(self, a: Bit, b: Bit) -> Bit:
+        if isinstance(a, bool):
+            return self.not1(b) if a else b
+        return self.emit(f"xor i1 {a}, {format_bit(b)}")
 
-    def zext(self, a: Bit, bits: int = 64) -> Num:
-        return int(a) if isinstance(a, bool) else self.new(f"zext i1 {a} to i{bits}")
+    def select1(self, condition: Bit, a: Bit, b: Bit) -> Bit:
+        if isinstance(condition, bool):
+            return a if condition else b
+        return self.emit(f"select i1 {condition}, i1 {format_bit(a)}, i1 {format_bit(b)}")
 
-    def select(self, c: Bit, a: Num, b: Num, bits: int = 64) -> Num:
-        if isinstance(c, bool):
-            return a if c else b
-        return (
-            a
-            if a == b
-            else self.new(
-                f"select i1 {c}, i{bits} {self.num(a, bits)}, i{bits} {self.num(b, bits)}"
-            )
-        )
-
-    def select1(self, c: Bit, a: Bit, b: Bit) -> Bit:
-        if isinstance(c, bool):
-            return a if c else b
-        return self.new(f"select i1 {c}, i1 {self.bit(a)}, i1 {self.bit(b)}")
-
-    def popcount(self, a: Num) -> Num:
-        return (
-            (a & ones(64)).bit_count()
-            if isinstance(a, int)
-            else self.new(f"call i64 @llvm.ctpop.i64(i64 {a})")
-        )
-
-    def trailing_zeros(self, a: Num) -> Num:
-        assert isinstance(a, str)
-        return self.new(f"call i64 @llvm.cttz.i64(i64 {a}, i1 true)")
-
-    def extract(self, a: Num, mask: Num) -> Num:
-        """The bits of `a` at the ones of the mask, moved together (needs BMI2)."""
-        return self.new(f"call i64 @llvm.x86.bmi.pext.64(i64 {self.num(a)}, i64 {self.num(mask)})")
-
-    def deposit(self, a: Num, mask: int) -> Num:
-        """The lowest bits of `a`, moved to the ones of the mask (needs BMI2)."""
-        return self.new(f"call i64 @llvm.x86.bmi.pdep.64(i64 {self.num(a)}, i64 {signed(mask)})")
+    def likely(self, condition: Bit) -> Bit:
+        """Tells LLVM that a condition is nearly always true."""
+        return self.emit(f"call i1 @llvm.expect.i1(i1 {format_bit(condition)}, i1 true)")
 
     # memory: pointers to i64 words
 
     def alloca(self, words: int = 1) -> str:
         """Words on the stack, allocated once per call of the function."""
-        self.count += 1
-        name = f"%a{self.count}"
-        self.entry.append(f"  {name} = alloca [{max(1, words)} x i64], align 8")
+        self._names += 1
+        name = f"%a{self._names}"
+        self._allocas.append(f"  {name} = alloca [{max(1, words)} x i64], align 8")
         return name
+
+    def variable(self, initial: Num) -> str:
+        """A word on the stack with this initial value."""
+        ptr = self.alloca()
+        self.store(initial, ptr)
+        return ptr
 
     def word(self, ptr: str, index: Num) -> str:
         """The address of a word."""
-        return (
-            ptr
-            if index == 0
-            else self.new(f"getelementptr inbounds i64, ptr {ptr}, i64 {self.num(index)}")
-        )
+        if index == 0:
+            return ptr
+        return self.emit(f"getelementptr inbounds i64, ptr {ptr}, i64 {format_num(index)}")
 
     def load(self, ptr: str, index: Num = 0, bits: int = 64) -> str:
-        return self.new(f"load i{bits}, ptr {self.word(ptr, index)}, align 8")
+        return self.emit(f"load i{bits}, ptr {self.word(ptr, index)}, align 8")
 
     def store(self, value: Num, ptr: str, index: Num = 0, bits: int = 64) -> None:
-        self.line(f"store i{bits} {self.num(value, bits)}, ptr {self.word(ptr, index)}, align 8")
+        address = self.word(ptr, index)
+        self.emit_void(f"store i{bits} {format_num(value, bits)}, ptr {address}, align 8")
 
-    def copy(self, to: str, source: str, words: int, singly: int = 8) -> None:
-        """Copies words that do not overlap; up to `singly` one by one, so that LLVM knows their
-        values.
-        """
-        if words <= singly:
-            for v, i in [(self.load(source, i), i) for i in range(words)]:
-                self.store(v, to, i)
+    def increment(self, ptr: str, index: Num = 0, by: Num = 1) -> None:
+        self.store(self.add(self.load(ptr, index), by), ptr, index)
+
+    def copy(self, to: str, source: str, words: int, inline_words: int = INLINE_WORDS) -> None:
+        """Copies words that do not overlap: a few one by one, so that LLVM knows their values."""
+        if words <= inline_words:
+            values = [self.load(source, i) for i in range(words)]
+            for i, value in enumerate(values):
+                self.store(value, to, i)
         else:
-            self.line(
-                f"call void @llvm.memcpy.p0.p0.i64(ptr align 8 {to}, ptr align 8 {source}, "
-                f"i64 {8 * words}, i1 false)"
-            )
+            arguments = f"ptr align 8 {to}, ptr align 8 {source}, i64 {8 * words}, i1 false"
+            self.emit_void(f"call void @llvm.memcpy.p0.p0.i64({arguments})")
 
     def zero(self, to: str, words: int) -> None:
-        if words <= 8:
+        if words <= INLINE_WORDS:
             for i in range(words):
                 self.store(0, to, i)
         else:
-            self.line(
-                f"call void @llvm.memset.p0.i64(ptr align 8 {to}, i8 0, i64 {8 * words}, i1 false)"
-            )
+            arguments = f"ptr align 8 {to}, i8 0, i64 {8 * words}, i1 false"
+            self.emit_void(f"call void @llvm.memset.p0.i64({arguments})")
 
-    def each_word(self, words: int, start: int = 0) -> Iterator[Num]:
-        """Yields the indices from `start` to `words`: as constants, or as one loop variable if
-        there are many.
-        """
-        if words - start <= UNROLLED_WORDS:
-            yield from range(start, words)
-            return
-        with self.loop(words, start) as (i, _, _):
-            yield i
+    def xor_words(self, a: str, b: str, index: Num) -> Num:
+        """The bits in which the word with this index differs between two addresses."""
+        return self.xor(self.load(a, index), self.load(b, index))
 
-    def total(self, op: str, words: int, value: Callable[[Num], Num], start: int = 0) -> Num:
-        """Folds `value(i)` over the indices from `start` to `words` with an operation whose
-        identity is 0.
-        """
-        if words - start <= UNROLLED_WORDS:
-            out: Num = 0
-            for i in range(start, words):
-                out = self.bin(op, out, value(i))
-            return out
-        found = self.alloca()
-        self.store(0, found)
-        for word in self.each_word(words, start):
-            self.store(self.bin(op, self.load(found), value(word)), found)
-        return self.load(found)
+    # control flow
 
-    def differ(self, a: str, b: str, word: Num) -> Num:
-        """The bits in which the word of this index differs between the addresses `a` and `b`."""
-        return self.bin("xor", self.load(a, word), self.load(b, word))
+    def fresh(self, prefix: str) -> str:
+        """A new label."""
+        self._names += 1
+        return f"{prefix}{self._names}"
 
-    # control
-
-    def fresh(self, base: str = "L") -> str:
-        self.count += 1
-        return f"{base}{self.count}"
+    def fresh_labels(self, *prefixes: str) -> list[str]:
+        return [self.fresh(prefix) for prefix in prefixes]
 
     def label(self, name: str) -> None:
-        """Starts a block; the one before continues here unless it has a terminator."""
-        if self.open:
-            self.line(f"br label %{name}")
+        """Starts a block. The previous one falls through to it, unless it has a terminator."""
+        if self._in_block:
+            self.emit_void(f"br label %{name}")
         self.body.append(f"{name}:")
-        self.open = True
+        self._in_block = True
 
     def jump(self, target: str) -> None:
-        if self.open:
-            self.line(f"br label %{target}")
-            self.open = False
+        if self._in_block:
+            self.emit_void(f"br label %{target}")
+            self._in_block = False
 
-    def branch(self, c: Bit, yes: str, no: str) -> None:
-        if isinstance(c, bool):
-            self.jump(yes if c else no)
+    def branch(self, condition: Bit, yes: str, no: str) -> None:
+        if isinstance(condition, bool):
+            self.jump(yes if condition else no)
         else:
-            self.line(f"br i1 {c}, label %{yes}, label %{no}")
-            self.open = False
+            self.emit_void(f"br i1 {condition}, label %{yes}, label %{no}")
+            self._in_block = False
 
-    def ret(self, value: str) -> None:
-        self.line(f"ret {value}")
-        self.open = False
+    def ret(self, operand: str) -> None:
+        """Returns an operand that is written with its type, such as `i64 0`, or `void`."""
+        self.emit_void(f"ret {operand}")
+        self._in_block = False
 
-    def leave(self) -> None:
-        """Emits a return, with the value 0 unless the function is void."""
+    def ret_default(self) -> None:
+        """Returns 0, or nothing if the function is void."""
         self.ret("void" if self.returns == "void" else f"{self.returns} 0")
 
     @contextmanager
-    def loop(self, n: Num, start: Num = 0) -> Iterator[tuple[str, str, str]]:
-        """for i in start..n-1: yields (i, label of the next iteration, label after the loop)."""
-        at = self.alloca()
-        self.store(start, at)
-        head, body, more, done = (self.fresh(x) for x in ("head", "body", "more", "done"))
+    def loop(self, stop: Num, start: Num = 0) -> Iterator[tuple[str, str, str]]:
+        """A counting loop. Yields (index, label of the next iteration, label after the loop)."""
+        counter = self.variable(start)
+        head, body, more, done = self.fresh_labels("head", "body", "more", "done")
         self.label(head)
-        i = self.load(at)
-        self.branch(self.icmp("slt", i, n), body, done)
+        i = self.load(counter)
+        self.branch(self.icmp("slt", i, stop), body, done)
         self.label(body)
         yield i, more, done
         self.label(more)
-        self.store(self.bin("add", self.load(at), 1), at)
+        self.increment(counter)
         self.jump(head)
         self.label(done)
 
+    def each_word(self, stop: int, start: int = 0) -> Iterator[Num]:
+        """Yields the indices in a range: as constants, or as a loop variable if there are many."""
+        if stop - start <= UNROLLED_WORDS:
+            yield from range(start, stop)
+            return
+        with self.loop(stop, start) as (i, _, _):
+            yield i
+
+    def fold_words(self, op: str, stop: int, value: Callable[[Num], Num], start: int = 0) -> Num:
+        """Combines `value(i)` for the indices in a range by an operation whose identity is 0."""
+        if stop - start <= UNROLLED_WORDS:
+            result: Num = 0
+            for i in range(start, stop):
+                result = self.bin(op, result, value(i))
+            return result
+        total = self.variable(0)
+        for index in self.each_word(stop, start):
+            self.store(self.bin(op, self.load(total), value(index)), total)
+        return self.load(total)
+
     @contextmanager
-    def bits(self, first: Num, words: int = 1, ptr: str = "") -> Iterator[tuple[Num, str, str]]:
-        """A loop over the set bits of the word `first` and, if `words` > 1, of the words that
-        follow it at `ptr`.  Words not yet reached must not change.  Yields (number of the bit,
-        label of the next iteration, label after the loop).
+    def each_set_bit(self, first: Num, words: int = 1, ptr: str = "") -> Iterator[tuple[Num, str]]:
+        """A loop over the set bits of a mask. Yields (index of the bit, label of the next one).
+
+        `first` is the first word of the mask; further words are read from `ptr`. The body must not
+        change words that the loop has not reached.
         """
-        rest = self.alloca()
-        base = self.alloca()
-        at = self.alloca()
-        head, pick, more, nextw, done = (
-            self.fresh(x) for x in ("head", "pick", "more", "next", "done")
+        remaining = self.alloca()  # the unvisited bits of the current word
+        first_bit = self.alloca()  # the index of its bit 0 in the mask
+        word_index = self.alloca()
+        head, pick, more, next_word, done = self.fresh_labels(
+            "head", "pick", "more", "next", "done"
         )
-        self.store(first, rest)
-        self.store(0, base)
-        self.store(0, at)
+        self.store(first, remaining)
+        self.store(0, first_bit)
+        self.store(0, word_index)
         self.label(head)
-        w = self.load(rest)
-        self.branch(self.icmp("ne", w, 0), pick, nextw)
-        self.label(nextw)
+        self.branch(self.is_nonzero(self.load(remaining)), pick, next_word)
+
+        self.label(next_word)
         if words == 1:
             self.jump(done)
         else:
-            j = self.bin("add", self.load(at), 1)
-            self.store(j, at)
-            self.store(self.bin("add", self.load(base), 64), base)
+            following = self.add(self.load(word_index), 1)
+            self.store(following, word_index)
+            self.increment(first_bit, by=64)
             go = self.fresh("go")
-            self.branch(self.icmp("slt", j, words), go, done)
+            self.branch(self.icmp("slt", following, words), go, done)
             self.label(go)
-            self.store(self.load(ptr, j), rest)
+            self.store(self.load(ptr, following), remaining)
             self.jump(head)
+
         self.label(pick)
-        w2 = self.load(rest)
-        bit = self.bin("add", self.trailing_zeros(w2), self.load(base))
-        self.store(self.bin("and", w2, self.bin("sub", w2, 1)), rest)
-        yield bit, more, done
+        word = self.load(remaining)
+        bit = self.add(self.trailing_zeros(word), self.load(first_bit))
+        self.store(self.and_(word, self.sub(word, 1)), remaining)
+        yield bit, more
         self.label(more)
         self.jump(head)
         self.label(done)
 
 
-EXTRACTING = """
+BMI2_DECLARATIONS = """
 declare i64 @llvm.x86.bmi.pext.64(i64, i64)
 declare i64 @llvm.x86.bmi.pdep.64(i64, i64)
 """

@@ -1,20 +1,21 @@
-"""Expressions → machine code: conditions become jumps, quantifiers become loops, and short loops
-are unrolled.
+"""Compiles expressions: conditions become branches, and quantifiers become loops.
 
-In an unrolled loop every element is a constant, so most of the work is done at compile time.  Other
-loops go over set bits or slots.
+Short loops are unrolled. Their elements are then constants, so most of the work is done at compile
+time. Other loops run over set bits or slots.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any
 
-from spectrace.core.lower.layout import TooWide, is_mask, is_number, is_rankable, layout
-from spectrace.core.lower.packing import StateLayout, pack, unrank
+from spectrace.core.lower.layout import WORD, TooWide, is_mask, is_number, is_rankable
+from spectrace.core.lower.packing import StateLayout
 from spectrace.core.typed import ir, types
 from spectrace.core.typed.operators import TABLE
 from spectrace.core.typed.operators.table import TRUE, apply, number
+from spectrace.engines.native.codegen.comparisons import is_less
+from spectrace.engines.native.codegen.compounds import make_array, set_element
+from spectrace.engines.native.codegen.conversions import convert
 from spectrace.engines.native.codegen.costs import QUORUM_BUDGET, CostModel
 from spectrace.engines.native.codegen.domains import (
     is_long_conversion,
@@ -22,51 +23,62 @@ from spectrace.engines.native.codegen.domains import (
     match_subsets,
     simplify_full_set,
 )
+from spectrace.engines.native.codegen.elements import each_element
 from spectrace.engines.native.codegen.emit import Bit, FunctionBuilder
 from spectrace.engines.native.codegen.iteration_bounds import INTERRUPTIBLE
 from spectrace.engines.native.codegen.lanes import (
     MAX_LINES,
-    Lanes,
-    Rows,
+    LaneBindings,
+    LaneEmitter,
     evaluate_in_lanes,
     ranges_over_sets,
+    sort_by_bits,
 )
-from spectrace.engines.native.codegen.module import ModuleBuilder
-from spectrace.engines.native.codegen.numbers import width
-from spectrace.engines.native.codegen.operands import Mem, Val, in_memory
-from spectrace.engines.native.codegen.values import Values
+from spectrace.engines.native.codegen.loops import (
+    MAX_ITERATIONS,
+    LoopBody,
+    loop_over_distinct,
+    loop_over_subsets,
+    unroll_constants,
+    unroll_mask,
+)
+from spectrace.engines.native.codegen.module import Emitter, ModuleBuilder
+from spectrace.engines.native.codegen.operands import (
+    Mem,
+    Val,
+    element_type,
+    max_length,
+    needs_memory,
+    register_bits,
+)
+from spectrace.engines.native.codegen.operators import NativeOperators
+from spectrace.engines.native.codegen.packed import (
+    allocate,
+    as_bit,
+    as_number,
+    load_if_small,
+    make_constant,
+    snapshot,
+    store,
+    store_temporary,
+)
+from spectrace.engines.native.codegen.ranks import from_rank
+from spectrace.engines.native.codegen.updates import append_element, insert_element
 
-MAX_ITERATIONS = 1 << 62
+Env = dict[str, Val]  # the values of the bound variables
 
-Env = dict[str, Val]
-Body = Callable[[Val, str], None]
-
-# operators that neither trap nor loop for any arguments
-SAFE = {
-    "not",
-    "eq",
-    "lt",
-    "add",
-    "sub",
-    "mul",
-    "in_set",
-    "field",
-    "item",
-    "is",
-    "project",
-    "the",
-    "record",
-    "tuple",
-    "union",
-    "inter",
-    "diff",
-    "len",
-}
+# Operators that neither trap nor loop, whatever their arguments are.
+SAFE_OPERATORS = frozenset(
+    {"not", "eq", "lt", "add", "sub", "mul"}
+    | {"field", "item", "is", "project", "the", "record", "tuple"}
+    | {"in_set", "union", "inter", "diff", "len"}
+)
 
 
-class ExpressionEmitter(Values):
-    """Expressions over a state in memory (`cur`), and for step properties the state after
-    (`after`).
+class ExpressionEmitter(Emitter):
+    """An emitter that can also evaluate expressions over a state in memory.
+
+    The expressions must be total: lowering has put the checks of partial operators before them.
     """
 
     def __init__(
@@ -75,580 +87,489 @@ class ExpressionEmitter(Values):
         super().__init__(fn, module)
         self.state = state
         self.costs = costs
-        self.cur = "%src"
-        self.after = "%src"
-        self.state_known = False  # does LLVM know enough of the state to remove most branches?
+        self.row = "%src"  # points to the state
+        self.next_row = "%src"  # points to the state that primed variables are read from
+        self.state_known = False  # LLVM knows enough of the state to remove most branches
+        # A long loop returns early if the search is halted, or if `must_stop` is true.
+        self.must_stop: Callable[[], Bit] | None = None
+        self.return_early: Callable[[], None] = fn.ret_default
+        self._operators = NativeOperators(Emitter(fn, module))
+
+    # BEGIN OLD
+    store = store
+    constant = make_constant
+    convert = convert
+    write = store_temporary
+    cur = property(None, lambda self, row: setattr(self, "row", row))
+    after = property(None, lambda self, row: setattr(self, "next_row", row))
+    # END OLD
 
     # values
 
     def value(self, e: ir.Expr, env: Env) -> Val:
-        """The value of a total expression."""
+        """Evaluates an expression."""
         match e:
             case ir.Const():
-                return self.constant(e.type, e.value)
+                return make_constant(self, e.type, e.value)
             case ir.Local():
                 return env[e.name]
             case ir.Read():
                 slot = self.state.slots[e.var]
-                return Val(
-                    e.type, mem=Mem(self.after if e.primed else self.cur, slot.word, slot.shift)
-                )
-            case ir.Apply() if (other := _fits_without_union(e)) is not None:
-                return self.value(other, env)
+                row = self.next_row if e.primed else self.row
+                return Val(e.type, mem=Mem(row, slot.word, slot.shift))
             case ir.Apply():
-                return self.apply(e, [self.value(a, env) for a in e.args])
+                cheaper = _rewrite_fits_union(e)
+                return self._apply(e, env) if cheaper is None else self.value(cheaper, env)
             case ir.Let():
-                return self.value(e.body, {**env, e.name: self.loaded(self.value(e.value, env))})
+                return self.value(e.body, self._bind(e, env))
             case ir.Fit():
-                return self.convert(self.value(e.value, env), e.type)
-            case ir.If() if isinstance(e.type, types.Bool) and self.simple(e):
-                c, a, b = (self.bit(self.value(x, env)) for x in (e.cond, e.then, e.orelse))
-                return Val(e.type, self._select(c, a, b))
+                return self.value_as(e.value, env, e.type)
+            case ir.If() if isinstance(e.type, types.Bool) and is_simple(e):
+                cond, then, orelse = (self.condition(x, env) for x in (e.cond, e.then, e.orelse))
+                return Val(e.type, self._select(cond, then, orelse))
             case ir.If() | ir.Quant() if isinstance(e.type, types.Bool):
-                return self._by_jumps(e, env)
+                return self._evaluate_by_branches(e, env)
             case ir.If():
-                return self._if(e, env)
+                return self._evaluate_if(e, env)
             case ir.SetOf():
-                return self._set_of(e, env)
+                return self._build_set(e, env)
             case ir.Mapping():
-                return self._mapping(e, env)
+                return self._build_map(e, env)
+            case ir.Fold(kind="union" | "concat"):
+                result = allocate(self, e.type)
+                self._collect(e, result, env)
+                return load_if_small(self, result)
+            case ir.Fold(kind="sum"):
+                return self._sum(e, env)
             case ir.Fold():
-                return self._fold(e, env)
+                return self._pick(e, env)
         raise AssertionError(e)
 
-    def apply(self, e: ir.Apply, args: list[Val]) -> Val:
-        """The machine code of an operator, from its row in the operator table."""
+    def value_as(self, e: ir.Expr, env: Env, t: types.Type) -> Val:
+        """Evaluates an expression, and converts the result to type t."""
+        return convert(self, self.value(e, env), t)
+
+    def condition(self, e: ir.Expr, env: Env) -> Bit:
+        """Evaluates a Boolean expression to an i1."""
+        return as_bit(self, self.value(e, env))
+
+    def _bind(self, e: ir.Let, env: Env) -> Env:
+        return {**env, e.name: load_if_small(self, self.value(e.value, env))}
+
+    def _apply(self, e: ir.Apply, env: Env) -> Val:
+        """Applies an operator, by its row in the operator table."""
+        args = [self.value(arg, env) for arg in e.args]
         native = TABLE[e.op].native
         assert native, e.op
         try:
-            out = native(self, e, *args)
-        except TooWide as why:
-            why.span = why.span or e.span
+            result = native(self._operators, e, *args)
+        except TooWide as error:
+            error.span = error.span or e.span
             raise
-        return out if isinstance(out, Val) else Val(e.type, out)
+        return result if isinstance(result, Val) else Val(e.type, result)
 
-    def _select(self, c: Bit, a: Bit, b: Bit) -> Bit:
-        """A select, not an `and`: the side that is not chosen may be poison (a shift out of
-        range).
-        """
-        return a if a is b else self.fn.select1(c, a, b)
+    def _select(self, cond: Bit, then: Bit, orelse: Bit) -> Bit:
+        """A select, not an `and`: the side that is not chosen may be poison."""
+        return then if then is orelse else self.fn.select1(cond, then, orelse)
 
-    def simple(self, e: ir.Expr) -> bool:
-        """Is it cheap, and safe to compute even if the result is not needed?"""
-        match e:
-            case ir.Const() | ir.Local() | ir.Read():
-                return True
-            case ir.If():
-                return self.simple(e.cond) and self.simple(e.then) and self.simple(e.orelse)
-            case ir.Apply():
-                safe = e.op in SAFE or (
-                    e.op == "index"
-                    and isinstance(e.args[0].type, types.MapOf)
-                    and types.is_scalar(e.args[1].type)
-                )
-                return (
-                    safe
-                    and not any(in_memory(a.type) for a in e.args)
-                    and all(map(self.simple, e.args))
-                )
-            case ir.Fit():
-                return (
-                    self.simple(e.value)
-                    and _is_single_number(e.type)
-                    and _is_single_number(e.value.type)
-                )
-        return False
-
-    def _by_jumps(self, e: ir.Expr, env: Env) -> Val:
-        cell = self.fn.alloca()
-        yes, no, done = (self.fn.fresh(x) for x in ("yes", "no", "done"))
+    def _evaluate_by_branches(self, e: ir.Expr, env: Env) -> Val:
+        fn = self.fn
+        result = fn.alloca()
+        yes, no, done = fn.fresh_labels("yes", "no", "done")
         self.branch(e, yes, no, env)
         for label, bit in ((yes, 1), (no, 0)):
-            self.fn.label(label)
-            self.fn.store(bit, cell)
-            self.fn.jump(done)
-        self.fn.label(done)
-        return Val(e.type, self.fn.icmp("ne", self.fn.load(cell), 0))
+            fn.label(label)
+            fn.store(bit, result)
+            fn.jump(done)
+        fn.label(done)
+        return Val(e.type, fn.is_nonzero(fn.load(result)))
 
-    def _if(self, e: ir.If, env: Env) -> Val:
-        out = self.temp(e.type, zero=False)
-        then, orelse, done = (self.fn.fresh(x) for x in ("then", "else", "done"))
+    def _evaluate_if(self, e: ir.If, env: Env) -> Val:
+        fn = self.fn
+        result = allocate(self, e.type, zero=False)
+        then, orelse, done = fn.fresh_labels("then", "else", "done")
         self.branch(e.cond, then, orelse, env)
         for label, side in ((then, e.then), (orelse, e.orelse)):
-            self.fn.label(label)
-            self.write(out, self.convert(self.value(side, env), e.type))
-            self.fn.jump(done)
-        self.fn.label(done)
-        return self.loaded(out)
+            fn.label(label)
+            store_temporary(self, result, self.value_as(side, env, e.type))
+            fn.jump(done)
+        fn.label(done)
+        return load_if_small(self, result)
 
-    def write(self, out: Val, v: Val) -> None:
-        """Writes a value to the memory of `out`, made by `temp`."""
-        assert out.mem
-        if layout(v.type).wide:
-            self.store(out.mem, v)
-        else:
-            self.fn.store(self.raw(v), out.mem.ptr)
+    # comprehensions and folds
 
-    def _set_of(self, e: ir.SetOf, env: Env) -> Val:
-        assert isinstance(e.type, types.Set)
-        out = self.temp(e.type)
+    def _comprehend(
+        self, e: ir.SetOf | ir.Fold, env: Env, overhead: int, body: Callable[[Env, str], None]
+    ) -> None:
+        """Loops over the elements that pass `e.where`. `overhead` is the cost of collecting one."""
 
-        def body(x: Val, more: str) -> None:
-            inner = {**env, e.name: x}
-            self._where(e.where, inner, more)
-            if in_order:
-                self.append(out, x)
-            else:
-                self.insert(out, self.convert(self.value(e.body, inner), e.type.elem))  # type: ignore[attr-defined]
+        def visit(element: Val, more: str) -> None:
+            inner = {**env, e.name: element}
+            self._skip_unless(e.where, inner, more)
+            body(inner, more)
 
-        in_order = (
-            e.body == ir.Local(e.type.elem, e.name)
-            and e.domain.type == e.type
-            and not is_mask(e.type)
-        )
-        rounds = self.module.rounds(e.where) + self.module.rounds(e.body)
-        self.each_in(
-            e.domain,
-            3 + self.costs(e.where) + self.costs(e.body),
-            self.costs.budget,
-            env,
-            body,
-            rounds=rounds,
-        )
-        return self.loaded(out)
+        iterations = self.module.iterations(e.where) + self.module.iterations(e.body)
+        cost = overhead + self.costs(e.where) + self.costs(e.body)
+        self.for_each(e.domain, env, visit, cost, self.costs.budget, iterations)
 
-    def _where(self, cond: ir.Expr, env: Env, more: str) -> None:
-        if not (isinstance(cond, ir.Const) and cond.value):
+    def _skip_unless(self, cond: ir.Expr, env: Env, more: str) -> None:
+        if not _is_constant(cond, True):
             take = self.fn.fresh("take")
             self.branch(cond, take, more, env)
             self.fn.label(take)
 
-    def _mapping(self, e: ir.Mapping, env: Env) -> Val:
-        assert isinstance(e.type, types.MapOf)
-        key = e.type.key
-        if types.card(key) * (2 + self.costs(e.body)) <= self.costs.budget:
-            cells = [
-                (i, self.value(e.body, {**env, e.name: self.constant(key, k)}))
-                for i, k in enumerate(types.values(key))
-            ]
-            return self.array(e.type, cells)
-        out = self.temp(e.type)
-        with self.fn.loop(types.card(key)) as (i, _, _):
-            if self.module.rounds(e) > INTERRUPTIBLE:
-                self._check_stop()
-            self.put(out, i, self.value(e.body, {**env, e.name: self.unrank(i, key)}))
-        return self.loaded(out)
-
-    def _fold(self, e: ir.Fold, env: Env) -> Val:
-        if e.kind in ("union", "concat"):
-            out = self.temp(e.type)
-            self._gather(e, out, env)
-            return self.loaded(out)
-        acc = self._place_for(e)
-        some = self.fn.alloca()
-        self.fn.store(0, some)
-        assert acc.mem
-        if e.kind == "sum":
-            self.fn.store(0, acc.mem.ptr, bits=width(e.type))
-
-        def body(x: Val, more: str) -> None:
-            inner = {**env, e.name: x}
-            self._where(e.where, inner, more)
-            self._accumulate(e, acc, some, self.value(e.body, inner), more)
-
-        rounds = self.module.rounds(e.where) + self.module.rounds(e.body)
-        self.each_in(
-            e.domain,
-            5 + self.costs(e.where) + self.costs(e.body),
-            self.costs.budget,
-            env,
-            body,
-            rounds=rounds,
-        )
-        return (
-            Val(e.type, self.fn.load(acc.mem.ptr, bits=width(e.type)))
-            if e.kind == "sum"
-            else self.loaded(acc)
+    def _build_set(self, e: ir.SetOf, env: Env) -> Val:
+        elem = element_type(e.type)
+        result = allocate(self, e.type)
+        # A filter of sorted slots finds the elements in order.
+        in_order = (
+            e.body == ir.Local(elem, e.name) and e.domain.type == e.type and not is_mask(e.type)
         )
 
-    def _gather(self, e: ir.Expr, out: Val, env: Env) -> None:
-        """Adds the elements of a set or sequence to another one in memory."""
-        elem = out.type.elem  # type: ignore[attr-defined]
-        add = self.insert if isinstance(out.type, types.Set) else self.append
-
-        def body(x: Val, more: str) -> None:
-            assert isinstance(e, ir.SetOf | ir.Fold)
-            inner = {**env, e.name: x}
-            self._where(e.where, inner, more)
-            if isinstance(e, ir.SetOf):
-                add(out, self.convert(self.value(e.body, inner), elem))
+        def add(inner: Env, _: str) -> None:
+            if in_order:
+                append_element(self, result, inner[e.name])
             else:
-                self._gather(e.body, out, inner)
+                insert_element(self, result, self.value_as(e.body, inner, elem))
+
+        self._comprehend(e, env, 3, add)
+        return load_if_small(self, result)
+
+    def _build_map(self, e: ir.Mapping, env: Env) -> Val:
+        assert isinstance(e.type, types.MapOf)
+        key_type = e.type.key
+        if types.card(key_type) * (2 + self.costs(e.body)) <= self.costs.budget:
+            entries = []
+            for key in types.values(key_type):
+                inner = {**env, e.name: make_constant(self, key_type, key)}
+                entries.append(self.value(e.body, inner))
+            return make_array(self, e.type, entries)
+        result = allocate(self, e.type)
+        with self.fn.loop(types.card(key_type)) as (i, _, _):
+            if self.module.iterations(e) > INTERRUPTIBLE:
+                self._poll_halt()
+            inner = {**env, e.name: from_rank(self, i, key_type)}
+            set_element(self, result, i, self.value(e.body, inner))
+        return load_if_small(self, result)
+
+    def _collect(self, e: ir.Expr, result: Val, env: Env) -> None:
+        """Adds the elements of a set or sequence to `result`, if possible without building it."""
+        elem = element_type(result.type)
+        add = insert_element if isinstance(result.type, types.Set) else append_element
+
+        def add_value(x: ir.Expr, inner: Env) -> None:
+            add(self, result, self.value_as(x, inner, elem))
 
         match e:
-            case ir.SetOf() | ir.Fold(kind="union" | "concat"):
-                rounds = self.module.rounds(e.where) + self.module.rounds(e.body)
-                self.each_in(
-                    e.domain,
-                    5 + self.costs(e.where) + self.costs(e.body),
-                    self.costs.budget,
-                    env,
-                    body,
-                    rounds=rounds,
-                )
+            case ir.SetOf(body=body):
+                self._comprehend(e, env, 5, lambda inner, _: add_value(body, inner))
+            case ir.Fold(kind="union" | "concat", body=body):
+                self._comprehend(e, env, 5, lambda inner, _: self._collect(body, result, inner))
             case ir.Apply(op="set" | "seq"):
-                for a in e.args:
-                    add(out, self.convert(self.value(a, env), elem))
+                for arg in e.args:
+                    add_value(arg, env)
             case _:
-                with self.each(self.value(e, env)) as (y, _):
-                    add(out, self.convert(y, elem))
+                with each_element(self, self.value(e, env)) as (element, _):
+                    add(self, result, convert(self, element, elem))
 
-    def _place_for(self, e: ir.Fold) -> Val:
-        """Memory for the accumulator.
+    def _sum(self, e: ir.Fold, env: Env) -> Val:
+        fn = self.fn
+        bits = register_bits(e.type)
+        total = fn.alloca(bits // WORD)
+        fn.variable(0)  # UNUSED
+        fn.store(0, total, bits=bits)
 
-        A sum is stored as a number, which may need more than its packed bits.
-        """
-        return (
-            Val(e.type, mem=Mem(self.fn.alloca(width(e.type) // 64)))
-            if e.kind == "sum"
-            else self.temp(e.type)
-        )
+        def add(inner: Env, _: str) -> None:
+            term = self.value(e.body, inner)
+            so_far = fn.load(total, bits=bits)
+            fn.store(fn.add(so_far, as_number(self, term, bits), bits), total, bits=bits)
 
-    def _accumulate(self, e: ir.Fold, acc: Val, some: str, v: Val, more: str) -> None:
-        assert acc.mem
-        if e.kind == "sum":
-            bits = width(e.type)
-            total = self.fn.bin(
-                "add", self.fn.load(acc.mem.ptr, bits=bits), self.number(v, bits), bits
-            )
-            self.fn.store(total, acc.mem.ptr, bits=bits)
-            return
-        if e.kind == "only":
-            self.write(acc, self.convert(v, e.type))
-            return
-        test = self.fn.fresh("test")
-        take = self.fn.fresh("take")
-        self.fn.branch(self.fn.icmp("eq", self.fn.load(some), 0), take, test)
-        self.fn.label(test)
-        old = Val(e.type, mem=acc.mem)
-        self.fn.branch(self.less(v, old) if e.kind == "min" else self.less(old, v), take, more)
-        self.fn.label(take)
-        self.fn.store(1, some)
-        self.write(acc, v)
+        self._comprehend(e, env, 5, add)
+        return Val(e.type, fn.load(total, bits=bits))
 
-    # conditions as jumps
+    def _pick(self, e: ir.Fold, env: Env) -> Val:
+        """The folds "min", "max" and "only", whose result is one of the values."""
+        fn = self.fn
+        best = allocate(self, e.type)
+        has_best = fn.variable(0)
+
+        def consider(inner: Env, more: str) -> None:
+            candidate = self.value(e.body, inner)
+            if e.kind == "only":
+                store_temporary(self, best, convert(self, candidate, e.type))
+                return
+            test, take = fn.fresh_labels("test", "take")
+            fn.branch(fn.is_zero(fn.load(has_best)), take, test)
+            fn.label(test)
+            lower, upper = (candidate, best) if e.kind == "min" else (best, candidate)
+            fn.branch(is_less(self, lower, upper), take, more)
+            fn.label(take)
+            fn.store(1, has_best)
+            store_temporary(self, best, candidate)
+
+        self._comprehend(e, env, 5, consider)
+        return load_if_small(self, best)
+
+    # conditions with branches
 
     def branch(self, e: ir.Expr, yes: str, no: str, env: Env) -> None:
-        """Jumps to `yes` if the condition is true, to `no` if not."""
+        """Jumps to `yes` if the condition is true, and to `no` if not."""
         match e:
             case ir.Const():
                 self.fn.jump(yes if e.value else no)
-            case ir.If() if not self.simple(e):
-                then = self.fn.fresh("then")
-                orelse = self.fn.fresh("else")
-                first = yes if _is(e.then, True) else no if _is(e.then, False) else then
-                second = yes if _is(e.orelse, True) else no if _is(e.orelse, False) else orelse
-                self.branch(e.cond, first, second, env)
-                for label, side in ((then, e.then), (orelse, e.orelse)):
-                    if label in (first, second):
-                        self.fn.label(label)
-                        self.branch(side, yes, no, env)
+            case ir.If() if not is_simple(e):
+                self._branch_on_if(e, yes, no, env)
             case ir.Apply(op="not"):
                 self.branch(e.args[0], no, yes, env)
-            case ir.Apply() if (other := _fits_without_union(e)) is not None:
-                self.branch(other, yes, no, env)
+            case ir.Apply() if (cheaper := _rewrite_fits_union(e)) is not None:
+                self.branch(cheaper, yes, no, env)
             case ir.Let():
-                inner = {**env, e.name: self.loaded(self.value(e.value, env))}
-                self.branch(e.body, yes, no, inner)
-            case ir.Quant() if (bit := self.without_jumps(e, env)) is not None:
-                self.fn.branch(bit, yes, no)
+                self.branch(e.body, yes, no, self._bind(e, env))
             case ir.Quant():
-                stop, end = (no, yes) if e.kind == "forall" else (yes, no)
-
-                def body(x: Val, more: str) -> None:
-                    inner = {**env, e.name: x}
-                    good, bad = (more, stop) if e.kind == "forall" else (stop, more)
-                    self.branch(e.body, good, bad, inner)
-
-                budget = QUORUM_BUDGET if ranges_over_sets(e) else self.costs.budget
-                self.each_in(
-                    e.domain,
-                    1 + self.costs(e.body),
-                    budget,
-                    env,
-                    body,
-                    rounds=self.module.rounds(e.body),
-                )
-                self.fn.jump(end)
+                self._branch_on_quantifier(e, yes, no, env)
             case _:
-                self.fn.branch(self.bit(self.value(e, env)), yes, no)
+                self.fn.branch(self.condition(e, env), yes, no)
 
-    def without_jumps(self, e: ir.Quant, env: Env) -> Bit | None:
-        """A quantifier without jumps; None if that is impossible or takes too much code."""
-        if self.state_known or e.name in self.module.needs_jumps or not self.module.shortcuts.lanes:
+    def _branch_on_if(self, e: ir.If, yes: str, no: str, env: Env) -> None:
+        """Short-circuits `and`, `or` and `implies`, which are `if`s with a constant side."""
+        then, orelse = self.fn.fresh_labels("then", "else")
+
+        def choose_target(side: ir.Expr, own_block: str) -> str:
+            if _is_constant(side, True):
+                return yes
+            return no if _is_constant(side, False) else own_block
+
+        if_true = choose_target(e.then, then)
+        if_false = choose_target(e.orelse, orelse)
+        self.branch(e.cond, if_true, if_false, env)
+        for label, side in ((then, e.then), (orelse, e.orelse)):
+            if label in (if_true, if_false):
+                self.fn.label(label)
+                self.branch(side, yes, no, env)
+
+    def _branch_on_quantifier(self, e: ir.Quant, yes: str, no: str, env: Env) -> None:
+        bit = self._try_branch_free_quantifier(e, env)
+        if bit is not None:
+            self.fn.branch(bit, yes, no)
+            return
+
+        def test(element: Val, more: str) -> None:
+            inner = {**env, e.name: element}
+            if e.kind == "forall":
+                self.branch(e.body, more, no, inner)
+            else:
+                self.branch(e.body, yes, more, inner)
+
+        budget = QUORUM_BUDGET if ranges_over_sets(e) else self.costs.budget
+        cost = 1 + self.costs(e.body)
+        self.for_each(e.domain, env, test, cost, budget, self.module.iterations(e.body))
+        self.fn.jump(yes if e.kind == "forall" else no)
+
+    # conditions without branches
+
+    def try_branch_free(self, e: ir.Expr, env: Env, max_lines: int) -> Bit | None:
+        """Evaluates a condition without branches, in at most `max_lines`; else emits nothing."""
+        mark = self.fn.mark()
+        bit = self._flatten(e, env)
+        if bit is None or self.fn.lines_since(mark) > max_lines:
+            self.fn.roll_back(mark)
             return None
-        bit = self._over_sets(e, env) if ranges_over_sets(e) else self._in_lanes(e, env)
-        if bit is None:
-            self.module.needs_jumps.add(e.name)
         return bit
 
-    def lanes(self, rows: Rows) -> Lanes:
-        return Lanes(
-            self.fn,
-            self.state,
-            self.cur,
-            self.after,
-            rows,
-            self.module.extracts,
-            self.costs.unoptimised,
-        )
-
-    def _in_lanes(self, e: ir.Quant, env: Env) -> Bit | None:
-        return evaluate_in_lanes(
-            self.lanes,
-            e,
-            {n: v.const.value for n, v in env.items() if v.const is not None},
-            self.costs(e),
-        )
-
-    def _over_sets(self, e: ir.Quant, env: Env) -> Bit | None:
-        """A quantifier over constant sets, unrolled: in each iteration the lanes are the elements
-        of one set.
-        """
-        assert isinstance(e.domain, ir.Const) and isinstance(e.domain.type, types.Set)
-        t = e.domain.type.elem
-        mark = len(self.fn.body)
-        out: Bit = e.kind == "forall"
-        for v in sorted(e.domain.value, key=lambda v: pack(t, v)):
-            bit = self.flat(e.body, {**env, e.name: self.constant(t, v)})
-            if bit is None or len(self.fn.body) - mark > max(MAX_LINES, self.costs(e)):
-                del self.fn.body[mark:]
-                return None
-            out = self.fn.and1(out, bit) if e.kind == "forall" else self.fn.or1(out, bit)
-        return out
-
-    def flat(self, e: ir.Expr, env: Env) -> Bit | None:
-        """A condition without jumps, or None."""
+    def _flatten(self, e: ir.Expr, env: Env) -> Bit | None:
+        """A condition without branches, or None; then the caller must roll back."""
         match e:
             case ir.Const():
                 return bool(e.value)
             case ir.Quant():
-                return self.without_jumps(e, env)
-            case ir.Apply(op="not", args=(x,)):
-                inner = self.flat(x, env)
-                return None if inner is None else self.fn.not1(inner)
+                return self._try_branch_free_quantifier(e, env)
+            case ir.Apply(op="not", args=(operand,)):
+                bit = self._flatten(operand, env)
+                return None if bit is None else self.fn.not1(bit)
             case ir.If():
-                found = [self.flat(x, env) for x in (e.cond, e.then, e.orelse)]
-                return None if None in found else self._select(*found)  # type: ignore[arg-type]
-            case ir.Let() if self.simple(e.value):
-                return self.flat(e.body, {**env, e.name: self.loaded(self.value(e.value, env))})
-        return self.bit(self.value(e, env)) if self.simple(e) else None
+                cond, then, orelse = (self._flatten(x, env) for x in (e.cond, e.then, e.orelse))
+                if cond is None or then is None or orelse is None:
+                    return None
+                return self._select(cond, then, orelse)
+            case ir.Let() if is_simple(e.value):
+                return self._flatten(e.body, self._bind(e, env))
+        return self.condition(e, env) if is_simple(e) else None
+
+    def _try_branch_free_quantifier(self, e: ir.Quant, env: Env) -> Bit | None:
+        """A quantifier in lanes (lanes.py); None if that is impossible or takes too much code."""
+        module = self.module
+        if self.state_known or e.name in module.needs_branches or not module.shortcuts.lanes:
+            return None
+        if ranges_over_sets(e):
+            bit = self._unroll_over_sets(e, env)
+        else:
+            constants = {name: v.const.value for name, v in env.items() if v.const is not None}
+            bit = evaluate_in_lanes(self.make_lanes, e, constants, self.costs(e))
+        if bit is None:
+            module.needs_branches.add(e.name)
+        return bit
+
+    def make_lanes(self, bindings: LaneBindings) -> LaneEmitter:
+        return LaneEmitter(self, self.state, self.row, self.next_row, bindings)
+
+    def _unroll_over_sets(self, e: ir.Quant, env: Env) -> Bit | None:
+        """Unrolls a quantifier over constant sets, whose elements can then be lanes."""
+        assert isinstance(e.domain, ir.Const)
+        fn = self.fn
+        t = element_type(e.domain.type)
+        mark = fn.mark()
+        result: Bit = e.kind == "forall"
+        for value in sort_by_bits(t, e.domain.value):
+            bit = self._flatten(e.body, {**env, e.name: make_constant(self, t, value)})
+            if bit is None or fn.lines_since(mark) > max(MAX_LINES, self.costs(e)):
+                fn.roll_back(mark)
+                return None
+            result = fn.and1(result, bit) if e.kind == "forall" else fn.or1(result, bit)
+        return result
 
     # loops
 
-    def each_in(
+    def for_each(
         self,
         domain: ir.Expr,
+        env: Env,
+        body: LoopBody,
         cost: int,
         budget: int,
-        env: Env,
-        body: Body,
+        iterations: int,
         stable: bool = False,
-        rounds: int = 0,
     ) -> None:
-        """Emits `body(element, label of the next iteration)` for every element of a domain.  cost:
-        the size of the body; the loop is unrolled if that fits `budget`.  stable: loop over a copy,
-        because the body may write to the domain.  rounds: a bound on the iterations of loops in the
-        body.  Raises TooWide.
+        """Emits a loop over the elements of a domain. Raises TooWide.
+
+        body: emits the body, given the element and the label of the next iteration.
+        cost: the size of the body (costs.py).
+        budget: the loop is unrolled if it then costs at most this much.
+        iterations: a bound on the iterations of the loops in the body.
+        stable: loop over a copy, because the body may write to the domain.
         """
         if isinstance(domain, ir.Let):
-            v = self.value(domain.value, env)
-            env = {**env, domain.name: self.snapshot(v) if stable else self.loaded(v)}
-            self.each_in(domain.body, cost, budget, env, body, stable, rounds)
+            env = {**env, domain.name: self._load_domain(domain.value, env, stable)}
+            self.for_each(domain.body, env, body, cost, budget, iterations, stable)
             return
+        elem = element_type(domain.type)
         if is_long_conversion(domain):
-            to = domain.type.elem  # type: ignore[attr-defined]
-            self.each_in(
-                domain.value,
-                cost,
-                budget,
-                env,
-                lambda x, more: body(self.convert(x, to), more),
-                stable,
-                rounds,
-            )
+
+            def convert_element(element: Val, more: str) -> None:
+                body(convert(self, element, elem), more)
+
+            self.for_each(domain.value, env, convert_element, cost, budget, iterations, stable)
             return
+
         domain = simplify_full_set(domain)
-        if (
-            isinstance(domain, ir.Apply)
-            and domain.op == "all"
-            and types.card(domain.attr) > MAX_ITERATIONS
-        ):
-            why = TooWide(f"a loop over {types.card(domain.attr):,} values")
-            why.span = domain.span
-            raise why
-        if self.module.rounds.loop(domain, rounds) > INTERRUPTIBLE:
-            body = self._interruptible(body)
-        if (whole := match_subsets(domain)) is not None:
-            self._each_subset(self.value(whole, env), domain.type.elem, body)  # type: ignore[attr-defined]
+        is_whole_type = isinstance(domain, ir.Apply) and domain.op == "all"
+        if is_whole_type and types.card(elem) > MAX_ITERATIONS:
+            error = TooWide(f"a loop over {types.card(elem):,} values")
+            error.span = domain.span
+            raise error
+        is_long = self.module.iterations.bound_loop(domain, iterations) > INTERRUPTIBLE
+        visit = self._with_halt_poll(body) if is_long else body
+
+        superset = match_subsets(domain)
+        if superset is not None:
+            loop_over_subsets(self, self.value(superset, env), elem, visit)
         elif is_long_filter(domain) and not stable:
-            self._each_kept(domain, cost, budget, env, body, rounds)
-        elif self.costs.unrolls(domain, cost, budget):
-            self._unrolled(domain, env, body, stable)
-        elif isinstance(domain, ir.Apply) and domain.op == "all" and is_rankable(domain.attr):
-            with self.fn.loop(types.card(domain.attr)) as (i, more, _):
-                body(self.unrank(i, domain.attr), more)
+            self._loop_over_filter(domain, env, visit, cost, budget, iterations)
+        elif self.costs.should_unroll(domain, cost, budget):
+            if is_whole_type:
+                unroll_constants(self, elem, types.values(elem), visit)
+            elif isinstance(domain, ir.Const):
+                unroll_constants(self, elem, sort_by_bits(elem, domain.value), visit)
+            else:
+                unroll_mask(self, self._load_domain(domain, env, stable), elem, visit)
+        elif is_whole_type and is_rankable(elem):
+            with self.fn.loop(types.card(elem)) as (i, more, _):
+                visit(from_rank(self, i, elem), more)
         else:
-            d = self.value(domain, env)
-            self._looped(self.snapshot(d) if stable else d, body)
+            collection = self.value(domain, env)
+            loop_over_distinct(self, snapshot(self, collection) if stable else collection, visit)
 
-    def _each_subset(self, s: Val, t: types.Set, body: Body) -> None:
-        """Loops over the subsets of a set, as values of type t.
+    def _load_domain(self, e: ir.Expr, env: Env, stable: bool) -> Val:
+        value = self.value(e, env)
+        return snapshot(self, value) if stable else load_if_small(self, value)
 
-        Bit k of a counter says whether element k is included.
-        """
-        if is_mask(t) and not layout(t).wide:
-            self._each_submask(self.convert(s, t), body)
-            return
-        fn = self.fn
-        s = self.snapshot(s)
-        left = self.fn.alloca()
-        fn.store(1, left)
-        with self.each(s):
-            n = fn.load(left)
-            # Saturates: no run lasts that long.
-            fn.store(fn.select(fn.icmp("ult", n, MAX_ITERATIONS), fn.bin("shl", n, 1), n), left)
-        with fn.loop(fn.load(left)) as (i, more, _):
-            subset = self.temp(t)
-            fn.store(i, left)
-            with self.each(s) as (x, other):
-                bits = fn.load(left)
-                take = fn.fresh("take")
-                fn.store(fn.bin("lshr", bits, 1), left)
-                fn.branch(fn.icmp("ne", fn.bin("and", bits, 1), 0), take, other)
-                fn.label(take)
-                self.insert(subset, x)
-            body(self.loaded(subset), more)
-
-    def _each_submask(self, s: Val, body: Body) -> None:
-        """Loops over the submasks of a one-word mask."""
-        fn = self.fn
-        t = s.type
-        mask = self.num(s)
-        at = fn.alloca()
-        fn.store(0, at)
-        head, more, done = (fn.fresh(x) for x in ("head", "more", "done"))
-        fn.label(head)
-        body(Val(t, fn.load(at)), more)
-        fn.label(more)
-        after = fn.bin("and", fn.bin("sub", fn.load(at), mask), mask)
-        fn.store(after, at)
-        fn.branch(fn.icmp("eq", after, 0), done, head)
-        fn.label(done)
-
-    def _each_kept(
-        self, e: ir.SetOf, cost: int, budget: int, env: Env, body: Body, rounds: int
+    def _loop_over_filter(
+        self, e: ir.SetOf, env: Env, body: LoopBody, cost: int, budget: int, iterations: int
     ) -> None:
-        """The elements of a filter, one by one, without making the set."""
-        cur = self.cur
+        """Visits the elements of a filtered set without building it."""
+        row = self.row
 
-        def kept(x: Val, more: str) -> None:
-            self.cur = cur  # the previous iteration's body may have changed it
-            self._where(e.where, {**env, e.name: x}, more)
-            body(x, more)
+        def visit(element: Val, more: str) -> None:
+            self.row = row  # emitting the body for the previous element may have changed it
+            self._skip_unless(e.where, {**env, e.name: element}, more)
+            body(element, more)
 
-        rounds += self.module.rounds(e.where)
-        self.each_in(e.domain, cost + 1 + self.costs(e.where), budget, env, kept, rounds=rounds)
+        iterations += self.module.iterations(e.where)
+        self.for_each(e.domain, env, visit, cost + 1 + self.costs(e.where), budget, iterations)
 
-    def _interruptible(self, body: Body) -> Body:
-        """The body of a long loop, with a check whether it should stop."""
+    def _with_halt_poll(self, body: LoopBody) -> LoopBody:
+        def visit(element: Val, more: str) -> None:
+            self._poll_halt()
+            body(element, more)
 
-        def checked(x: Val, more: str) -> None:
-            self._check_stop()
-            body(x, more)
+        return visit
 
-        return checked
-
-    def _check_stop(self) -> None:
+    def _poll_halt(self) -> None:
         """Emits code that returns at once if the function should stop."""
-        end = self.fn.fresh("halt")
-        go = self.fn.fresh("go")
-        self.fn.branch(self._should_stop(), end, go)
-        self.fn.label(end)
-        self._leave()
-        self.fn.label(go)
-
-    def _leave(self) -> None:
-        self.fn.leave()
-
-    def _should_stop(self) -> Bit:
-        self.module.halts = True
-        return self.fn.icmp("ne", self.fn.new("load volatile i64, ptr @halt, align 8"), 0)
-
-    def _unrolled(self, domain: ir.Expr, env: Env, body: Body, stable: bool) -> None:
-        t: types.Type = domain.type.elem  # type: ignore[attr-defined]
-        if isinstance(domain, ir.Apply) and domain.op == "all":
-            self._for_constants(t, list(types.values(t)), body)
-        elif isinstance(domain, ir.Const):
-            self._for_constants(t, sorted(domain.value, key=lambda v: pack(t, v)), body)
-        else:
-            d = self.value(domain, env)
-            d = self.snapshot(d) if stable else self.loaded(d)
-            for i in range(types.card(t)):
-                here = self.fn.fresh("here")
-                more = self.fn.fresh("more")
-                self.fn.branch(self.mask_bit(d, i), here, more)
-                self.fn.label(here)
-                body(self.constant(t, unrank(t, i)), more)
-                self.fn.label(more)
-
-    def _for_constants(self, t: types.Type, vs: list[Any], body: Body) -> None:
-        for v in vs:
-            more = self.fn.fresh("more")
-            body(self.constant(t, v), more)
-            self.fn.label(more)
-
-    def _looped(self, d: Val, body: Body) -> None:
-        if not isinstance(d.type, types.BagOf):
-            with self.each(d) as (x, more):
-                body(x, more)
-            return
-        # equal elements are adjacent: visit only the first
-        with self.fn.loop(self.length(d)) as (i, more, _):
-            x = self.element(d, i)
-            test = self.fn.fresh("test")
-            take = self.fn.fresh("take")
-            self.fn.branch(self.fn.icmp("eq", i, 0), take, test)
-            self.fn.label(test)
-            self.fn.branch(self.equal(x, self.element(d, self.fn.bin("sub", i, 1))), more, take)
-            self.fn.label(take)
-            body(x, more)
+        fn = self.fn
+        halt, go = fn.fresh_labels("halt", "go")
+        self.module.polls_halt = True
+        stop = fn.is_nonzero(fn.emit("load volatile i64, ptr @halt, align 8"))
+        if self.must_stop:
+            stop = fn.or1(stop, self.must_stop())
+        fn.branch(stop, halt, go)
+        fn.label(halt)
+        self.return_early()
+        fn.label(go)
 
 
-def _fits_without_union(e: ir.Apply) -> ir.Expr | None:
-    """`fits(s | {x})` for a set with a capacity, as a condition that does not build the union; None
-    for other expressions.
-    """
+def is_simple(e: ir.Expr) -> bool:
+    """Is an expression cheap, and safe to evaluate even if its value is not needed?"""
     match e:
-        case ir.Apply(
-            op="fits",
-            attr=types.Set(elem, int(cap)),
-            args=(ir.Apply(op="union", args=(ir.Read(type=types.Set() as t) as s, new)),),
-        ):
-            if isinstance(new, ir.Apply) and new.op == "set" and len(new.args) == 1:
-                (x,) = new.args
-                if t.elem == elem == x.type and t.cap is not None and t.cap <= cap:  # type: ignore[operator]
-                    inside = ir.Apply(types.BOOL, "in_set", (x, s))
-                    return ir.If(
-                        types.BOOL, apply("lt", apply("len", s), number(cap)), TRUE, inside
-                    )
-    return None
+        case ir.Const() | ir.Local() | ir.Read():
+            return True
+        case ir.If():
+            return is_simple(e.cond) and is_simple(e.then) and is_simple(e.orelse)
+        case ir.Apply():
+            if e.op == "index":
+                collection, key = e.args
+                is_safe = isinstance(collection.type, types.MapOf) and types.is_scalar(key.type)
+            else:
+                is_safe = e.op in SAFE_OPERATORS
+            if not is_safe or any(needs_memory(arg.type) for arg in e.args):
+                return False
+            return all(map(is_simple, e.args))
+        case ir.Fit():
+            return is_simple(e.value) and _is_one_number(e.type) and _is_one_number(e.value.type)
+    return False
 
 
-def _is(e: ir.Expr, value: bool) -> bool:
+def _is_one_number(t: types.Type) -> bool:
+    """Is a value of this type stored as a single number?"""
+    return is_number(t) if isinstance(t, types.Option) else types.is_scalar(t)
+
+
+def _is_constant(e: ir.Expr, value: bool) -> bool:
     return isinstance(e, ir.Const) and e.value is value
 
 
-def _is_single_number(t: types.Type) -> bool:
-    """Are values of this type single numbers?"""
-    return is_number(t) if isinstance(t, types.Option) else types.is_scalar(t)
+def _rewrite_fits_union(e: ir.Apply) -> ir.Expr | None:
+    """Rewrites `fits(s | {x})` to `len(s) < capacity or x in s`; None for other expressions."""
+    if e.op != "fits":
+        return None
+    match e.attr, e.args[0]:
+        case (
+            types.Set(elem, int(capacity)),
+            ir.Apply(op="union", args=(ir.Read() as old, ir.Apply(op="set", args=(new,)))),
+        ):
+            t = old.type
+            if not (isinstance(t, types.Set) and t.elem == elem == new.type):
+                return None
+            if t.cap is not None and max_length(t) <= capacity:
+                not_full = apply("lt", apply("len", old), number(capacity))
+                return ir.If(types.BOOL, not_full, TRUE, ir.Apply(types.BOOL, "in_set", (new, old)))
+    return None

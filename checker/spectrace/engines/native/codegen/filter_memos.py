@@ -1,111 +1,109 @@
 """Memoises the verdicts of a filter, in a table for each receiver (receivers.py).
 
 The bits that a receiver's verdict depends on are the index into its table, so entries have no keys
-and are never replaced.  A look-up has no branch that depends on the elements.  Where a verdict is
-still unknown, or `%memo` is null, a second function evaluates the condition and fills the entries.
+and are never replaced. A look-up has no branch that depends on the elements. If a verdict is still
+unknown, or `%memo` is null, a second function evaluates the condition and fills the entries.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from functools import reduce
+from functools import partial, reduce
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.lower.layout import WORD, Array, layout
 from spectrace.core.typed import ir, types
 from spectrace.core.typed.traversal import parts
-from spectrace.engines.native.codegen.emit import Bit, FunctionBuilder, Num, ones
+from spectrace.engines.native.codegen.compounds import get_part
+from spectrace.engines.native.codegen.elements import lowest_bits
+from spectrace.engines.native.codegen.emit import Bit, FunctionBuilder, Num, format_num, ones
 from spectrace.engines.native.codegen.expressions import ExpressionEmitter
-from spectrace.engines.native.codegen.operands import Val
+from spectrace.engines.native.codegen.module import Emitter
+from spectrace.engines.native.codegen.operands import Val, element_type
+from spectrace.engines.native.codegen.packed import as_word, decode, get_address, store
+from spectrace.engines.native.codegen.ranks import from_rank, look_up_rank, to_rank
 from spectrace.engines.native.codegen.receivers import (
     Receivers,
     find_divisions,
     find_receiver_quantifier,
     get_field_name,
 )
+from spectrace.engines.native.codegen.symmetry import mask_of_parts
+from spectrace.engines.native.codegen.updates import set_bit
 from spectrace.engines.native.kernels.fields import FILTER_MEMO_BYTES, MEMO_WORDS
 from spectrace.engines.native.searching.memory import CACHE_LINE
 
-PARAMETERS = [("ptr noalias", "row"), ("ptr noalias", "memo")]
+FILTER_PARAMETERS = [("ptr noalias", "row"), ("ptr noalias", "memo")]
 MAX_TABLE_BYTES = FILTER_MEMO_BYTES // 2  # for the tables of one filter
-MASK_WORDS = 3  # most words of a bit set whose filtering is memoised
+MASK_WORDS = 3  # the most words of a mask whose filtering is memoised
 MIN_SLOT_BITS = 7  # a word of narrower slots has too many to look them up one by one
-# the verdict on one element as a byte: bit 0 says that it is known
-DROPPED = 1
-KEPT = 3
 
-# writes the code that records a verdict: (offset of the receiver's entry, element stays)
-Note = Callable[[Num, bool], None]
+# The verdict on one element, as a byte. Bit 0 says that it is known.
+DROPPED = 0b01
+KEPT = 0b11
+
+# Emits the code that records a verdict, given the offset of an entry and whether the element stays.
+Recorder = Callable[[Num, bool], None]
+# Emits a look-up. Returns the condition for a hit, and a function that emits the result of a hit.
+LookUp = Callable[[], tuple[Bit, Callable[[], Num]]]
 
 
 @dataclass(frozen=True)
 class MemoTables:
-    """The tables of one filter.
-
-    starts: their offsets in the memo, in bytes.  An entry has 2**size bytes, all 0 at first.
-    """
+    """The tables of one filter. At first all entries are 0."""
 
     receivers: Receivers
-    starts: list[int]
-    size: int
+    starts: list[int]  # the offset of each table in the memo, in bytes
+    log_entry_bytes: int
 
-    def entries(self, gen: ExpressionEmitter) -> str:
+    def locate_entries(self, gen: ExpressionEmitter) -> str:
         """An array with the offset of each receiver's entry for the current state."""
         fn = gen.fn
-        found = fn.alloca(len(self.starts))
-        for i, (start, where) in enumerate(
-            zip(self.starts, self.receivers.footprints, strict=True)
-        ):
-            key: Num = 0
-            for word, mask in enumerate(where):
+        entries = fn.alloca(len(self.starts))
+        for receiver, masks in enumerate(self.receivers.footprints):
+            index: Num = 0
+            for word, mask in enumerate(masks):
                 if mask:
-                    key = fn.bin(
-                        "or",
-                        fn.bin("shl", key, mask.bit_count()),
-                        _gathered(gen, fn.load(gen.cur, word), mask),
-                    )
-            fn.store(fn.bin("add", fn.bin("shl", key, self.size), start), found, i)
-        return found
+                    index = fn.shl(index, mask.bit_count())
+                    index = fn.or_(index, _extract_bits(gen, fn.load(gen.row, word), mask))
+            offset = fn.add(fn.shl(index, self.log_entry_bytes), self.starts[receiver])
+            fn.store(offset, entries, receiver)
+        return entries
 
-    def column(self, fn: FunctionBuilder, entries: str, word: int, op: str) -> Num:
-        """Combines word number `word` of all receivers' entries by the operation `op`.
-
-        entries: the result of `entries`.
-        """
-        words: list[Num] = [
-            fn.load(_address(fn, fn.load(entries, i)), word) for i in range(len(self.starts))
-        ]
-        return reduce(lambda a, b: fn.bin(op, a, b), words)
+    def combine(self, fn: FunctionBuilder, entries: str, word: int, op: str) -> Num:
+        """Combines one word of all entries from `locate_entries` by the instruction `op`."""
+        words: list[Num] = []
+        for receiver in range(len(self.starts)):
+            words.append(fn.load(_address_in_memo(fn, fn.load(entries, receiver)), word))
+        return reduce(partial(fn.bin, op), words)
 
 
-def reserve_tables(gen: ExpressionEmitter, receivers: Receivers, size: int) -> MemoTables | None:
-    """New tables with entries of 2**size bytes; None if they are too large."""
-    sizes = [max(CACHE_LINE, 1 << bits + size) for bits in receivers.key_bits]
-    used = gen.module.filter_bytes
-    if sum(sizes) > min(MAX_TABLE_BYTES, FILTER_MEMO_BYTES - used):
+def reserve_tables(gen: Emitter, receivers: Receivers, log_entry_bytes: int) -> MemoTables | None:
+    """Allocates tables in the memo; None if they are too large."""
+    sizes = [max(CACHE_LINE, 1 << (bits + log_entry_bytes)) for bits in receivers.key_bits]
+    if sum(sizes) > min(MAX_TABLE_BYTES, FILTER_MEMO_BYTES - gen.module.filter_bytes):
         return None
-    gen.module.filter_bytes += sum(sizes)
-    return MemoTables(
-        receivers, [8 * MEMO_WORDS + used + sum(sizes[:i]) for i in range(len(sizes))], size
-    )
+    starts = []
+    for table_bytes in sizes:
+        starts.append(8 * MEMO_WORDS + gen.module.filter_bytes)
+        gen.module.filter_bytes += table_bytes
+    return MemoTables(receivers, starts, log_entry_bytes)
 
 
-def _gathered(gen: ExpressionEmitter, word: Num, mask: int) -> Num:
+def _extract_bits(gen: Emitter, word: Num, mask: int) -> Num:
     """The bits of a word at the ones of a mask, moved together."""
     fn = gen.fn
-    runs = list(_runs(mask))
-    if gen.module.extracts and len(runs) > 1:
-        return fn.extract(word, mask)
-    found: Num = 0
+    runs = list(_find_runs(mask))
+    if gen.module.use_bmi2 and len(runs) > 1:
+        return fn.pext(word, mask)
+    result: Num = 0
     for shift, bits in reversed(runs):
-        found = fn.bin(
-            "or", fn.bin("shl", found, bits), fn.bin("and", fn.bin("lshr", word, shift), ones(bits))
-        )
-    return found
+        result = fn.or_(fn.shl(result, bits), fn.bit_field(word, shift, bits))
+    return result
 
 
-def _runs(mask: int) -> Iterator[tuple[int, int]]:
-    """The runs of ones in a mask, from the lowest: where each begins, and its length."""
+def _find_runs(mask: int) -> Iterator[tuple[int, int]]:
+    """Yields (shift, length) for each run of ones in a mask, from the lowest."""
     while mask:
         lowest = mask & -mask
         run = mask & ~(mask + lowest)
@@ -113,189 +111,174 @@ def _runs(mask: int) -> Iterator[tuple[int, int]]:
         mask ^= run
 
 
-def _address(fn: FunctionBuilder, offset: Num) -> str:
-    return fn.new(f"getelementptr i8, ptr %memo, i64 {offset}")  # not `inbounds`: it may be null
+def _address_in_memo(fn: FunctionBuilder, offset: Num) -> str:
+    return fn.emit(f"getelementptr i8, ptr %memo, i64 {offset}")  # not `inbounds`: it may be null
 
 
-def _writable(fn: FunctionBuilder, offset: Num) -> str:
-    """The address of a word in the memo; without a memo, of one on the stack."""
-    return fn.new(
-        f"select i1 {fn.new('icmp ne ptr %memo, null')}, ptr {_address(fn, offset)}, "
-        f"ptr {fn.alloca()}"
-    )
+def _writable_address(fn: FunctionBuilder, offset: Num) -> str:
+    """The address of a word in the memo; without a memo, that of a dummy on the stack."""
+    has_memo = fn.emit("icmp ne ptr %memo, null")
+    return fn.emit(f"select i1 {has_memo}, ptr {_address_in_memo(fn, offset)}, ptr {fn.alloca()}")
 
 
-def create_helper(gen: ExpressionEmitter, role: str, returns: str, *more: str) -> ExpressionEmitter:
-    """A further function of a filter, which is never inlined.
-
-    more: the names of parameters after PARAMETERS.
-    """
-    params = [*PARAMETERS, *(("i64", name) for name in more)]
+def create_helper(
+    gen: ExpressionEmitter, role: str, returns: str, *extra_params: str
+) -> ExpressionEmitter:
+    """Starts a further function of a filter, which is never inlined."""
+    params = [*FILTER_PARAMETERS, *(("i64", name) for name in extra_params)]
     fn = FunctionBuilder(f"{gen.fn.name}_{role}", params, returns, "nounwind noinline", "internal")
     gen.module.helpers[role, gen.fn.name] = fn
-    inner = ExpressionEmitter(fn, gen.module, gen.state, gen.costs)
-    inner.cur = "%row"
-    return inner
+    helper = ExpressionEmitter(fn, gen.module, gen.state, gen.costs)
+    helper.row = "%row"
+    return helper
 
 
-def _on_miss(gen: ExpressionEmitter, body: Callable[[ExpressionEmitter], Num], *more: str) -> str:
-    """Writes the function for a miss and returns its name."""
-    inner = create_helper(gen, "miss", "i64", *more)
-    inner.fn.ret(f"i64 {inner.fn.num(body(inner))}")
-    return inner.fn.name
+def _create_miss_handler(
+    gen: ExpressionEmitter, body: Callable[[ExpressionEmitter], Num], *extra_params: str
+) -> str:
+    """Emits the function that is called on a miss, and returns its name."""
+    helper = create_helper(gen, "miss", "i64", *extra_params)
+    helper.fn.ret(f"i64 {format_num(body(helper))}")
+    return helper.fn.name
 
 
-def _looked_up(
-    fn: FunctionBuilder, look: Callable[[], tuple[Bit, Callable[[], Num]]], on_miss: str, *more: Num
+def _look_up_or_call(
+    fn: FunctionBuilder, look_up: LookUp, miss_handler: str, *extra_args: Num
 ) -> Num:
-    """The result of a hit, or that of the function `on_miss`.  `look` emits the look-up, and
-    returns the condition for a hit and a function that emits the result of a hit.  more: further
-    arguments of `on_miss`.
-    """
+    """The result of a hit, or else that of the miss handler."""
     result = fn.alloca()
-    there, hit, miss, done = (fn.fresh(x) for x in ("there", "hit", "miss", "done"))
-    fn.branch(fn.likely(fn.new("icmp ne ptr %memo, null")), there, miss)
-    fn.label(there)
-    known, on_hit = look()
-    fn.branch(fn.likely(known), hit, miss)
+    with_memo, hit, miss, done = fn.fresh_labels("there", "hit", "miss", "done")
+    fn.branch(fn.likely(fn.emit("icmp ne ptr %memo, null")), with_memo, miss)
+    fn.label(with_memo)
+    is_hit, emit_hit = look_up()
+    fn.branch(fn.likely(is_hit), hit, miss)
     fn.label(hit)
-    fn.store(on_hit(), result)
+    fn.store(emit_hit(), result)
     fn.jump(done)
     fn.label(miss)
-    arguments = "".join(f", i64 {fn.num(x)}" for x in more)
-    fn.store(fn.new(f"call i64 @{on_miss}(ptr %row, ptr %memo{arguments})"), result)
+    arguments = "".join(f", i64 {format_num(arg)}" for arg in extra_args)
+    fn.store(fn.emit(f"call i64 @{miss_handler}(ptr %row, ptr %memo{arguments})"), result)
     fn.label(done)
     return fn.load(result)
 
 
-def _receiver(gen: ExpressionEmitter, receivers: Receivers, x: Val) -> Num:
+def _get_receiver(gen: Emitter, receivers: Receivers, element: Val) -> Num:
     """The number of an element's only receiver."""
     if receivers.field is None:
         return 0
-    assert isinstance(x.type, types.Record)
-    return gen.rank(gen.part(x, x.type.index(receivers.field)))
+    assert isinstance(element.type, types.Record)
+    return to_rank(gen, get_part(gen, element, element.type.index(receivers.field)))
 
 
-def _decide(
+def _branch_and_record(
     gen: ExpressionEmitter,
     e: ir.SetOf,
     receivers: Receivers,
     entries: str,
-    x: Val,
-    note: Note,
+    element: Val,
+    record: Recorder,
     stays: str,
     goes: str,
 ) -> None:
-    """Evaluates the condition for an element, notes the verdicts, and jumps to one of the
-    labels.
-    """
+    """Evaluates the condition for an element, records the verdicts, and jumps to a label."""
     fn = gen.fn
-    env = {e.name: x}
+    env = {e.name: element}
+    keeps, drops = fn.fresh_labels("keeps", "drops")
 
-    def noted(receiver: Num, *ways: tuple[str, bool, str]) -> None:
-        for label, verdict, target in ways:
+    def record_verdict(receiver: Num, after_drop: str) -> None:
+        for label, verdict, target in ((keeps, True, stays), (drops, False, after_drop)):
             fn.label(label)
-            note(fn.load(entries, receiver), verdict)
+            record(fn.load(entries, receiver), verdict)
             fn.jump(target)
 
-    keeps = fn.fresh("keeps")
-    drops = fn.fresh("drops")
     if receivers.broadcast:
-        q = find_receiver_quantifier(e.where)
-        assert q
-        with fn.loop(len(receivers.footprints)) as (receiver, more, _):
-            gen.branch(q.body, drops, keeps, {**env, q.name: gen.unrank(receiver, q.domain.attr)})  # type: ignore[attr-defined]
-            noted(receiver, (keeps, True, stays), (drops, False, more))
+        forall = find_receiver_quantifier(e.where)
+        assert forall
+        with fn.loop(len(receivers.footprints)) as (i, more, _):
+            env[forall.name] = from_rank(gen, i, element_type(forall.domain.type))
+            gen.branch(forall.body, drops, keeps, env)
+            record_verdict(i, more)
         fn.jump(goes)
     else:
-        only = _receiver(gen, receivers, x)
+        receiver = _get_receiver(gen, receivers, element)
         gen.branch(e.where, keeps, drops, env)
-        noted(only, (keeps, True, stays), (drops, False, goes))
+        record_verdict(receiver, goes)
 
 
-# bit sets
+# sets that are masks
 
 
-def filter_bit_set(gen: ExpressionEmitter, e: ir.SetOf, place: Val) -> bool:
-    """Filters a bit set by memoised masks; False if it cannot.  An entry has a mask of the elements
-    that the receiver keeps, then one of those that it drops.
+def try_memoised_mask_filter(gen: ExpressionEmitter, e: ir.SetOf, target: Val) -> bool:
+    """Filters a mask by memoised masks. Returns False, and emits nothing, if that is too large.
+
+    An entry has a mask of the elements that the receiver keeps, then one of those that it drops.
     """
     fn = gen.fn
-    how = layout(e.type)
-    tables = how.words <= MASK_WORDS and reserve_tables(
-        gen, find_divisions(gen.state, e)[0], (16 * how.words - 1).bit_length()
-    )
-    if not tables:
+    words = layout(e.type).words
+    if words > MASK_WORDS:
         return False
+    tables = reserve_tables(gen, find_divisions(gen.state, e)[0], (16 * words - 1).bit_length())
+    if tables is None:
+        return False
+    combine_drops = "and" if tables.receivers.broadcast else "or"
 
-    def look() -> tuple[Bit, Callable[[], Num]]:
-        entries = tables.entries(gen)
-        old = _words(gen, place)
-        kept = [tables.column(fn, entries, w, "or") for w in range(how.words)]
+    def look_up() -> tuple[Bit, Callable[[], Num]]:
+        entries = tables.locate_entries(gen)
+        present = _load_mask(gen, target)
+        kept = [tables.combine(fn, entries, i, "or") for i in range(words)]
         unknown: Num = 0
-        for w, word in enumerate(old):
-            dropped = tables.column(
-                fn, entries, how.words + w, "and" if tables.receivers.broadcast else "or"
-            )
-            unknown = fn.bin(
-                "or",
-                unknown,
-                fn.bin("and", word, fn.bin("xor", fn.bin("or", kept[w], dropped), -1)),
-            )
-        return fn.icmp("eq", unknown, 0), lambda: _put_words(
-            gen, place, [fn.bin("and", *pair) for pair in zip(old, kept)]
-        )
+        for i in range(words):
+            dropped = tables.combine(fn, entries, words + i, combine_drops)
+            unknown = fn.or_(unknown, fn.and_(present[i], fn.invert(fn.or_(kept[i], dropped))))
 
-    _looked_up(fn, look, _on_miss(gen, lambda inner: _clear_bits(inner, e, place, tables)))
+        def emit_hit() -> Num:
+            _store_mask(gen, target, [fn.and_(present[i], kept[i]) for i in range(words)])
+            return 0
+
+        return fn.is_zero(unknown), emit_hit
+
+    handler = _create_miss_handler(
+        gen, lambda helper: _filter_mask_on_miss(helper, e, target, tables)
+    )
+    _look_up_or_call(fn, look_up, handler)
     return True
 
 
-def _words(gen: ExpressionEmitter, place: Val) -> list[Num]:
-    how = layout(place.type)
-    return (
-        [gen.fn.load(gen.address(place), w) for w in range(how.words)]
-        if how.wide
-        else [gen.num(place)]
-    )
+def _load_mask(gen: Emitter, mask: Val) -> list[Num]:
+    shape = layout(mask.type)
+    if not shape.wide:
+        return [as_word(gen, mask)]
+    return [gen.fn.load(get_address(gen, mask), i) for i in range(shape.words)]
 
 
-def _put_words(gen: ExpressionEmitter, place: Val, words: list[Num]) -> Num:
-    assert place.mem
-    if layout(place.type).wide:
-        for w, word in enumerate(words):
-            gen.fn.store(word, gen.address(place), w)
+def _store_mask(gen: Emitter, mask: Val, words: list[Num]) -> None:
+    if layout(mask.type).wide:
+        for i, word in enumerate(words):
+            gen.fn.store(word, get_address(gen, mask), i)
     else:
-        gen.store(place.mem, Val(place.type, words[0]))
-    return 0
+        store(gen, mask.location, Val(mask.type, words[0]))
 
 
-def _clear_bits(gen: ExpressionEmitter, e: ir.SetOf, place: Val, tables: MemoTables) -> Num:
+def _filter_mask_on_miss(
+    gen: ExpressionEmitter, e: ir.SetOf, target: Val, tables: MemoTables
+) -> Num:
     fn = gen.fn
-    how = layout(e.type)
-    entries = tables.entries(gen)
-    with fn.bits(_words(gen, place)[0], how.words, gen.address(place) if how.wide else "") as (
-        i,
-        more,
-        _,
-    ):
+    shape = layout(e.type)
+    entries = tables.locate_entries(gen)
+    first_word = _load_mask(gen, target)[0]
+    ptr = get_address(gen, target) if shape.wide else ""
+    with fn.each_set_bit(first_word, shape.words, ptr) as (i, more):
 
-        def note(entry: Num, stays: bool) -> None:
-            word = fn.bin("add", fn.bin("lshr", i, 6), 0 if stays else how.words)
-            at = _writable(fn, fn.bin("add", entry, fn.bin("shl", word, 3)))
-            fn.store(fn.bin("or", fn.load(at), fn.bin("shl", 1, fn.bin("and", i, 63))), at)
+        def record(entry: Num, stays: bool) -> None:
+            word = fn.add(fn.lshr(i, 6), 0 if stays else shape.words)
+            address = _writable_address(fn, fn.add(entry, fn.shl(word, 3)))
+            fn.store(fn.or_(fn.load(address), fn.shl(1, fn.and_(i, 63))), address)
 
-        _decide(
-            gen,
-            e,
-            tables.receivers,
-            entries,
-            gen.of_rank(i, e.body.type),
-            note,
-            more,
-            goes := fn.fresh("goes"),
-        )
+        element = look_up_rank(gen, i, e.body.type)
+        goes = fn.fresh("goes")
+        _branch_and_record(gen, e, tables.receivers, entries, element, record, more, goes)
         fn.label(goes)
-        gen.set_bit(place, i, on=False)  # safe: the loop has already read this word
+        set_bit(gen, target, i, on=False)  # safe: the loop has already read this word
     return 0
 
 
@@ -303,163 +286,121 @@ def _clear_bits(gen: ExpressionEmitter, e: ir.SetOf, place: Val, tables: MemoTab
 
 
 def memoise_union(
-    gen: ExpressionEmitter, receivers: Receivers, masks: Callable[[ExpressionEmitter], list[Num]]
+    gen: ExpressionEmitter,
+    receivers: Receivers,
+    compute_masks: Callable[[ExpressionEmitter], list[Num]],
 ) -> Num | None:
-    """The union of the receivers' `masks`, memoised; None if it cannot be.  An entry is a mask and
-    a word that is 1 once the mask is known.
+    """The union of one mask for each receiver, memoised; None if the tables would be too large.
+
+    An entry is a mask, and a word that is 1 once the mask is known.
     """
-    fn, tables = gen.fn, reserve_tables(gen, receivers, 4)
-    if not tables:
+    tables = reserve_tables(gen, receivers, 4)  # entries of 2**4 bytes
+    if tables is None:
         return None
 
-    def compute(inner: ExpressionEmitter) -> Num:
-        fn = inner.fn
-        entries = tables.entries(inner)
+    def on_miss(helper: ExpressionEmitter) -> Num:
+        fn = helper.fn
+        entries = tables.locate_entries(helper)
         union: Num = 0
-        for receiver, mask in enumerate(masks(inner)):
-            fn.store(mask, _writable(fn, entry := fn.load(entries, receiver)))
-            fn.store(1, _writable(fn, fn.bin("add", entry, 8)))
-            union = fn.bin("or", union, mask)
+        for receiver, mask in enumerate(compute_masks(helper)):
+            entry = fn.load(entries, receiver)
+            fn.store(mask, _writable_address(fn, entry))
+            fn.store(1, _writable_address(fn, fn.add(entry, 8)))
+            union = fn.or_(union, mask)
         return union
 
-    def look() -> tuple[Bit, Callable[[], Num]]:
-        entries = tables.entries(gen)
-        return fn.icmp("ne", tables.column(fn, entries, 1, "and"), 0), lambda: tables.column(
-            fn, entries, 0, "or"
-        )
+    def look_up() -> tuple[Bit, Callable[[], Num]]:
+        entries = tables.locate_entries(gen)
+        all_known = gen.fn.is_nonzero(tables.combine(gen.fn, entries, 1, "and"))
+        return all_known, lambda: tables.combine(gen.fn, entries, 0, "or")
 
-    return _looked_up(fn, look, _on_miss(gen, compute))
+    return _look_up_or_call(gen.fn, look_up, _create_miss_handler(gen, on_miss))
 
 
 @dataclass(frozen=True)
 class ElementMemo:
-    """Memoised verdicts on single elements.  read: the mask of the bits of an element that the
-    condition reads; an entry has a byte for each value of these bits.  on_miss: the name of the
-    function that computes missing verdicts.
-    """
+    """Memoised verdicts on single elements. An entry has a byte for each value of `read_bits`."""
 
     tables: MemoTables
     array: Array
-    read: int
-    on_miss: str
+    read_bits: int  # the mask of the bits of an element that the condition reads
+    miss_handler: str  # the name of the function that computes missing verdicts
 
-    def staying(self, gen: ExpressionEmitter, slots: Num, n: Num) -> Num:
-        """A mask with the lowest bit of each slot whose element stays, among the first n > 0 slots
-        of the word `slots`.
-        """
+    def find_kept(self, gen: ExpressionEmitter, slots: Num, count: Num) -> Num:
+        """The lowest bit of each slot that stays, among the first `count` > 0 of a word."""
         fn = gen.fn
         array = self.array
 
-        def look() -> tuple[Bit, Callable[[], Num]]:
-            entries = self.tables.entries(gen)
-            found: Num = 0
-            # an unused slot is 0, which can be looked up too
+        def look_up() -> tuple[Bit, Callable[[], Num]]:
+            entries = self.tables.locate_entries(gen)
+            verdicts: Num = 0
+            # An unused slot is 0, which can be looked up too.
             for shift in range(0, array.per * array.bits, array.bits):
-                raw = fn.bin("and", fn.bin("lshr", slots, shift), ones(array.bits))
-                entry = fn.load(
-                    entries, _receiver(gen, self.tables.receivers, gen.decode(raw, array.elem))
-                )
-                byte = fn.new(
-                    "load i8, ptr "
-                    f"{_address(fn, fn.bin('add', entry, _gathered(gen, raw, self.read)))}"
-                )
-                found = fn.bin(
-                    "or", found, fn.bin("shl", fn.resized(byte, 8, WORD, sign=False), shift)
-                )
-            used = fn.bin(
-                "and",
-                fn.bin("lshr", -1, fn.bin("sub", WORD, fn.bin("mul", n, array.bits))),
-                lowest_bits(array),
-            )
-            return fn.icmp("eq", fn.bin("and", found, used), used), lambda: fn.bin(
-                "and", fn.bin("lshr", found, 1), used
-            )
+                raw = fn.bit_field(slots, shift, array.bits)
+                receiver = _get_receiver(gen, self.tables.receivers, decode(gen, raw, array.elem))
+                offset = fn.add(fn.load(entries, receiver), _extract_bits(gen, raw, self.read_bits))
+                verdict = fn.emit(f"load i8, ptr {_address_in_memo(fn, offset)}")
+                verdicts = fn.or_(verdicts, fn.shl(fn.resize(verdict, 8, WORD, sign=False), shift))
+            used = fn.and_(fn.lshr(-1, fn.sub(WORD, fn.mul(count, array.bits))), lowest_bits(array))
+            all_known = fn.icmp("eq", fn.and_(verdicts, used), used)
+            return all_known, lambda: fn.and_(fn.lshr(verdicts, 1), used)
 
-        return _looked_up(fn, look, self.on_miss, slots, n)
+        return _look_up_or_call(fn, look_up, self.miss_handler, slots, count)
 
 
 def memoise_by_element(gen: ExpressionEmitter, e: ir.SetOf, array: Array) -> ElementMemo | None:
-    """Reserves tables for verdicts on single elements.  None if a word has too many slots, or if
-    the tables would be too large.
-    """
-    receivers = next(found for found in find_divisions(gen.state, e) if not found.broadcast)
-    read = _bits_read(e, receivers.field)
-    tables = array.bits >= MIN_SLOT_BITS and reserve_tables(gen, receivers, read.bit_count())
-    if not tables:
+    """Sets up an `ElementMemo`; None if a word has too many slots or the tables are too large."""
+    if array.bits < MIN_SLOT_BITS:
         return None
-    return ElementMemo(
-        tables,
-        array,
-        read,
-        _on_miss(gen, lambda inner: _staying(inner, e, array, tables, read), "slots", "n"),
-    )
+    receivers = next(each for each in find_divisions(gen.state, e) if not each.broadcast)
+    read_bits = _find_read_bits(e, receivers.field)
+    tables = reserve_tables(gen, receivers, read_bits.bit_count())
+    if tables is None:
+        return None
+
+    def on_miss(helper: ExpressionEmitter) -> Num:
+        return _find_kept_on_miss(helper, e, array, tables, read_bits)
+
+    return ElementMemo(tables, array, read_bits, _create_miss_handler(gen, on_miss, "slots", "n"))
 
 
-def lowest_bits(array: Array) -> int:
-    """The lowest bit of each slot of a word."""
-    return sum(1 << i * array.bits for i in range(array.per))
-
-
-def _staying(
-    gen: ExpressionEmitter, e: ir.SetOf, array: Array, tables: MemoTables, read: int
+def _find_kept_on_miss(
+    gen: ExpressionEmitter, e: ir.SetOf, array: Array, tables: MemoTables, read_bits: int
 ) -> Num:
     fn = gen.fn
-    entries = tables.entries(gen)
-    fn.store(0, found := fn.alloca())
+    entries = tables.locate_entries(gen)
+    kept = fn.variable(0)
     with fn.loop("%n") as (i, more, _):
-        shift = fn.bin("mul", i, array.bits)
-        raw = fn.bin("and", fn.bin("lshr", "%slots", shift), ones(array.bits))
+        shift = fn.mul(i, array.bits)
+        raw = fn.bit_field("%slots", shift, array.bits)
 
-        def note(entry: Num, stays: bool) -> None:
-            fn.line(
-                f"store i8 {KEPT if stays else DROPPED}, ptr "
-                f"{_writable(fn, fn.bin('add', entry, _gathered(gen, raw, read)))}"
-            )
+        def record(entry: Num, stays: bool) -> None:
+            address = _writable_address(fn, fn.add(entry, _extract_bits(gen, raw, read_bits)))
+            fn.emit_void(f"store i8 {KEPT if stays else DROPPED}, ptr {address}")
 
-        _decide(
-            gen,
-            e,
-            tables.receivers,
-            entries,
-            gen.decode(raw, array.elem),
-            note,
-            stays := fn.fresh("stays"),
-            more,
-        )
+        element = decode(gen, raw, array.elem)
+        stays = fn.fresh("stays")
+        _branch_and_record(gen, e, tables.receivers, entries, element, record, stays, more)
         fn.label(stays)
-        fn.store(fn.bin("or", fn.load(found), fn.bin("shl", 1, shift)), found)
-    return fn.load(found)
+        fn.store(fn.or_(fn.load(kept), fn.shl(1, shift)), kept)
+    return fn.load(kept)
 
 
-def _bits_read(e: ir.SetOf, without: str | None) -> int:
+def _find_read_bits(e: ir.SetOf, ignored_field: str | None) -> int:
     """The bits of an element that the condition reads, apart from one field."""
     t = e.body.type
-    read = set(_fields_read(e, e.where))
-    if None in read or not isinstance(t, types.Record):
+    names = set(_find_read_fields(e, e.where))
+    if None in names or not isinstance(t, types.Record):
         return ones(layout(t).bits)
-    places = zip(t.fields, layout(t).parts, strict=True)
-    return sum(
-        ones(layout(of).bits) << at.shift
-        for (name, of), at in places
-        if name in read and name != without
-    )
+    names.discard(ignored_field)
+    return mask_of_parts(t, [i for i, (name, _) in enumerate(t.fields) if name in names])
 
 
-def _fields_read(e: ir.SetOf, x: ir.Expr) -> Iterator[str | None]:
-    """The fields of the element that an expression reads; None for the element as a whole."""
-    if (name := get_field_name(e, x)) or x == e.body:
+def _find_read_fields(e: ir.SetOf, x: ir.Expr) -> Iterator[str | None]:
+    """Yields the fields of the element that `x` reads; None for the element as a whole."""
+    name = get_field_name(e, x)
+    if name or x == e.body:
         yield name
     else:
-        for part in parts(x):
-            yield from _fields_read(e, part)
-
-
-__all__ = [
-    "PARAMETERS",
-    "ElementMemo",
-    "create_helper",
-    "filter_bit_set",
-    "lowest_bits",
-    "memoise_by_element",
-    "memoise_union",
-]
+        for child in parts(x):
+            yield from _find_read_fields(e, child)

@@ -1,18 +1,21 @@
-"""Tabulates the condition of a filter over all values of a few fields: a bit mask in which each
-element looks up its bit.
+"""Tabulates the condition of a filter over all values of the few fields that it reads.
+
+The truth table is a 64-bit mask, computed in lanes (lanes.py). Each element looks up its bit.
 """
 
 from __future__ import annotations
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.lower.layout import Array, layout
+from spectrace.core.lower.layout import WORD, Array, layout
 from spectrace.core.lower.packing import pack
 from spectrace.core.typed import ir, types
 from spectrace.core.typed.traversal import binds, free_names, rewrite
-from spectrace.engines.native.codegen import filter_memos
-from spectrace.engines.native.codegen.emit import Num, ones
+from spectrace.engines.native.codegen.emit import FunctionBuilder, Num, ones
 from spectrace.engines.native.codegen.expressions import ExpressionEmitter
-from spectrace.engines.native.codegen.lanes import LANES, NotInLanes, Rows
+from spectrace.engines.native.codegen.filter_memos import memoise_union
+from spectrace.engines.native.codegen.gather import make_mask
+from spectrace.engines.native.codegen.lanes import LANES, LaneBindings, NotInLanes
+from spectrace.engines.native.codegen.operands import element_type
 from spectrace.engines.native.codegen.receivers import (
     Receivers,
     find_divisions,
@@ -20,11 +23,13 @@ from spectrace.engines.native.codegen.receivers import (
     get_field_name,
 )
 
-MIN_LINES = 30  # least lines of code for a mask that are worth a look-up
+MIN_LINES = 30  # the least lines of code for a truth table that are worth a look-up in the memo
 
 
 @dataclass(frozen=True)
 class KeyField:
+    """A field of the element that the condition reads."""
+
     type: types.Type
     shift: int
     bits: int
@@ -32,128 +37,128 @@ class KeyField:
 
 @dataclass(frozen=True)
 class TruthTable:
-    """A tabulated condition.  The bits of an element's `fields`, concatenated, select the bit of
-    `mask` that says whether the element stays.
-    """
+    """The bits of `fields`, concatenated, select the bit of `mask` with the verdict."""
 
     fields: list[KeyField]
     mask: Num
 
 
-def tabulate(gen: ExpressionEmitter, e: ir.SetOf, memo: bool) -> TruthTable | None:
-    """The table of a filter's condition.
+def _name_field(e: ir.SetOf, field_name: str) -> str:
+    """The name of the variable that stands for a field of the element."""
+    return f"{e.name} {field_name}"
 
-    None if the condition reads too much of an element, or takes too much code.
-    """
+
+def tabulate(gen: ExpressionEmitter, e: ir.SetOf, has_memo: bool) -> TruthTable | None:
+    """The truth table of a filter; None if it would have too many rows or too much code."""
     t = e.body.type
     if not isinstance(t, types.Record) or binds(e.where, e.name):
         return None
 
-    def named(x: ir.Expr) -> ir.Expr:
-        return ir.Local(x.type, f"{e.name} {name}") if (name := get_field_name(e, x)) else x
+    def replace_field(x: ir.Expr) -> ir.Expr:
+        field_name = get_field_name(e, x)
+        return ir.Local(x.type, _name_field(e, field_name)) if field_name else x
 
-    cond = rewrite(e.where, named)
-    places = zip(t.fields, layout(t).parts, strict=True)
-    fields = {
-        name: KeyField(of, at.shift, layout(of).bits)
-        for (f, of), at in places
-        if (name := f"{e.name} {f}") in free_names(cond)
-    }
-    at = 0
-    lanes = 1 << sum(f.bits for f in fields.values())
+    cond = rewrite(e.where, replace_field)
+    fields: dict[str, KeyField] = {}
+    for (field_name, field_type), slot in zip(t.fields, layout(t).parts, strict=True):
+        name = _name_field(e, field_name)
+        if name in free_names(cond):
+            fields[name] = KeyField(field_type, slot.shift, layout(field_type).bits)
+    lanes = 1 << sum(key.bits for key in fields.values())
     if e.name in free_names(cond) or not fields or lanes > LANES:
         return None
-    rows: Rows = {}
-    for name, f in fields.items():
-        packed = {pack(f.type, v)[0]: v for v in types.values(f.type)}
-        # other bit patterns never occur
-        rows[name] = [packed.get(i >> at & ones(f.bits), packed[0]) for i in range(lanes)]
-        at += f.bits
-    mask = _mask(gen, e, cond, rows, memo)
+
+    bindings: LaneBindings = {}
+    shift = 0
+    for name, key in fields.items():
+        by_bits = {pack(key.type, value)[0]: value for value in types.values(key.type)}
+        patterns = [(lane >> shift) & ones(key.bits) for lane in range(lanes)]
+        # Other bit patterns never occur, so any value will do for them.
+        bindings[name] = [by_bits.get(pattern, by_bits[0]) for pattern in patterns]
+        shift += key.bits
+    mask = _compute_mask(gen, e, cond, bindings, has_memo)
     return None if mask is None else TruthTable(list(fields.values()), mask)
 
 
-def _mask(gen: ExpressionEmitter, e: ir.SetOf, cond: ir.Expr, rows: Rows, memo: bool) -> Num | None:
-    """The mask of the lanes in which the condition is true; None if it cannot be evaluated in
-    lanes.  cond: the condition of `e`, with each field of the element replaced by a name in
-    `rows`.
+def _compute_mask(
+    gen: ExpressionEmitter, e: ir.SetOf, cond: ir.Expr, bindings: LaneBindings, has_memo: bool
+) -> Num | None:
+    """The lanes in which `cond` is true; None if it cannot be evaluated in lanes.
+
+    `cond` is the condition of `e`, with a variable of `bindings` for each field of the element.
     """
-    fn = gen.fn
-    mark = len(gen.fn.body)
+    mark = gen.fn.mark()
     try:
-        found = gen.lanes(rows).mask(cond, rows)
+        mask = gen.make_lanes(bindings).mask(cond, bindings)
     except NotInLanes:
-        del fn.body[mark:]
+        gen.fn.roll_back(mark)
         return None
-    if not memo or len(fn.body) - mark < MIN_LINES:
-        return found
-    receivers = find_divisions(gen.state, e)[0]  # if it is memoised, LLVM removes the code above
-    memoised = filter_memos.memoise_union(
-        gen, receivers, lambda inner: _masks(inner, e, cond, rows, receivers)
-    )
-    return found if memoised is None else memoised
+    if not has_memo or gen.fn.lines_since(mark) < MIN_LINES:
+        return mask
+    receivers = find_divisions(gen.state, e)[0]
+
+    def compute_masks(helper: ExpressionEmitter) -> list[Num]:
+        return _compute_receiver_masks(helper, e, cond, bindings, receivers)
+
+    memoised = memoise_union(gen, receivers, compute_masks)
+    return mask if memoised is None else memoised  # LLVM removes the code of an unused `mask`
 
 
-def _masks(
-    gen: ExpressionEmitter, e: ir.SetOf, cond: ir.Expr, rows: Rows, receivers: Receivers
+def _compute_receiver_masks(
+    gen: ExpressionEmitter, e: ir.SetOf, cond: ir.Expr, bindings: LaneBindings, receivers: Receivers
 ) -> list[Num]:
     """For each receiver, the lanes that it keeps."""
+    lanes = gen.make_lanes(bindings)
+    masks = []
     if receivers.broadcast:
-        q = find_receiver_quantifier(cond)
-        assert q
-        lanes, everyone = gen.lanes(rows), types.values(q.domain.attr)  # type: ignore[attr-defined]
-        return [lanes.flip(lanes.mask(q.body, {**rows, q.name: [v] * lanes.n})) for v in everyone]
-    kept = gen.lanes(rows).mask(cond, rows)
+        forall = find_receiver_quantifier(cond)
+        assert forall
+        for receiver in types.values(element_type(forall.domain.type)):
+            drops = lanes.mask(forall.body, lanes.bind_uniformly(bindings, forall.name, receiver))
+            masks.append(lanes.negate(drops))
+        return masks
+    kept = lanes.mask(cond, bindings)
     if receivers.field is None:
         return [kept]
-    column, t = rows[f"{e.name} {receivers.field}"], dict(e.body.type.fields)[receivers.field]  # type: ignore[attr-defined]
-    return [
-        gen.fn.bin("and", kept, sum(1 << i for i, to in enumerate(column) if to == v))
-        for v in types.values(t)
-    ]
+    assert isinstance(e.body.type, types.Record)
+    addressees = bindings[_name_field(e, receivers.field)]
+    for receiver in types.values(dict(e.body.type.fields)[receivers.field]):
+        own_lanes = make_mask(lane for lane, to in enumerate(addressees) if to == receiver)
+        masks.append(gen.fn.and_(kept, own_lanes))
+    return masks
 
 
-def look_up_word(gen: ExpressionEmitter, table: TruthTable, slots: Num, array: Array) -> Num:
-    """Bit i: the table's bit for slot i of a word, used or not.
+def look_up_word(fn: FunctionBuilder, truth: TruthTable, slots: Num, array: Array) -> Num:
+    """A mask whose bit i is the table's bit for slot i of a word, used or not.
 
-    Eight slots at a time, as a vector.
+    It handles eight slots at a time: their keys become the shift counts of a vector shift.
     """
-    fn = gen.fn
-    bits = sum(f.bits for f in table.fields)
-    key = sum(ones(f.bits) << f.shift for f in table.fields)
-    width = max(32, 1 << bits)
+    key_bits = sum(key.bits for key in truth.fields)
+    key_mask = sum(ones(key.bits) << key.shift for key in truth.fields)
+    width = max(32, 1 << key_bits)
     vector = f"<8 x i{width}>"
-    one = fn.new(
-        f"insertelement {vector} poison, i{width} {fn.resized(table.mask, 64, width)}, i32 0"
-    )
-    every = fn.new(f"shufflevector {vector} {one}, {vector} poison, <8 x i32> zeroinitializer")
-    found: Num = 0
-    for first in range(0, array.per, 8):
-        n = min(8, array.per - first)
-        word = fn.bin("lshr", slots, first * array.bits)
-        keys = fn.extract(word, sum(key << i * array.bits for i in range(n)))
-        octets = fn.new(
-            f"bitcast i64 {fn.deposit(keys, sum(ones(bits) << 8 * i for i in range(n)))} to <8 x "
-            "i8>"
-        )
-        shifted = fn.new(f"lshr {vector} {every}, {fn.new(f'zext <8 x i8> {octets} to {vector}')}")
-        mask = fn.new(f"bitcast <8 x i1> {fn.new(f'trunc {vector} {shifted} to <8 x i1>')} to i8")
-        found = fn.bin(
-            "or",
-            found,
-            fn.bin("shl", fn.bin("and", fn.resized(mask, 8, 64, sign=False), ones(n)), first),
-        )
-    return found
+    scalar = fn.resize(truth.mask, WORD, width)
+    first = fn.emit(f"insertelement {vector} poison, i{width} {scalar}, i32 0")
+    copies = fn.emit(f"shufflevector {vector} {first}, {vector} poison, <8 x i32> zeroinitializer")
+    result: Num = 0
+    for start in range(0, array.per, 8):
+        count = min(8, array.per - start)
+        all_keys = sum(key_mask << (i * array.bits) for i in range(count))
+        keys = fn.pext(fn.lshr(slots, start * array.bits), all_keys)
+        keys = fn.pdep(keys, sum(ones(key_bits) << (8 * i) for i in range(count)))  # a byte each
+        shifts = fn.emit(f"bitcast i64 {keys} to <8 x i8>")
+        shifts = fn.emit(f"zext <8 x i8> {shifts} to {vector}")
+        shifted = fn.emit(f"lshr {vector} {copies}, {shifts}")
+        bits = fn.emit(f"trunc {vector} {shifted} to <8 x i1>")
+        byte = fn.emit(f"bitcast <8 x i1> {bits} to i8")
+        mask = fn.and_(fn.resize(byte, 8, WORD, sign=False), ones(count))
+        result = fn.or_(result, fn.shl(mask, start))
+    return result
 
 
-def look_up_element(gen: ExpressionEmitter, table: TruthTable, element: Num) -> Num:
+def look_up_element(fn: FunctionBuilder, truth: TruthTable, element: Num) -> Num:
     """The table's bit for one packed element."""
-    fn = gen.fn
-    at: Num = 0
-    for f in reversed(table.fields):
-        at = fn.bin(
-            "or",
-            fn.bin("shl", at, f.bits),
-            fn.bin("and", fn.bin("lshr", element, f.shift), ones(f.bits)),
-        )
-    return fn.bin("and", fn.bin("lshr", table.mask, at), 1)
+    index: Num = 0
+    for key in reversed(truth.fields):
+        index = fn.or_(fn.shl(index, key.bits), fn.bit_field(element, key.shift, key.bits))
+    return fn.bit_field(truth.mask, index, 1)

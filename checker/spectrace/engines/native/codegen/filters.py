@@ -1,306 +1,320 @@
-"""`x := {e in x | …}`: filters a set in place.
+"""Compiles `x := {e in x | …}`, which filters a set in place.
 
 Actions of specs that discard messages end with such filters, so they run in nearly every
-transition.  A filter runs only if the step changed a variable that it reads
-(`find_redundant_filters`), and then handles a word of slots at a time.  If its condition reads a
-few fields of an element, it is evaluated for all their values at once (filter_tables.py), otherwise
-for each element.  Optimised code memoises the results (filter_memos.py).
+transition. A filter runs only if the step changed a variable that it reads, and then handles a word
+of slots at a time. If its condition reads only a few fields of an element, it is evaluated for all
+their values at once (filter_tables.py); otherwise for each element. Optimised code memoises the
+results (filter_memos.py).
+
 Invariant: the slots stay sorted, and those beyond the length are zero.
 """
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TypeGuard
 
-from spectrace.base.fast_dataclass import dataclass, replace
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.lower.layout import WORD, Array, is_mask, layout
 from spectrace.core.lower.program import Program
-from spectrace.core.typed.ir import Assign, Const, Expr, Local, Read, SetOf, Stmt
+from spectrace.core.typed import ir
 from spectrace.core.typed.traversal import assigned_variables, free_names, reads
-from spectrace.core.typed.types import Set
-from spectrace.engines.native.codegen import filter_memos
-from spectrace.engines.native.codegen.emit import Num, ones
-from spectrace.engines.native.codegen.expressions import ExpressionEmitter
+from spectrace.engines.native.codegen.compounds import (
+    get_element,
+    get_length,
+    set_element,
+    set_length,
+)
+from spectrace.engines.native.codegen.elements import lowest_bits
+from spectrace.engines.native.codegen.emit import FunctionBuilder, Num, format_num, ones
+from spectrace.engines.native.codegen.expressions import Env, ExpressionEmitter
+from spectrace.engines.native.codegen.filter_memos import (
+    FILTER_PARAMETERS,
+    ElementMemo,
+    create_helper,
+    memoise_by_element,
+    try_memoised_mask_filter,
+)
 from spectrace.engines.native.codegen.filter_tables import (
     TruthTable,
     look_up_element,
     look_up_word,
     tabulate,
 )
-from spectrace.engines.native.codegen.operands import Val
+from spectrace.engines.native.codegen.operands import Val, locate_variable
+from spectrace.engines.native.codegen.packed import (
+    as_word,
+    copy_to_stack,
+    decode,
+    get_address,
+    store,
+)
+from spectrace.engines.native.codegen.ranks import look_up_rank
+from spectrace.engines.native.codegen.updates import set_bit, truncate
 
-STRAIGHT_LINES = 80  # most code for a condition that is evaluated without jumps
+STRAIGHT_LINES = 80  # the most code for a condition that is evaluated without branches
 MAX_SCALAR_SLOTS = 2  # up to this many slots per word, vector code does not pay off
 
 
-# which assignments are filters
+# analysis
 
 
-def is_filter(s: Stmt) -> TypeGuard[Assign]:
-    """Does it filter a whole variable, by a condition on the element and other variables?"""
-    if not (isinstance(s, Assign) and not s.path and isinstance(e := s.value, SetOf)):
+def is_filter(s: ir.Stmt) -> TypeGuard[ir.Assign]:
+    """Does it filter a whole variable, by a condition on the element and on other variables?"""
+    if not (isinstance(s, ir.Assign) and not s.path and isinstance(s.value, ir.SetOf)):
         return False
-    own = isinstance(e.domain, Read) and e.domain.var == s.var and e.domain.type == e.type
-    return (
-        own
-        and e.body == Local(e.body.type, e.name)
-        and not free_names(e) - {""}
-        and s.var not in reads(e.where)
-    )
+    e = s.value
+    if not (isinstance(e.domain, ir.Read) and e.domain.var == s.var and e.domain.type == e.type):
+        return False
+    has_parameters = bool(free_names(e) - {""})
+    keeps_elements = e.body == ir.Local(e.body.type, e.name)
+    return keeps_elements and not has_parameters and s.var not in reads(e.where)
 
 
-def find_redundant_filters(program: Program) -> frozenset[Assign]:
-    """The filters that remove nothing from any state of the search: initially their set is empty,
-    and every action that may change a variable that they read ends with them (see
-    core/instantiate/discard.py).
+def find_redundant_filters(program: Program) -> frozenset[ir.Assign]:
+    """The filters that remove nothing from any state of the search.
+
+    Their sets are initially empty, and every action that may change a variable that they read ends
+    with them (see core/instantiate/discard.py).
     """
-    found = {s for a in program.actions for s in a.body if is_filter(s)}
-    empty = [
+    filters = {s for action in program.actions for s in action.body if is_filter(s)}
+    clearing = [
         s
         for s in program.initial
-        if isinstance(s, Assign) and s.value == Const(s.value.type, frozenset())
+        if isinstance(s, ir.Assign) and s.value == ir.Const(s.value.type, frozenset())
     ]
-    start = {s.var for s in empty} - assigned_variables(
-        s for s in program.initial if s not in empty
-    )
+    set_otherwise = assigned_variables(s for s in program.initial if s not in clearing)
+    initially_empty = {s.var for s in clearing} - set_otherwise
     return frozenset(
-        f for f in found if f.var in start and all(_ends_with(f, a.body) for a in program.actions)
+        s
+        for s in filters
+        if s.var in initially_empty and all(_stays_redundant(s, a.body) for a in program.actions)
     )
 
 
-def _ends_with(f: Assign, body: tuple[Stmt, ...]) -> bool:
-    """After the body, does the filter remove nothing, if it removed nothing before?"""
-    at = max((i for i, s in enumerate(body) if s == f), default=-1)
-    return not assigned_variables(body[at + 1 :]) & reads(f.value)
+def _stays_redundant(filter_: ir.Assign, body: tuple[ir.Stmt, ...]) -> bool:
+    """If the filter removes nothing before these statements, does it remove nothing after them?"""
+    last_run = max((i for i, s in enumerate(body) if s == filter_), default=-1)
+    return not assigned_variables(body[last_run + 1 :]) & reads(filter_.value)
 
 
-# the code
+# code
 
 
-def write_filter(gen: ExpressionEmitter, e: Expr, place: Val, memo: bool) -> None:
-    """Replaces the set at a place by the result of the filter `e`.
-
-    memo: the function has the parameter `%memo`.
-    """
-    assert isinstance(e, SetOf) and isinstance(e.type, Set) and place.mem
-    how = layout(e.type)
-    if is_mask(e.type):
-        if memo and filter_memos.filter_bit_set(gen, e, place):
-            return
-        if how.wide:
-            _clear_failing(gen, e, place)
+def get_filter_function(caller: ExpressionEmitter, s: ir.Assign, has_memo: bool) -> FunctionBuilder:
+    """The function `filter(row, memo)` for an assignment. All actions share it."""
+    module = caller.module
+    if s not in module.filters:
+        name = f"filter{len(module.filters)}"
+        fn = FunctionBuilder(name, FILTER_PARAMETERS, "void", "nounwind", "internal")
+        module.filters[s] = fn
+        gen = ExpressionEmitter(fn, module, caller.state, caller.costs)
+        gen.row = "%row"
+        assert isinstance(s.value, ir.SetOf)
+        target = Val(s.value.type, mem=locate_variable(gen.state, s.var, "%row").mem)
+        if is_mask(s.value.type):
+            _filter_mask(gen, s.value, target, has_memo)
         else:
-            gen.store(place.mem, gen.value(e, {}))
-        return
-    assert how.array
-    if not (how.array.per and how.array.bits):
-        _compact_slots(gen, e, place)
-        return
-    table = tabulate(gen, e, memo)
-    by_word = _WordFilter(
-        e,
-        how.array,
-        table,
-        filter_memos.memoise_by_element(gen, e, how.array) if memo and not table else None,
-        memo,
-    )
-    if not how.wide:
-        shift = how.array.slot.shift
-        slots, left = by_word(gen, gen.fn.bin("lshr", gen.num(place), shift), gen.length(place))
-        gen.store(place.mem, Val(e.type, gen.join([(left, how.parts[0].shift), (slots, shift)])))
-    elif by_word.is_straight(gen):
-        _mostly_one_word(gen, place, by_word)
-    else:
-        _by_words(gen, place, by_word)
+            _filter_slots(gen, s.value, target, has_memo)
+        fn.ret("void")
+    return module.filters[s]
 
 
-def _clear_failing(gen: ExpressionEmitter, e: SetOf, place: Val) -> None:
-    """Clears the bits of the elements that fail the condition."""
+def _filter_mask(gen: ExpressionEmitter, e: ir.SetOf, target: Val, has_memo: bool) -> None:
+    if has_memo and try_memoised_mask_filter(gen, e, target):
+        return
+    shape = layout(e.type)
+    if not shape.wide:
+        store(gen, target.location, gen.value(e, {}))
+        return
     fn = gen.fn
-    with fn.bits(fn.load(words := gen.address(place)), layout(e.type).words, words) as (i, more, _):
-        gen.branch(e.where, more, gone := fn.fresh("gone"), {e.name: gen.of_rank(i, e.body.type)})
-        fn.label(gone)
-        gen.set_bit(place, i, on=False)  # safe: the loop has already read this word
+    ptr = get_address(gen, target)
+    with fn.each_set_bit(fn.load(ptr), shape.words, ptr) as (i, more):
+        goes = fn.fresh("gone")
+        gen.branch(e.where, more, goes, {e.name: look_up_rank(gen, i, e.body.type)})
+        fn.label(goes)
+        set_bit(gen, target, i, on=False)  # safe: the loop has already read this word
+
+
+def _filter_slots(gen: ExpressionEmitter, e: ir.SetOf, target: Val, has_memo: bool) -> None:
+    shape = layout(e.type)
+    array = shape.array
+    assert array
+    if not (array.per and array.bits):
+        _filter_slot_by_slot(gen, e, target)
+        return
+    truth = tabulate(gen, e, has_memo)
+    memo = memoise_by_element(gen, e, array) if has_memo and not truth else None
+    has_fast_look_up = memo is not None or (truth is not None and array.per > MAX_SCALAR_SLOTS)
+    is_loop_free = has_memo and gen.module.use_bmi2 and has_fast_look_up
+    word_filter = _WordFilter(e, array, truth, memo, is_loop_free)
+    if not shape.wide:
+        slots = gen.fn.lshr(as_word(gen, target), array.slot.shift)
+        slots, length = word_filter.apply(gen, slots, get_length(gen, target))
+        raw = gen.fn.join([(length, shape.parts[0].shift), (slots, array.slot.shift)])
+        store(gen, target.location, Val(e.type, raw))
+    elif is_loop_free:
+        _filter_first_word_inline(gen, target, word_filter)
+    else:
+        _filter_word_by_word(gen, target, word_filter)
 
 
 @dataclass(frozen=True)
 class _WordFilter:
-    """Filters a word of slots: by a table of the condition, by memoised verdicts on its elements,
-    or by evaluating it.
-    """
+    """Filters a word of slots: by a truth table, by memoised verdicts, or by its condition."""
 
-    e: SetOf
+    e: ir.SetOf
     array: Array
-    table: TruthTable | None
-    verdicts: filter_memos.ElementMemo | None
-    memo: bool
+    truth: TruthTable | None
+    memo: ElementMemo | None
+    is_loop_free: bool  # all slots are handled at once, by BMI2
 
-    def is_straight(self, gen: ExpressionEmitter) -> bool:
-        """Is its code free of loops?"""
-        return (
-            self.memo
-            and gen.module.extracts
-            and bool(self.verdicts or (self.table and self.array.per > MAX_SCALAR_SLOTS))
-        )
-
-    def __call__(self, gen: ExpressionEmitter, slots: Num, n: Num) -> tuple[Num, Num]:
-        """Filters the first n slots of the word `slots`.
-
-        Returns those that stay, moved together, and their number.
-        """
+    def apply(self, gen: ExpressionEmitter, slots: Num, count: Num) -> tuple[Num, Num]:
+        """Filters the first `count` slots. Returns those that stay, compacted, and their number."""
         fn = gen.fn
-        array = self.array
-        kept = self.verdicts.staying(gen, slots, n) if self.verdicts else None
-        if not self.is_straight(gen):
-            return self._one_by_one(gen, slots, n, kept)
+        kept = self.memo.find_kept(gen, slots, count) if self.memo else None
+        if not self.is_loop_free:
+            return self._apply_in_loop(gen, slots, count, kept)
         if kept is None:
-            assert self.table
-            bits = fn.bin(
-                "and",
-                look_up_word(gen, self.table, slots, array),
-                fn.bin("lshr", -1, fn.bin("sub", WORD, n)),
-            )
-            kept = fn.deposit(bits, filter_memos.lowest_bits(array))
-        return fn.extract(slots, fn.bin("mul", kept, ones(array.bits))), fn.popcount(kept)
+            assert self.truth
+            verdicts = look_up_word(fn, self.truth, slots, self.array)
+            verdicts = fn.and_(verdicts, fn.lshr(-1, fn.sub(WORD, count)))
+            kept = fn.pdep(verdicts, lowest_bits(self.array))
+        return fn.pext(slots, fn.mul(kept, ones(self.array.bits))), fn.popcount(kept)
 
-    def _one_by_one(
-        self, gen: ExpressionEmitter, slots: Num, n: Num, kept: Num | None
+    def _apply_in_loop(
+        self, gen: ExpressionEmitter, slots: Num, count: Num, kept: Num | None
     ) -> tuple[Num, Num]:
-        """kept: the lowest bit of each slot that stays, if that is known already."""
+        """`apply` with a loop. `kept` has the lowest bit of each slot that stays, if known."""
         fn = gen.fn
-        array = self.array
-        out = gen.fn.alloca()
-        left = gen.fn.alloca()
-        fn.store(0, out)
-        fn.store(0, left)
-        with fn.loop(n) as (i, more, _):
-            shift = fn.bin("mul", i, array.bits)
-            raw = fn.bin("and", fn.bin("lshr", slots, shift), ones(array.bits))
-            env = {self.e.name: gen.decode(raw, array.elem)}
+        bits = self.array.bits
+        result = fn.variable(0)
+        length = fn.variable(0)
+        with fn.loop(count) as (i, more, _):
+            shift = fn.mul(i, bits)
+            raw = fn.bit_field(slots, shift, bits)
+            env = {self.e.name: decode(gen, raw, self.array.elem)}
             if kept is not None:
-                bit: Num | None = fn.bin("and", fn.bin("lshr", kept, shift), 1)
+                stays = fn.bit_field(kept, shift, 1)
+            elif self.truth:
+                stays = look_up_element(fn, self.truth, raw)
             else:
-                bit = (
-                    look_up_element(gen, self.table, raw)
-                    if self.table
-                    else _without_jumps(gen, self.e.where, env)
-                )
-            if bit is None:
-                stay = fn.fresh("stay")
-                bit = 1
-                gen.branch(self.e.where, stay, more, env)
-                fn.label(stay)
-            moved = fn.bin("shl", fn.bin("mul", raw, bit), fn.bin("mul", fn.load(left), array.bits))
-            fn.store(fn.bin("or", fn.load(out), moved), out)
-            fn.store(fn.bin("add", fn.load(left), bit), left)
-        return fn.load(out), fn.load(left)
+                stays = self._evaluate_or_skip(gen, env, more)
+            moved = fn.shl(fn.mul(raw, stays), fn.mul(fn.load(length), bits))
+            fn.store(fn.or_(fn.load(result), moved), result)
+            fn.increment(length, by=stays)
+        return fn.load(result), fn.load(length)
+
+    def _evaluate_or_skip(self, gen: ExpressionEmitter, env: Env, more: str) -> Num:
+        """The condition as 0 or 1. If it needs branches, the code jumps to `more` instead of 0."""
+        bit = gen.try_branch_free(self.e.where, env, STRAIGHT_LINES)
+        if bit is not None:
+            return gen.fn.zext(bit)
+        stays = gen.fn.fresh("stay")
+        gen.branch(self.e.where, stays, more, env)
+        gen.fn.label(stays)
+        return 1
 
 
-def _without_jumps(gen: ExpressionEmitter, cond: Expr, env: dict[str, Val]) -> Num | None:
-    """A condition without jumps, or None if that takes too much code."""
-    mark = len(gen.fn.body)
-    bit = gen.flat(cond, env)
-    if bit is None or len(gen.fn.body) - mark > STRAIGHT_LINES:
-        del gen.fn.body[mark:]
-        return None
-    return gen.fn.zext(bit)
+def _filter_first_word_inline(
+    gen: ExpressionEmitter, target: Val, word_filter: _WordFilter
+) -> None:
+    """Filters a set inline if it fills only its first word, as most do.
 
-
-def _mostly_one_word(gen: ExpressionEmitter, place: Val, by_word: _WordFilter) -> None:
-    """Filters a set inline if it fills only its first word, as most do.  For longer ones it calls a
-    separate function, because their code needs more registers.
+    For longer sets it calls a separate function, because their code needs more registers.
     """
     fn = gen.fn
-    words = gen.address(place)
-    n = gen.length(place)
-    inner = filter_memos.create_helper(gen, "long", "void", "mask")
-    _by_words(
-        inner, place, replace(by_word, table=by_word.table and replace(by_word.table, mask="%mask"))
-    )
-    inner.fn.ret("void")
-    one, several, done = (fn.fresh(x) for x in ("one", "several", "done"))
-    fn.branch(fn.likely(fn.icmp("ule", n, by_word.array.per)), one, several)
+    ptr = get_address(gen, target)
+    length = get_length(gen, target)
+    truth = word_filter.truth
+
+    helper = create_helper(gen, "long", "void", "mask")
+    truth_in_helper = replace(truth, mask="%mask") if truth else None
+    _filter_word_by_word(helper, target, replace(word_filter, truth=truth_in_helper))
+    helper.fn.ret("void")
+
+    one, several, done = fn.fresh_labels("one", "several", "done")
+    fn.branch(fn.likely(fn.icmp("ule", length, word_filter.array.per)), one, several)
     fn.label(one)
-    slots, left = by_word(gen, fn.load(words), n)
-    fn.store(slots, words)
-    gen.set_length(place, left)
+    slots, new_length = word_filter.apply(gen, fn.load(ptr), length)
+    fn.store(slots, ptr)
+    set_length(gen, target, new_length)
     fn.jump(done)
     fn.label(several)
-    fn.line(
-        f"call void @{inner.fn.name}(ptr %row, ptr %memo, i64 "
-        f"{fn.num(by_word.table.mask if by_word.table else 0)})"
-    )
+    mask = format_num(truth.mask if truth else 0)
+    fn.emit_void(f"call void @{helper.fn.name}(ptr %row, ptr %memo, i64 {mask})")
     fn.label(done)
 
 
-def _by_words(gen: ExpressionEmitter, place: Val, by_word: _WordFilter) -> None:
-    """Filters the used words one by one, and compacts the surviving slots."""
+def _filter_word_by_word(gen: ExpressionEmitter, target: Val, word_filter: _WordFilter) -> None:
+    """Filters the used words one by one, and compacts the slots that stay."""
     fn = gen.fn
-    array = by_word.array
-    words = gen.address(place)
-    n = gen.length(place)
-    # `filled` slots of word `to` are written
-    w, rest, left, to, filled = cells = [fn.alloca() for _ in range(5)]
-    for cell in cells:
-        fn.store(n if cell == rest else 0, cell)
-    gen.set_length(place, 0)  # it may share the last word
-    head, body, first, append, more, done = (
-        fn.fresh(x) for x in ("head", "body", "first", "append", "more", "done")
+    per_word = word_filter.array.per
+    bits = word_filter.array.bits
+    ptr = get_address(gen, target)
+    length = get_length(gen, target)
+    read_index = fn.variable(0)
+    remaining = fn.variable(length)  # the slots in use from that word on
+    new_length = fn.variable(0)
+    write_index = fn.variable(0)
+    filled = fn.variable(0)  # the slots that are written in that word
+    set_length(gen, target, 0)  # it may share the last word
+
+    def add_to_output(word: Num) -> None:
+        merged = fn.or_(fn.load(ptr, fn.load(write_index)), word)
+        fn.store(merged, ptr, fn.load(write_index))
+
+    head, body, first, append, more, done = fn.fresh_labels(
+        "head", "body", "first", "append", "more", "done"
     )
     fn.label(head)
-    fn.branch(fn.icmp("slt", 0, fn.load(rest)), body, done)
+    fn.branch(fn.icmp("slt", 0, fn.load(remaining)), body, done)
     fn.label(body)
-    used = fn.select(fn.icmp("slt", fn.load(rest), array.per), fn.load(rest), array.per)
-    slots, count = by_word(gen, fn.load(words, fn.load(w)), used)
-    fn.store(fn.bin("add", fn.load(left), count), left)
-    fn.branch(fn.icmp("eq", fn.load(w), 0), first, append)
+    used = fn.select(fn.icmp("slt", fn.load(remaining), per_word), fn.load(remaining), per_word)
+    slots, count = word_filter.apply(gen, fn.load(ptr, fn.load(read_index)), used)
+    fn.increment(new_length, by=count)
+    fn.branch(fn.is_zero(fn.load(read_index)), first, append)
+
     fn.label(first)
-    fn.store(slots, words)
+    fn.store(slots, ptr)
     fn.store(count, filled)
     fn.jump(more)
+
+    # The slots go behind those that are written, and may spill into the next word.
     fn.label(append)
-    fn.store(0, words, fn.load(w))
-    both = fn.bin(
-        "shl",
-        fn.resized(slots, WORD, 128, sign=False),
-        fn.resized(fn.bin("mul", fn.load(filled), array.bits), WORD, 128),
-        128,
-    )
-    low = fn.bin("and", fn.resized(both, 128, WORD), ones(array.per * array.bits))
-    fn.store(fn.bin("or", fn.load(words, fn.load(to)), low), words, fn.load(to))
-    total = fn.bin("add", fn.load(filled), count)
-    over = fn.zext(fn.icmp("slt", array.per, total))
-    fn.store(fn.bin("sub", total, fn.bin("mul", over, array.per)), filled)
-    fn.store(fn.bin("add", fn.load(to), over), to)
-    # 0 unless the word overflowed
-    high = fn.resized(fn.bin("lshr", both, array.per * array.bits, 128), 128, WORD)
-    fn.store(fn.bin("or", fn.load(words, fn.load(to)), high), words, fn.load(to))
+    fn.store(0, ptr, fn.load(read_index))
+    extended = fn.resize(slots, WORD, 128, sign=False)
+    shifted = fn.shl(extended, fn.resize(fn.mul(fn.load(filled), bits), WORD, 128), 128)
+    add_to_output(fn.and_(fn.resize(shifted, 128, WORD), ones(per_word * bits)))
+    total = fn.add(fn.load(filled), count)
+    spills = fn.zext(fn.icmp("slt", per_word, total))
+    fn.store(fn.sub(total, fn.mul(spills, per_word)), filled)
+    fn.increment(write_index, by=spills)
+    add_to_output(fn.resize(fn.lshr(shifted, per_word * bits, 128), 128, WORD))  # 0 without a spill
+
     fn.label(more)
-    fn.store(fn.bin("add", fn.load(w), 1), w)
-    fn.store(fn.bin("sub", fn.load(rest), array.per), rest)
+    fn.increment(read_index)
+    fn.store(fn.sub(fn.load(remaining), per_word), remaining)
     fn.jump(head)
     fn.label(done)
-    gen.set_length(place, fn.load(left))
+    set_length(gen, target, fn.load(new_length))
 
 
-def _compact_slots(gen: ExpressionEmitter, e: SetOf, place: Val) -> None:
-    """Moves the slots that stay to the front, one by one."""
+def _filter_slot_by_slot(gen: ExpressionEmitter, e: ir.SetOf, target: Val) -> None:
+    """Moves the slots that stay to the front. For elements that are wide or have no bits."""
     fn = gen.fn
-    n = gen.length(place)
-    left = fn.alloca()
-    fn.store(0, left)
-    with fn.loop(n) as (i, more, _):
-        x = gen.element(place, i)
-        stay = fn.fresh("stay")
-        move = fn.fresh("move")
-        gen.branch(e.where, stay, more, {e.name: x})
-        fn.label(stay)
-        to = fn.load(left)
-        fn.store(fn.bin("add", to, 1), left)
-        fn.branch(fn.icmp("eq", to, i), more, move)
+    length = get_length(gen, target)
+    new_length = fn.variable(0)
+    with fn.loop(length) as (i, more, _):
+        element = get_element(gen, target, i)
+        stays, move = fn.fresh_labels("stay", "move")
+        gen.branch(e.where, stays, more, {e.name: element})
+        fn.label(stays)
+        position = fn.load(new_length)
+        fn.store(fn.add(position, 1), new_length)
+        fn.branch(fn.icmp("eq", position, i), more, move)
         fn.label(move)
-        gen.put_slot(place, to, x)
-    gen.truncate(place, fn.load(left), n)
-
-
-__all__ = ["find_redundant_filters", "is_filter", "write_filter"]
+        if layout(element.type).wide:
+            element = copy_to_stack(gen, element)
+        set_element(gen, target, position, element)
+    truncate(gen, target, fn.load(new_length), length)

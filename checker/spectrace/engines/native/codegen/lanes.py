@@ -1,13 +1,13 @@
-"""Quantifiers without jumps: a condition is evaluated for up to 64 values ("lanes") at once, with
-one bit for each.
+"""Quantifiers without branches: evaluates a condition for up to 64 values ("lanes") at once.
 
-The compiler knows which bit of the state an atom like `sent Vote(a, b)` reads in each lane.  So the
-atom is a gather of bits: a shift if they are adjacent, else an instruction that extracts bits.
-`not`, `and`, `or` and `implies` are operations on masks, and inner quantifiers are unrolled.  For a
-condition on a small part of the state, like `b <= ballot[a]`, the compiler evaluates the condition
-for each value of that part (with `meaning`), and the code selects among the results.
-Invariant: with n lanes, only the low n bits of a mask can be set.  A lane in which the condition is
-undefined has an arbitrary bit, never LLVM's `poison`, and is masked out.  Constant masks are in the
+Each lane is one bit of a mask. The compiler knows which bit of the state an atom like
+`sent Vote(a, b)` reads in each lane, so the atom is a gather of bits (gather.py). The Boolean
+connectives are operations on masks, and inner quantifiers are unrolled. For a condition on a small
+part of the state, like `b <= ballot[a]`, the reference interpreter evaluates the condition for each
+value of that part, and the code selects among the results.
+
+Invariant: with n lanes, only the low n bits of a mask can be set. A lane in which the condition is
+undefined has an arbitrary bit, never LLVM's `poison`, and is masked out. Constant masks are in the
 normal form of `signed`.
 """
 
@@ -17,26 +17,30 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 
 from spectrace.core.instantiate.binder import FOLD_LIMIT, largest_listed_set
-from spectrace.core.lower.layout import is_mask, is_number, layout
+from spectrace.core.lower.layout import WORD, is_mask, is_number, layout
 from spectrace.core.lower.packing import StateLayout, pack, rank
 from spectrace.core.semantics.interpreter import EvaluationError, evaluate
-from spectrace.core.typed import types
-from spectrace.core.typed.ir import Apply, Const, Expr, If, Let, Local, Quant, Read
-from spectrace.core.typed.operators.table import TRUE
+from spectrace.core.typed import ir, types
+from spectrace.core.typed.operators.table import FALSE, TRUE
 from spectrace.core.typed.traversal import free_names, parts, rewrite, subst
 from spectrace.core.typed.values import Value
-from spectrace.engines.native.codegen.emit import Bit, FunctionBuilder, Num, ones, signed
+from spectrace.engines.native.codegen.elements import is_mask_set
+from spectrace.engines.native.codegen.emit import Bit, Num, ones, signed
+from spectrace.engines.native.codegen.gather import BitGatherer, BitSource, StateBit, make_mask
+from spectrace.engines.native.codegen.module import Emitter
+from spectrace.engines.native.codegen.operands import element_type
 
 LANES = 64
-MAX_LINES = 300  # most lines of code for one quantifier
-MAX_NODES = 1000  # most nodes visited for one quantifier
-DRAFT_SPLITS = 1  # nesting depth of tabulations in a draft, which must be generated quickly
-MAX_VALUES = 16  # most values of a part of the state over which a condition is tabulated
+MAX_LINES = 300  # the most lines of code for one quantifier
+MAX_NODES = 1000  # the most nodes visited for one quantifier
+DRAFT_SPLITS = (
+    1  # the nesting depth of case splits in unoptimised code, which must be quick to write
+)
+MAX_VALUES = 16  # the most values of a part of the state for a case split
 
 UNDEFINED: Value = object()
 
-Source = tuple[bool, int, int] | bool  # a bit of the state (primed?, word, bit), or a constant
-Rows = dict[str, list[Value]]  # what each name stands for, lane by lane
+LaneBindings = dict[str, list[Value]]  # the value of each bound variable in each lane
 
 
 class NotInLanes(Exception):
@@ -44,450 +48,350 @@ class NotInLanes(Exception):
 
 
 def evaluate_in_lanes(
-    make: Callable[[Rows], Lanes], q: Quant, known: dict[str, Value], limit: int
+    make_lanes: Callable[[LaneBindings], LaneEmitter],
+    quantifier: ir.Quant,
+    constants: dict[str, Value],
+    max_lines: int,
 ) -> Bit | None:
-    """The truth value of a quantifier in branch-free code, or None if that is impossible or takes
-    more than `limit` lines.  `known`: the names bound to constants.
+    """Emits a quantifier without branches; None if that is impossible or takes too many lines.
+
+    `constants` has the bound variables whose values are known at compile time. Each way to spread
+    nested quantifiers over the lanes is tried, and the shortest code is kept.
     """
-    best: tuple[list[str], Bit] | None = None
-    for rows, body, kind in _nests(_over_all(q), known):
-        lanes = make(rows)
+    best_code: list[str] = []
+    best_result = None
+    for bindings, body in _assign_lanes(_guard_by_membership(quantifier), constants):
+        lanes = make_lanes(bindings)
         fn = lanes.fn
-        mark = lanes.start
-        try:
-            found = lanes.mask(body, rows)
-            bit = fn.icmp("eq", found, lanes.full) if kind == "forall" else fn.icmp("ne", found, 0)
-            if best is None or len(fn.body) - mark < len(best[0]):
-                best = fn.body[mark:], bit
-        except NotInLanes:
-            pass
-        del fn.body[mark:]
-    if best is None or len(best[0]) > limit:
+        mark = fn.mark()
+        with suppress(NotInLanes):
+            mask = lanes.mask(body, bindings)
+            if quantifier.kind == "forall":
+                result = fn.icmp("eq", mask, lanes.full)
+            else:
+                result = fn.is_nonzero(mask)
+            if best_result is None or fn.lines_since(mark) < len(best_code):
+                best_code = fn.body[mark:]
+                best_result = result
+        fn.roll_back(mark)
+    if best_result is None or len(best_code) > max_lines:
         return None
-    fn.body += best[0]
-    return best[1]
+    fn.body += best_code
+    return best_result
 
 
-def ranges_over_sets(q: Quant) -> bool:
-    """Is it over constant sets, as quorums are?  Then the lanes are the elements of each set."""
-    return (
-        isinstance(q.domain, Const)
-        and isinstance(q.domain.type, types.Set)
-        and isinstance(q.domain.type.elem, types.Set)
-    )
+def ranges_over_sets(quantifier: ir.Quant) -> bool:
+    """Does it range over constant sets, such as quorums? Then their elements are the lanes."""
+    domain = quantifier.domain
+    if not (isinstance(domain, ir.Const) and isinstance(domain.type, types.Set)):
+        return False
+    return isinstance(domain.type.elem, types.Set)
 
 
-def _over_all(q: Quant) -> Quant:
-    """Rewrites a quantifier over a set as one over all values, guarded by membership, so that
-    different sets share code.
-    """
-    t = q.domain.type
-    if isinstance(q.domain, Apply) and q.domain.op == "all":
-        return q
+def sort_by_bits(t: types.Type, values: Iterable[Value]) -> list[Value]:
+    """Sorts values of type t by their packed bits."""
+    return sorted(values, key=lambda value: pack(t, value))
+
+
+def _guard_by_membership(e: ir.Quant) -> ir.Quant:
+    """Rewrites a quantifier over a set as one over its whole type, so that all sets share code."""
+    t = e.domain.type
+    if isinstance(e.domain, ir.Apply) and e.domain.op == "all":
+        return e
     if not (isinstance(t, types.Set) and types.card(t.elem) <= LANES and is_mask(t)):
-        return q
-    inside = Apply(types.BOOL, "in_set", (Local(t.elem, q.name), q.domain))
-    body = If(types.BOOL, inside, q.body, TRUE if q.kind == "forall" else Const(types.BOOL, False))
-    return Quant(
-        types.BOOL, q.kind, q.name, Apply(types.Set(t.elem, None), "all", (), t.elem), body
-    )
+        return e
+    in_domain = ir.Apply(types.BOOL, "in_set", (ir.Local(t.elem, e.name), e.domain))
+    body = ir.If(types.BOOL, in_domain, e.body, TRUE if e.kind == "forall" else FALSE)
+    whole_type = ir.Apply(types.Set(t.elem, None), "all", (), t.elem)
+    return ir.Quant(types.BOOL, e.kind, e.name, whole_type, body)
 
 
-def _nests(q: Quant, known: dict[str, Value]) -> Iterator[tuple[Rows, Expr, str]]:
-    """Yields (lanes, body, kind) for the quantifier alone, then together with each further directly
-    nested one of the same kind.  The outermost variable changes fastest from lane to lane.
+def _assign_lanes(
+    outermost: ir.Quant, constants: dict[str, Value]
+) -> Iterator[tuple[LaneBindings, ir.Expr]]:
+    """Yields (bindings, body) for a quantifier alone, then with each nested one of the same kind.
+
+    The outermost variable changes fastest from lane to lane.
     """
-    rows: Rows = {}
-    n = 1
-    e = q
-    while isinstance(e, Quant) and e.kind == q.kind:
-        found = _domain(e.domain, known)
-        if found is None or not found or n * len(found) > LANES:
+    bindings: LaneBindings = {}
+    count = 1
+    e: ir.Expr = outermost
+    while isinstance(e, ir.Quant) and e.kind == outermost.kind:
+        domain = _list_domain(e.domain, constants)
+        if not domain or count * len(domain) > LANES:
             return
-        rows = {name: vs * len(found) for name, vs in rows.items()}
-        rows[e.name] = [v for v in found for _ in range(n)]
-        n *= len(found)
-        yield {**{name: [v] * n for name, v in known.items()}, **rows}, e.body, q.kind
-        e = e.body  # type: ignore[assignment]
+        bindings = {name: column * len(domain) for name, column in bindings.items()}
+        bindings[e.name] = [value for value in domain for _ in range(count)]
+        count *= len(domain)
+        uniform = {name: [value] * count for name, value in constants.items()}
+        yield uniform | bindings, e.body
+        e = e.body
 
 
-def _domain(d: Expr, known: dict[str, Value]) -> list[Value] | None:
+def _list_domain(domain: ir.Expr, constants: dict[str, Value]) -> list[Value] | None:
     """The values of a domain, in order; None if it depends on the state or is too large."""
-    if isinstance(d, Apply) and d.op == "all":
-        return list(types.values(d.attr)) if types.card(d.attr) <= LANES else None
-    if (
-        isinstance(d.type, types.Set)
-        and free_names(d) <= known.keys()
-        and largest_listed_set(d) <= FOLD_LIMIT
-    ):
+    if isinstance(domain, ir.Apply) and domain.op == "all":
+        return list(types.values(domain.attr)) if types.card(domain.attr) <= LANES else None
+    is_closed = isinstance(domain.type, types.Set) and free_names(domain) <= constants.keys()
+    if is_closed and largest_listed_set(domain) <= FOLD_LIMIT:
         with suppress(EvaluationError):
-            return sorted(evaluate(d, known), key=lambda v: pack(d.type.elem, v))  # type: ignore[attr-defined]
+            return sort_by_bits(element_type(domain.type), evaluate(domain, constants))
     return None
 
 
-def _is_mask_set(t: types.Type) -> bool:
-    return isinstance(t, types.Set) and is_mask(t)
+def _evaluate_or_undefined(e: ir.Expr, names: list[str], values: tuple[Value, ...]) -> Value:
+    if UNDEFINED not in values:
+        with suppress(EvaluationError):
+            return evaluate(e, dict(zip(names, values, strict=True)))
+    return UNDEFINED
 
 
-class Lanes:
-    """Masks over some lanes.  `rows`: the value of each name in each lane; `now`, `after`: pointers
-    to the states before and after a step; `extract`: the machine has instructions that extract and
-    deposit bits.
+class LaneEmitter:
+    """Emits masks over a fixed number of lanes: that of the bindings given here.
+
+    An expression is closed if it does not read the state, so that it is computed at compile time.
+    It is located if it is a part of the state whose position in each lane is known at compile time.
     """
 
     def __init__(
-        self,
-        fn: FunctionBuilder,
-        state: StateLayout,
-        now: str,
-        after: str,
-        rows: Rows,
-        extract: bool,
-        unoptimised: bool,
+        self, gen: Emitter, state: StateLayout, row: str, next_row: str, bindings: LaneBindings
     ) -> None:
-        self.fn = fn
+        self.fn = gen.fn
         self.state = state
-        self.now = now
-        self.after = after
-        self.extract = extract
-        # remaining nesting depth of tabulations
-        self.splits = DRAFT_SPLITS if unoptimised else MAX_NODES
-        self.n = len(next(iter(rows.values())))
-        self.full = signed(ones(self.n))
-        self.start = len(self.fn.body)
-        self.work = 0
-        self.words: dict[tuple[bool, int], Num] = {}
-        self.gathered: dict[tuple[Source, ...], Num] = {}
-        self.frees: dict[int, tuple[Expr, frozenset[str]]] = {}
-        # Keyed by id(); holds the columns so that their ids stay valid.
-        self.values: dict[tuple[int, ...], tuple[list[Value], int, list[list[Value]]]] = {}
+        self.count = len(next(iter(bindings.values())))
+        self.full = signed(ones(self.count))  # the mask of all lanes
+        self._gather = BitGatherer(gen, row, next_row).gather
+        self._splits_left = DRAFT_SPLITS if gen.module.unoptimised else MAX_NODES
+        self._start = gen.fn.mark()
+        self._work = 0  # nodes visited and expressions evaluated
+        # These caches are keyed by id(). Their entries hold the objects, so the ids stay valid.
+        self._free: dict[int, tuple[ir.Expr, frozenset[str]]] = {}
+        self._values: dict[tuple[int, ...], tuple[list[Value], int, list[list[Value]]]] = {}
 
-    def mask(self, e: Expr, rows: Rows) -> Num:
-        """In which lanes a condition is true.  Raises NotInLanes."""
-        self.work += 1
-        if self.work > MAX_NODES or len(self.fn.body) - self.start > MAX_LINES:
+    def mask(self, e: ir.Expr, bindings: LaneBindings) -> Num:
+        """The lanes in which a condition is true. Raises NotInLanes."""
+        self._work += 1
+        if self._work > MAX_NODES or self.fn.lines_since(self._start) > MAX_LINES:
             raise NotInLanes
-        if self.closed(e, rows):
-            return self.constant(e, rows)
+        if self._is_closed(e, bindings):
+            values = self._evaluate(e, bindings)
+            return make_mask(lane for lane, value in enumerate(values) if value is True)
         match e:
-            case Apply(op="not", args=(x,)):
-                return self.flip(self.mask(x, rows))
-            case If():
-                return self.choice(e, rows)
-            case Let() if self.closed(e.value, rows):
-                return self.mask(e.body, {**rows, e.name: self.evaluated(e.value, rows)})
-            case Let():
-                return self.mask(subst(e.body, {e.name: e.value}), rows)
-            case Quant():
-                return self.quantified(e, rows)
-            case Apply(op="in_set", args=(x, s)) if (
-                self.closed(x, rows) and self.known(s, rows) and _is_mask_set(s.type)
-            ):
-                return self.gather([self.inside(s, x, i, rows) for i in range(self.n)])
-            case Apply(op="eq", args=(a, b)) if (
-                a.type == b.type and self.known(a, rows) and self.known(b, rows)
-            ):
-                if not layout(a.type).wide:
-                    differ: Num = 0
-                    for p, q in zip(self.planes(a, rows), self.planes(b, rows), strict=True):
-                        differ = self.fn.bin("or", differ, self.fn.bin("xor", p, q))
-                    return self.flip(differ)
-        if not self.splits:
+            case ir.Apply(op="not", args=(operand,)):
+                return self.negate(self.mask(operand, bindings))
+            case ir.If():
+                cond = self.mask(e.cond, bindings)
+                then = 0 if cond == 0 else self.mask(e.then, bindings)
+                orelse = 0 if cond == self.full else self.mask(e.orelse, bindings)
+                return self._mux(cond, then, orelse)
+            case ir.Let() if self._is_closed(e.value, bindings):
+                return self.mask(e.body, {**bindings, e.name: self._evaluate(e.value, bindings)})
+            case ir.Let():
+                return self.mask(subst(e.body, {e.name: e.value}), bindings)
+            case ir.Quant():
+                return self._unroll(e, bindings)
+            case ir.Apply(op="in_set", args=(x, s)):
+                is_fixed = self._is_closed(x, bindings) and self._is_located(s, bindings)
+                if is_fixed and is_mask_set(s.type):
+                    return self._test_membership(x, s, bindings)
+            case ir.Apply(op="eq", args=(a, b)) if a.type == b.type:
+                is_fixed = self._is_located(a, bindings) and self._is_located(b, bindings)
+                if is_fixed and not layout(a.type).wide:
+                    return self._test_equality(a, b, bindings)
+        if not self._splits_left:
             raise NotInLanes
-        self.splits -= 1
-        found = self.split(e, rows)
-        self.splits += 1
-        return found
+        self._splits_left -= 1
+        result = self._split_cases(e, bindings)
+        self._splits_left += 1
+        return result
 
-    # expressions that do not depend on the state
+    def bind_uniformly(self, bindings: LaneBindings, name: str, value: Value) -> LaneBindings:
+        """Adds a variable that has the same value in all lanes."""
+        return {**bindings, name: [value] * self.count}
 
-    def closed(self, e: Expr, rows: Rows) -> bool:
-        if id(e) not in self.frees:
-            self.frees[id(e)] = e, free_names(e)
-        return self.frees[id(e)][1] <= rows.keys()
+    # closed expressions
 
-    def evaluated(self, e: Expr, rows: Rows) -> list[Value]:
+    def _get_free(self, e: ir.Expr) -> frozenset[str]:
+        if id(e) not in self._free:
+            self._free[id(e)] = e, free_names(e)
+        return self._free[id(e)][1]
+
+    def _is_closed(self, e: ir.Expr, bindings: LaneBindings) -> bool:
+        return self._get_free(e) <= bindings.keys()
+
+    def _evaluate(self, e: ir.Expr, bindings: LaneBindings) -> list[Value]:
         """The value of a closed expression in each lane, or UNDEFINED."""
-        assert self.closed(e, rows)
-        names = sorted(self.frees[id(e)][1])
-        columns = [rows[n] for n in names]
-        at = id(e), *map(id, columns)
-        if at not in self.values:
-            keys = list(zip(*columns, strict=True)) if columns else [()] * self.n
-            found = {key: self._value(e, names, key) for key in dict.fromkeys(keys)}
-            self.values[at] = [found[key] for key in keys], len(found), columns
-        out, work, _ = self.values[at]
-        self.work += work
-        return out
-
-    def _value(self, e: Expr, names: list[str], key: tuple[Value, ...]) -> Value:
-        if UNDEFINED not in key:
-            with suppress(EvaluationError):
-                return evaluate(e, dict(zip(names, key, strict=True)))
-        return UNDEFINED
-
-    def constant(self, e: Expr, rows: Rows) -> int:
-        return _lanes(i for i, v in enumerate(self.evaluated(e, rows)) if v is True)
+        names = sorted(self._get_free(e))
+        columns = [bindings[name] for name in names]
+        key = id(e), *map(id, columns)
+        if key not in self._values:
+            inputs = list(zip(*columns, strict=True)) if columns else [()] * self.count
+            results = {x: _evaluate_or_undefined(e, names, x) for x in dict.fromkeys(inputs)}
+            self._values[key] = [results[x] for x in inputs], len(results), columns
+        values, evaluations, _ = self._values[key]
+        self._work += evaluations
+        return values
 
     # operations on masks
 
-    def flip(self, m: Num) -> Num:
-        return self.fn.bin("xor", m, self.full)
+    def negate(self, mask: Num) -> Num:
+        return self.fn.xor(mask, self.full)
 
-    def mux(self, c: Num, a: Num, b: Num) -> Num:
-        """In each lane a if c, else b."""
+    def _mux(self, cond: Num, then: Num, orelse: Num) -> Num:
+        """`then if cond else orelse` in each lane."""
         fn = self.fn
-        full = self.full
-        if a == b or c == full:
-            return a
-        if c == 0:
-            return b
-        if a == full:
-            return c if b == 0 else fn.bin("or", b, c)
-        if b == 0:
-            return fn.bin("and", a, c)
-        if a == 0:
-            return fn.bin("and", b, self.flip(c))
-        if b == full:
-            return fn.bin("or", a, self.flip(c))
-        return fn.bin("xor", b, fn.bin("and", fn.bin("xor", a, b), c))
+        if then == orelse or cond == self.full:
+            return then
+        if cond == 0:
+            return orelse
+        if then == self.full:
+            return cond if orelse == 0 else fn.or_(orelse, cond)
+        if orelse == 0:
+            return fn.and_(then, cond)
+        if then == 0:
+            return fn.and_(orelse, self.negate(cond))
+        if orelse == self.full:
+            return fn.or_(then, self.negate(cond))
+        return fn.xor(orelse, fn.and_(fn.xor(then, orelse), cond))
 
-    def choice(self, e: If, rows: Rows) -> Num:
-        c = self.mask(e.cond, rows)
-        then = 0 if c == 0 else self.mask(e.then, rows)
-        return self.mux(c, then, 0 if c == self.full else self.mask(e.orelse, rows))
-
-    def quantified(self, e: Quant, rows: Rows) -> Num:
-        """An inner quantifier, unrolled; its domain may depend on the lane."""
-        out: Num = self.full if e.kind == "forall" else 0
-        for v, inside in self.elements(e.domain, rows):
-            body = self.mask(e.body, {**rows, e.name: [v] * self.n})
+    def _unroll(self, e: ir.Quant, bindings: LaneBindings) -> Num:
+        """An inner quantifier, whose domain may depend on the lane."""
+        result: Num = self.full if e.kind == "forall" else 0
+        for value, in_domain in self._each_candidate(e.domain, bindings):
+            body = self.mask(e.body, self.bind_uniformly(bindings, e.name, value))
             if e.kind == "forall":
-                out = self.fn.bin("and", out, self.mux(inside, body, self.full))
+                result = self.fn.and_(result, self._mux(in_domain, body, self.full))
             else:
-                out = self.fn.bin("or", out, self.mux(inside, body, 0))
-        return out
+                result = self.fn.or_(result, self._mux(in_domain, body, 0))
+        return result
 
-    def elements(self, d: Expr, rows: Rows) -> Iterator[tuple[Value, Num]]:
-        """The values that may be in a domain, and in which lanes they are."""
-        if not isinstance(d.type, types.Set) or (
-            isinstance(d, Apply) and d.op == "all" and types.card(d.attr) > LANES
-        ):
+    def _each_candidate(
+        self, domain: ir.Expr, bindings: LaneBindings
+    ) -> Iterator[tuple[Value, Num]]:
+        """Yields the values that may be in a domain, each with the lanes in which it is."""
+        if not isinstance(domain.type, types.Set):
             raise NotInLanes
-        if isinstance(d, Apply) and d.op == "all":
-            for v in types.values(d.attr):
-                yield v, self.full
-        elif self.closed(d, rows):
-            sets: list[frozenset[Value]] = [
-                frozenset() if s is UNDEFINED else s for s in self.evaluated(d, rows)
-            ]
-            for v in sorted(frozenset().union(*sets), key=lambda v: pack(d.type.elem, v)):  # type: ignore[attr-defined]
-                yield v, _lanes(i for i, s in enumerate(sets) if v in s)
-        elif self.known(d, rows) and _is_mask_set(d.type) and types.card(d.type.elem) <= LANES:
-            for v in types.values(d.type.elem):
-                yield (
-                    v,
-                    self.gather(
-                        [self.inside(d, Const(d.type.elem, v), i, rows) for i in range(self.n)]
-                    ),
-                )
+        t = domain.type.elem
+        if isinstance(domain, ir.Apply) and domain.op == "all":
+            if types.card(t) > LANES:
+                raise NotInLanes
+            for value in types.values(t):
+                yield value, self.full
+        elif self._is_closed(domain, bindings):
+            sets = [frozenset() if s is UNDEFINED else s for s in self._evaluate(domain, bindings)]
+            for value in sort_by_bits(t, frozenset().union(*sets)):
+                yield value, make_mask(lane for lane, s in enumerate(sets) if value in s)
+        elif self._is_located(domain, bindings) and is_mask(domain.type) and types.card(t) <= LANES:
+            for value in types.values(t):
+                yield value, self._test_membership(ir.Const(t, value), domain, bindings)
         else:
             raise NotInLanes
 
-    # the state
+    # located expressions
 
-    def known(self, e: Expr, rows: Rows) -> bool:
-        """Is it a part of the state whose position is known at compile time in each lane?"""
-        while isinstance(e, Apply):
+    def _is_located(self, e: ir.Expr, bindings: LaneBindings) -> bool:
+        while isinstance(e, ir.Apply):
             match e.op:
                 case "index":
-                    fixed = isinstance(e.args[0].type, types.MapOf) and self.closed(e.args[1], rows)
+                    is_map = isinstance(e.args[0].type, types.MapOf)
+                    is_fixed = is_map and self._is_closed(e.args[1], bindings)
                 case "the":
-                    of = e.args[0].type
                     # A numeric option is stored as value + 1, so its value has no bits of its own.
-                    fixed = isinstance(of, types.Option) and not is_number(of)
+                    option = e.args[0].type
+                    is_fixed = isinstance(option, types.Option) and not is_number(option)
                 case "field" | "item":
-                    fixed = isinstance(e.args[0].type, types.Record | types.Tuple)
+                    is_fixed = isinstance(e.args[0].type, types.Record | types.Tuple)
                 case _:
-                    fixed = False
-            if not fixed:
+                    is_fixed = False
+            if not is_fixed:
                 return False
             e = e.args[0]
-        return isinstance(e, Read)
+        return isinstance(e, ir.Read)
 
-    def place(self, e: Expr, i: int, rows: Rows) -> tuple[bool, int, int]:
-        """Where a part of the state begins in lane i: (primed?, word, shift)."""
-        if isinstance(e, Read):
+    def _locate(self, e: ir.Expr, lane: int, bindings: LaneBindings) -> StateBit:
+        """The first bit of a located expression in one lane."""
+        if isinstance(e, ir.Read):
             slot = self.state.slots[e.var]
             return e.primed, slot.word, slot.shift
-        assert isinstance(e, Apply)
-        of = e.args[0]
-        primed, word, shift = self.place(of, i, rows)
-        how = layout(of.type)
+        assert isinstance(e, ir.Apply)
+        primed, word, shift = self._locate(e.args[0], lane, bindings)
+        t = e.args[0].type
+        shape = layout(t)
         if e.op == "index":
-            assert isinstance(of.type, types.MapOf) and how.array
-            key = self.evaluated(e.args[1], rows)[i]
-            slot = how.array.at(
-                rank(of.type.key, key)
-                if key is not UNDEFINED and types.is_member(key, of.type.key)
-                else 0
-            )
+            assert isinstance(t, types.MapOf) and shape.array
+            key = self._evaluate(e.args[1], bindings)[lane]
+            is_valid = key is not UNDEFINED and types.is_member(key, t.key)
+            slot = shape.array.at(rank(t.key, key) if is_valid else 0)
         elif e.op == "the":
-            assert isinstance(of.type, types.Option)
-            slot = how.parts[1]
+            slot = shape.parts[1]
         else:
-            slot = how.parts[of.type.index(e.attr) if isinstance(of.type, types.Record) else e.attr]
+            slot = shape.parts[t.index(e.attr) if isinstance(t, types.Record) else e.attr]
         return primed, word + slot.word, shift + slot.shift
 
-    def inside(self, s: Expr, x: Expr, i: int, rows: Rows) -> Source:
-        """The bit that says whether x is in a set, in lane i."""
-        assert isinstance(s.type, types.Set)
-        v = self.evaluated(x, rows)[i]
-        if v is UNDEFINED or not types.is_member(v, s.type.elem):
-            return False
-        primed, word, shift = self.place(s, i, rows)
-        at = shift + rank(s.type.elem, v)
-        return primed, word + at // 64, at % 64
+    def _test_membership(self, element: ir.Expr, mask_set: ir.Expr, bindings: LaneBindings) -> Num:
+        """The lanes in which a closed expression is in a located set."""
+        t = element_type(mask_set.type)
+        sources: list[BitSource] = []
+        for lane in range(self.count):
+            value = self._evaluate(element, bindings)[lane]
+            if value is UNDEFINED or not types.is_member(value, t):
+                sources.append(False)
+                continue
+            primed, word, shift = self._locate(mask_set, lane, bindings)
+            further_words, bit = divmod(shift + rank(t, value), WORD)
+            sources.append((primed, word + further_words, bit))
+        return self._gather(sources)
 
-    def planes(self, e: Expr, rows: Rows) -> list[Num]:
-        """A narrow part of the state: for each of its bits the mask of lanes where it is set."""
-        places = [self.place(e, i, rows) for i in range(self.n)]
+    def _test_equality(self, a: ir.Expr, b: ir.Expr, bindings: LaneBindings) -> Num:
+        """The lanes in which two narrow located expressions are equal."""
+        planes = zip(
+            self._gather_planes(a, bindings), self._gather_planes(b, bindings), strict=True
+        )
+        differs: Num = 0
+        for a_plane, b_plane in planes:
+            differs = self.fn.or_(differs, self.fn.xor(a_plane, b_plane))
+        return self.negate(differs)
+
+    def _gather_planes(self, e: ir.Expr, bindings: LaneBindings) -> list[Num]:
+        """For each bit of a narrow located expression, the lanes where it is set."""
+        starts = [self._locate(e, lane, bindings) for lane in range(self.count)]
         return [
-            self.gather([(p, w, s + j) for p, w, s in places]) for j in range(layout(e.type).bits)
+            self._gather([(primed, word, shift + bit) for primed, word, shift in starts])
+            for bit in range(layout(e.type).bits)
         ]
 
-    def split(self, e: Expr, rows: Rows) -> Num:
-        """Tabulates a condition over the values of a small part of the state that it reads, and
-        selects the entry.
-        """
-        part = next(self.parts(e, rows), None)
-        if part is None:
+    # case splits
+
+    def _split_cases(self, e: ir.Expr, bindings: LaneBindings) -> Num:
+        """Evaluates a condition for each value of a small part of the state, and selects."""
+        part = self._find_located(e, bindings)
+        if part is None or layout(part.type).wide or types.card(part.type) > MAX_VALUES:
             raise NotInLanes
-        planes = self.planes(part, rows)
-        table: list[Num | None] = [None] * (1 << len(planes))
-        name = Local(part.type, f"part {len(rows)}")
-        rest = rewrite(e, lambda x: name if type(x) is type(part) and x == part else x)
-        for v in types.values(part.type):
-            table[pack(part.type, v)[0]] = self.mask(rest, {**rows, name.name: [v] * self.n})
-        return self.select(planes, table)
+        planes = self._gather_planes(part, bindings)
+        variable = ir.Local(part.type, f"part {len(bindings)}")
+        rest = rewrite(e, lambda x: variable if type(x) is type(part) and x == part else x)
+        cases: list[Num | None] = [None] * (1 << len(planes))
+        for value in types.values(part.type):
+            inner = self.bind_uniformly(bindings, variable.name, value)
+            cases[pack(part.type, value)[0]] = self.mask(rest, inner)
+        return self._select_case(planes, cases)
 
-    def parts(self, e: Expr, rows: Rows) -> Iterator[Expr]:
-        """The outermost subexpressions that are parts of the state at `known` positions.  Raises
-        NotInLanes at one that has too many values.
-        """
-        if self.known(e, rows):
-            if layout(e.type).wide or types.card(e.type) > MAX_VALUES:
-                raise NotInLanes
-            yield e
-        else:
-            for x in parts(e):
-                yield from self.parts(x, rows)
+    def _find_located(self, e: ir.Expr, bindings: LaneBindings) -> ir.Expr | None:
+        """The first located subexpression, in preorder."""
+        if self._is_located(e, bindings):
+            return e
+        for child in parts(e):
+            located = self._find_located(child, bindings)
+            if located is not None:
+                return located
+        return None
 
-    def select(self, planes: list[Num], table: list[Num | None]) -> Num:
-        """In each lane the table entry whose index has the bits of the planes.
-
-        Entries of None are never selected.
-        """
+    def _select_case(self, planes: list[Num], cases: list[Num | None]) -> Num:
+        """In each lane, the case whose index has the bits of the planes. None is never selected."""
         if not planes:
-            return table[0] if table[0] is not None else 0
-        half = len(table) // 2
-        if all(m is None for m in table[half:]):
-            return self.select(planes[:-1], table[:half])
-        low = self.select(planes[:-1], table[:half])
-        high = self.select(planes[:-1], table[half:])
-        return self.mux(planes[-1], high, low)
-
-    # gathering bits
-
-    def gather(self, sources: list[Source]) -> Num:
-        """The mask of these bits of the state."""
-        key = tuple(sources)
-        if key not in self.gathered:
-            self.gathered[key] = self._gather(sources)
-        return self.gathered[key]
-
-    def _gather(self, sources: list[Source]) -> Num:
-        lanes: dict[Source, list[int]] = {}
-        for i, s in enumerate(sources):
-            lanes.setdefault(s, []).append(i)
-        constant = _lanes(lanes.pop(True, []))
-        lanes.pop(False, None)
-        shapes = {tuple(i - where[0] for i in where) for where in lanes.values()}
-        if len(lanes) == 1 and constant == 0 and len(sources) == len(next(iter(lanes.values()))):
-            return self.fn.bin(
-                "and", self.fn.bin("sub", 0, self._bit(next(iter(lanes)))), self.full
-            )
-        # each bit is repeated in the same pattern
-        if len(shapes) == 1 and len(shape := next(iter(shapes))) > 1:
-            firsts: list[Source] = [False] * len(sources)
-            for s, where in lanes.items():
-                firsts[where[0]] = s
-            many = self.fn.bin("mul", self.gather(firsts), sum(1 << i for i in shape))
-            return self.fn.bin("or", many, constant)
-        out: Num = constant
-        for primed, word in dict.fromkeys(s[:2] for s in lanes if not isinstance(s, bool)):
-            pairs = [
-                (i, s[2])
-                for i, s in enumerate(sources)
-                if not isinstance(s, bool) and s[:2] == (primed, word)
-            ]
-            out = self.fn.bin("or", out, self._from_word(self.word(primed, word), pairs))
-        return out
-
-    def _bit(self, s: Source) -> Num:
-        assert not isinstance(s, bool)
-        return self.fn.bin("and", self.fn.bin("lshr", self.word(s[0], s[1]), s[2]), 1)
-
-    def word(self, primed: bool, word: int) -> Num:
-        if (primed, word) not in self.words:
-            self.words[primed, word] = self.fn.load(self.after if primed else self.now, word)
-        return self.words[primed, word]
-
-    def _from_word(self, word: Num, pairs: list[(tuple[int, int])]) -> Num:
-        """A mask in which, for each pair (i, b), lane i has bit b of the word."""
-        shifts: dict[int, int] = {}
-        for i, b in pairs:
-            shifts[i - b] = shifts.get(i - b, 0) | 1 << i
-        runs = _increasing_runs(pairs)
-        out: Num = 0
-        if not self.extract or 3 * len(shifts) <= 4 * len(runs):
-            for by, where in shifts.items():
-                moved = self.fn.bin("shl", word, by) if by > 0 else self.fn.bin("lshr", word, -by)
-                out = self.fn.bin("or", out, self.fn.bin("and", moved, where))
-            return out
-        for run in runs:
-            out = self.fn.bin("or", out, self._extracted(word, run))
-        return out
-
-    def _extracted(self, word: Num, run: list[tuple[int, int]]) -> Num:
-        bits = sum(1 << b for _, b in run)
-        where = sum(1 << i for i, _ in run)
-        low = run[0][1]
-        first = run[0][0]
-        if bits >> low == (1 << len(run)) - 1:
-            found = self.fn.bin("lshr", word, low)  # `deposit` ignores the higher bits
-        else:
-            found = self.fn.extract(word, bits)
-            if where >> first == (1 << len(run)) - 1:
-                return self.fn.bin("shl", found, first)
-        return self.fn.deposit(found, where)
-
-
-def _lanes(found: Iterable[int]) -> int:
-    """The mask of these lanes."""
-    return signed(sum(1 << i for i in found))
-
-
-def _increasing_runs(pairs: list[tuple[int, int]]) -> list[list[tuple[int, int]]]:
-    """Splits the pairs into as few runs as possible in which both lane and bit increase."""
-    runs: list[list[tuple[int, int]]] = []
-    for i, b in pairs:
-        fitting = [r for r in runs if r[-1][1] < b]
-        if fitting:
-            max(fitting, key=lambda r: r[-1][1]).append((i, b))
-        else:
-            runs.append([(i, b)])
-    return runs
-
-
-__all__ = ["Lanes", "NotInLanes", "evaluate_in_lanes", "ranges_over_sets"]
+            return cases[0] or 0
+        half = len(cases) // 2
+        low = self._select_case(planes[:-1], cases[:half])
+        if all(case is None for case in cases[half:]):
+            return low
+        return self._mux(planes[-1], self._select_case(planes[:-1], cases[half:]), low)

@@ -1,264 +1,187 @@
-"""Equality and order of values, their ranks (positions among the values of their type), and arrays.
+"""Converts between values and their ranks: their positions among the values of their type.
 
-Generated code may unrank an invalid rank as long as the result is unused; the result is then
+Generated code may convert an invalid rank as long as it does not use the result, which is then
 arbitrary.
 """
 
 from __future__ import annotations
 
-from spectrace.core.lower.layout import WORD, Layout, is_number, is_tabled, layout, rank_table
+from collections.abc import Sequence
+
+from spectrace.core.lower.layout import WORD, is_number, is_tabled, layout, rank_table
 from spectrace.core.lower.packing import pack, unrank
 from spectrace.core.typed import types
-from spectrace.engines.native.codegen.emit import Bit, Num, ones
+from spectrace.engines.native.codegen.comparisons import are_equal, select_value
+from spectrace.engines.native.codegen.compounds import (
+    get_element,
+    get_length,
+    get_part,
+    get_payload,
+    get_variant,
+    is_some,
+    is_variant,
+    make_array,
+    make_product,
+    make_some,
+    make_variant,
+)
+from spectrace.engines.native.codegen.emit import Num, ones
+from spectrace.engines.native.codegen.module import Emitter
 from spectrace.engines.native.codegen.operands import Mem, Val, part_types
-from spectrace.engines.native.codegen.packed import Packed
+from spectrace.engines.native.codegen.packed import (
+    as_word,
+    decode,
+    encode,
+    make_constant,
+    to_register,
+)
 
-LISTED_RANKS = 512  # most values of a type for which `of_rank` uses a look-up table
+LISTED_RANKS = 512  # the most values of a type for which `look_up_rank` uses a table
 
 
-class Ranks(Packed):
-    """Generates code for comparisons and ranks."""
+def to_rank(gen: Emitter, value: Val) -> Num:
+    """The position of a value among those of its type."""
+    fn = gen.fn
+    match value.type:
+        case types.Bool() | types.Int() | types.Enum() | types.Sort() | types.Unknown():
+            return encode(gen, value)
+        case types.Option():
+            if is_number(value.type):
+                return encode(gen, value)
+            if_some = fn.add(to_rank(gen, get_payload(gen, value)), 1)
+            return fn.select(is_some(gen, value), if_some, 0)
+        case types.Record() | types.Tuple():
+            count = len(part_types(value.type))
+            return _combine_ranks(gen, [get_part(gen, value, i) for i in range(count)])
+        case types.MapOf(key, _):
+            return _combine_ranks(gen, [get_element(gen, value, i) for i in range(types.card(key))])
+        case _ if is_tabled(value.type):
+            return _search_table(gen, value)
+        case types.Set():
+            return as_word(gen, value)
+        case types.Union(records):
+            result: Num = 0
+            first = 0  # the rank of the first value of this variant
+            for record in records:
+                if_variant = fn.add(to_rank(gen, get_variant(gen, value, record.name)), first)
+                result = fn.select(is_variant(gen, value, record.name), if_variant, result)
+                first += types.card(record)
+            return result
+        case types.Seq(elem, int(capacity)):
+            digits = _combine_ranks(gen, [get_element(gen, value, i) for i in range(capacity)])
+            length = get_length(gen, value)
+            result = digits
+            shorter = 0  # the number of sequences with at most i elements
+            for i in range(capacity):
+                shorter += types.card(elem) ** i
+                result = fn.select(fn.icmp("eq", length, i + 1), fn.add(digits, shorter), result)
+            return result
+    raise AssertionError(value.type)
 
-    def equal(self, a: Val, b: Val) -> Bit:
-        if isinstance(a.type, types.Int) and isinstance(b.type, types.Int):
-            return self.compare("eq", a, b)
-        how = layout(a.type)
-        if isinstance(a.type, types.Bool):
-            x, y = self.bit(a), self.bit(b)
-            if isinstance(y, bool):
-                return x if y else self.fn.not1(x)
-            return self.fn.not1(self._xor(x, y))
-        if not how.wide:
-            return self.fn.icmp("eq", self.num(a), self.num(b))
-        x, y = self.address(a), self.address(b)
-        return self.fn.icmp(
-            "eq", self.fn.total("or", how.words, lambda i: self.fn.differ(x, y, i)), 0
-        )
 
-    def _xor(self, a: Bit, b: Bit) -> Bit:
-        if isinstance(a, bool):
-            return self.fn.not1(b) if a else b
-        return self.fn.new(f"xor i1 {a}, {self.fn.bit(b)}")
+def _combine_ranks(gen: Emitter, parts: list[Val]) -> Num:
+    """The mixed-radix number whose digits are the ranks of the parts, lowest first."""
+    result: Num = 0
+    stride = 1
+    for part in parts:
+        result = gen.fn.add(result, gen.fn.mul(to_rank(gen, part), stride))
+        stride *= types.card(part.type)
+    return result
 
-    def less(self, a: Val, b: Val) -> Bit:
-        match a.type:
-            case types.Int():
-                return self.compare("slt", a, b)
-            case types.Enum():
-                return self.fn.icmp("ult", self.num(a), self.num(b))
-            case types.Option() if is_number(a.type):
-                return self.fn.icmp("ult", self.num(a), self.num(b))
-            case types.Option():
-                inner = self.less(self.payload(a), self.payload(b))
-                some = self.fn.or1(self.fn.not1(self.present(a)), inner)
-                return self.fn.and1(self.present(b), some)
-        out: Bit = False
-        for i in reversed(range(len(part_types(a.type)))):
-            x = self.part(a, i)
-            y = self.part(b, i)
-            out = self.fn.or1(self.less(x, y), self.fn.and1(self.equal(x, y), out))
-        return out
 
-    def rank(self, v: Val) -> Num:
-        """The position of a value among those of its type."""
-        match v.type:
-            case types.Bool() | types.Int() | types.Enum() | types.Sort() | types.Unknown():
-                return self.raw(v)
-            case types.Option():
-                if is_number(v.type):
-                    return self.raw(v)
-                inner = self.fn.bin("add", self.rank(self.payload(v)), 1)
-                return self.fn.select(self.present(v), inner, 0)
-            case types.Record() | types.Tuple():
-                return self._rank_of_parts(
-                    [self.part(v, i) for i in range(len(part_types(v.type)))]
-                )
-            case types.MapOf(k, _):
-                return self._rank_of_parts([self.element(v, i) for i in range(types.card(k))])
-            case _ if is_tabled(v.type):
-                return self._looked_up(v)
-            case types.Set():
-                return self.num(v)
-            case types.Union(vs):
-                out: Num = 0
-                base = 0
-                for t in vs:
-                    here = self.fn.bin("add", self.rank(self.project(v, t.name)), base)
-                    out = self.fn.select(self.is_variant(v, t.name), here, out)
-                    base += types.card(t)
-                return out
-            case types.Seq(e, int(cap)):
-                digits = self._rank_of_parts([self.element(v, i) for i in range(cap)])
-                n = self.length(v)
-                base = 0
-                offset = digits
-                for i in range(cap):
-                    base += types.card(e) ** i
-                    offset = self.fn.select(
-                        self.fn.icmp("eq", n, i + 1), self.fn.bin("add", digits, base), offset
-                    )
-                return offset
-        raise AssertionError(v.type)
+def _search_table(gen: Emitter, value: Val) -> Num:
+    """Finds the rank of a value by a linear search in the table of its type."""
+    fn = gen.fn
+    result = fn.variable(0)
+    with fn.loop(types.card(value.type)) as (i, _, _):
+        matches = are_equal(gen, _read_table(gen, i, value.type), value)
+        fn.store(fn.select(matches, i, fn.load(result)), result)
+    return fn.load(result)
 
-    def _looked_up(self, v: Val) -> Num:
-        """The rank of a value in the table of its type."""
-        out = self.fn.alloca()
-        self.fn.store(0, out)
-        with self.fn.loop(types.card(v.type)) as (i, _, _):
-            hit = self.equal(self._tabled(i, v.type), v)
-            self.fn.store(self.fn.select(hit, i, self.fn.load(out)), out)
-        return self.fn.load(out)
 
-    def _tabled(self, i: Num, t: types.Type) -> Val:
-        """The value of rank i in the table of its type; an arbitrary value for an invalid rank."""
-        words = layout(t).words
-        if not isinstance(i, int):
-            i = self.fn.select(self.fn.icmp("ult", i, types.card(t)), i, 0)
-        ptr = self.module.constant([w for x in rank_table(t)[0] for w in pack(t, x)])
-        place = Val(t, mem=Mem(ptr, self.fn.bin("mul", i, words)))
-        return place if layout(t).wide else self.force(place)
+def _read_table(gen: Emitter, i: Num, t: types.Type) -> Val:
+    """The value of rank i in the table of its type; an arbitrary value for an invalid rank."""
+    fn = gen.fn
+    if not isinstance(i, int):
+        i = fn.select(fn.icmp("ult", i, types.card(t)), i, 0)
+    ptr = gen.module.add_constant([word for value in rank_table(t)[0] for word in pack(t, value)])
+    entry = Val(t, mem=Mem(ptr, fn.mul(i, layout(t).words)))
+    return entry if layout(t).wide else to_register(gen, entry)
 
-    def _rank_of_parts(self, parts: list[Val]) -> Num:
-        out: Num = 0
-        stride = 1
-        for p in parts:
-            out = self.fn.bin("add", out, self.fn.bin("mul", self.rank(p), stride))
-            stride *= types.card(p.type)
-        return out
 
-    def of_rank(self, i: Num, t: types.Type) -> Val:
-        """`unrank` for a rank known to be valid.
+def look_up_rank(gen: Emitter, i: Num, t: types.Type) -> Val:
+    """`from_rank` for a valid rank. Optimised code uses a table instead of divisions."""
+    if gen.module.unoptimised or types.is_scalar(t) or layout(t).wide:
+        return from_rank(gen, i, t)
+    if not 1 < types.card(t) <= LISTED_RANKS:
+        return from_rank(gen, i, t)
+    words = [pack(t, unrank(t, k))[0] for k in range(types.card(t))]
+    if words == list(range(len(words))):
+        return decode(gen, i, t)
+    return decode(gen, gen.fn.load(gen.module.add_constant(words), i), t)
 
-        Optimised code uses a look-up table instead of divisions.
-        """
-        if (
-            self.module.unoptimised
-            or types.is_scalar(t)
-            or layout(t).wide
-            or not 1 < types.card(t) <= LISTED_RANKS
-        ):
-            return self.unrank(i, t)
-        packed = [pack(t, unrank(t, k))[0] for k in range(types.card(t))]
-        return self.decode(
-            i
-            if packed == list(range(len(packed)))
-            else self.fn.load(self.module.constant(packed), i),
-            t,
-        )
 
-    def unrank(self, i: Num, t: types.Type) -> Val:
-        """The value of rank i."""
-        if isinstance(i, int):
-            return self.constant(t, unrank(t, i & ones(WORD)))
-        match t:
-            case types.Bool() | types.Int() | types.Enum() | types.Sort() | types.Unknown():
-                return self.decode(i, t)
-            case types.Option(e):
-                if is_number(t):
-                    return Val(t, i)
-                inner = self.wrap(self.unrank(self.fn.bin("sub", i, 1), e), t)
-                return self.choose(self.fn.icmp("ne", i, 0), inner, self.constant(t, None))
-            case types.Record() | types.Tuple():
-                return self.product(t, tuple(self._parts_of_rank(i, list(part_types(t)))))
-            case types.MapOf(k, x):
-                return self.array(t, list(enumerate(self._parts_of_rank(i, [x] * types.card(k)))))
-            case _ if is_tabled(t):
-                return self._tabled(i, t)
-            case types.Set():
+def from_rank(gen: Emitter, i: Num, t: types.Type) -> Val:
+    """The value of rank i."""
+    if isinstance(i, int):
+        return make_constant(gen, t, unrank(t, i & ones(WORD)))
+    fn = gen.fn
+    match t:
+        case types.Bool() | types.Int() | types.Enum() | types.Sort() | types.Unknown():
+            return decode(gen, i, t)
+        case types.Option(elem):
+            if is_number(t):
                 return Val(t, i)
-            case types.Union(vs):
-                base = 0
-                out = None
-                for v in vs:
-                    here = self.inject(t, self.unrank(self.fn.bin("sub", i, base), v))
-                    out = (
-                        here
-                        if out is None
-                        else self.choose(self.fn.icmp("slt", i, base), out, here)
-                    )
-                    base += types.card(v)
-                assert out
-                return out
-            case types.Seq(e, int(cap)):
-                out = self.constant(t, ())
-                base = 1
-                for n in range(1, cap + 1):
-                    xs = self._parts_of_rank(self.fn.bin("sub", i, base), [e] * n)
-                    out = self.choose(
-                        self.fn.icmp("slt", i, base), out, self.seq_literal(t, tuple(xs))
-                    )
-                    base += types.card(e) ** n
-                return out
-        raise AssertionError(t)
-
-    def _parts_of_rank(self, i: Num, ts: list[types.Type]) -> list[Val]:
-        out = []
-        for at, t in enumerate(ts):
-            last = at == len(ts) - 1
-            digit = i if last else self.fn.bin("urem", i, types.card(t))
-            out.append(self.unrank(digit, t))
-            i = i if last else self.fn.bin("udiv", i, types.card(t))
-        return out
-
-    def choose(self, c: Bit, a: Val, b: Val) -> Val:
-        """a if c else b, both computed."""
-        how = layout(a.type)
-        if isinstance(a.type, types.Bool):
-            return Val(a.type, self.fn.select1(c, self.bit(a), self.bit(b)))
-        if not how.wide:
-            return Val(a.type, self.fn.select(c, self.num(a), self.num(b)))
-        if isinstance(c, bool):
-            return a if c else b
-        ptr = self.fn.new(f"select i1 {c}, ptr {self.address(a)}, ptr {self.address(b)}")
-        return Val(a.type, mem=Mem(ptr))
-
-    def length(self, v: Val) -> Num:
-        how = layout(v.type)
-        if how.kind != "mask":
-            return self._count_field(v, how)
-        if not how.wide:
-            return self.fn.popcount(self.num(v))
-        at = self.address(v)
-        return self.fn.total("add", how.words, lambda i: self.fn.popcount(self.fn.load(at, i)))
-
-    def _count_field(self, v: Val, how: Layout) -> Num:
-        m, slot, bits = v.mem, how.parts[0], v.type.cap.bit_length()  # type: ignore[attr-defined]
-        if m is not None:
-            place = self.at(v, slot.word, slot.shift, types.BOOL).mem
-            assert place
-            return self.load_bits(place, bits)
-        return self.fn.bin("and", self.fn.bin("lshr", self.num(v), slot.shift), ones(bits))
-
-    def set_length(self, v: Val, n: Num) -> None:
-        """Writes the length of a counted value in memory."""
-        slot = layout(v.type).parts[0]
-        place = self.at(v, slot.word, slot.shift, types.BOOL).mem
-        assert place
-        self.store_bits(place, v.type.cap.bit_length(), n)  # type: ignore[attr-defined]
-
-    def put(self, c: Val, i: Num, x: Val) -> None:
-        m = self.element(c, i).mem
-        assert m
-        self.store(m, x)
-
-    def array(self, t: types.Type, xs: list[tuple[int, Val]], length: int | None = None) -> Val:
-        """A map or sequence with these elements at these positions."""
-        how = layout(t)
-        assert how.array
-        if not how.wide:
-            pieces: list[tuple[Num, Num]] = [(self.raw(x), how.array.at(i).shift) for i, x in xs]
-            if length is not None:
-                pieces.append((length, how.parts[0].shift))
-            return Val(t, self.join(pieces))
-        out = self.temp(t)
-        for i, x in xs:
-            self.put(out, i, x)
-        if length is not None:
-            self.set_length(out, length)
-        return out
-
-    def seq_literal(self, t: types.Seq, xs: tuple[Val, ...]) -> Val:
-        return self.array(t, list(enumerate(xs)), len(xs))
+            if_some = make_some(gen, t, from_rank(gen, fn.sub(i, 1), elem))
+            return select_value(gen, fn.is_nonzero(i), if_some, make_constant(gen, t, None))
+        case types.Record() | types.Tuple():
+            return make_product(gen, t, _split_rank(gen, i, part_types(t)))
+        case types.MapOf(key, entry):
+            return make_array(gen, t, _split_rank(gen, i, [entry] * types.card(key)))
+        case _ if is_tabled(t):
+            return _read_table(gen, i, t)
+        case types.Set():
+            return Val(t, i)
+        case types.Union(records):
+            result = None
+            first = 0  # the rank of the first value of this variant
+            for record in records:
+                variant = make_variant(gen, t, from_rank(gen, fn.sub(i, first), record))
+                if result is None:
+                    result = variant
+                else:
+                    result = select_value(gen, fn.icmp("slt", i, first), result, variant)
+                first += types.card(record)
+            assert result
+            return result
+        case types.Seq(elem, int(capacity)):
+            result = make_constant(gen, t, ())
+            first = 1  # the rank of the first sequence of this length
+            for length in range(1, capacity + 1):
+                elements = _split_rank(gen, fn.sub(i, first), [elem] * length)
+                is_shorter = fn.icmp("slt", i, first)
+                result = select_value(gen, is_shorter, result, make_array(gen, t, elements))
+                first += types.card(elem) ** length
+            return result
+    raise AssertionError(t)
 
 
-__all__ = ["Ranks"]
+def _split_rank(gen: Emitter, i: Num, digit_types: Sequence[types.Type]) -> list[Val]:
+    """The inverse of `_combine_ranks`."""
+    parts = []
+    for t in digit_types[:-1]:
+        parts.append(from_rank(gen, gen.fn.bin("urem", i, types.card(t)), t))
+        i = gen.fn.bin("udiv", i, types.card(t))
+    if digit_types:
+        parts.append(from_rank(gen, i, digit_types[-1]))
+    return parts
+
+
+def get_entry(gen: Emitter, collection: Val, key: Val) -> Val:
+    """`collection[key]` for a map or a sequence."""
+    return get_element(gen, collection, to_position(gen, collection, key))
+
+
+def to_position(gen: Emitter, collection: Val, key: Val) -> Num:
+    """The position of `collection[key]` in the array of a map or a sequence."""
+    return to_rank(gen, key) if isinstance(collection.type, types.MapOf) else as_word(gen, key)

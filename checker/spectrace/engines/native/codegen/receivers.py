@@ -1,7 +1,7 @@
 """Divides the condition of a filter among the processes that may receive an element.
 
 Whether a message can be discarded depends on the variables of all processes, but each receiver's
-verdict depends only on its own variables.  These are few bits, so the verdicts fit in a table
+verdict depends only on its own variables. These are few bits, so the verdicts fit in a table
 (filter_memos.py).
 """
 
@@ -14,7 +14,8 @@ from spectrace.core.lower.footprints import footprint
 from spectrace.core.lower.packing import StateLayout
 from spectrace.core.typed import ir, types
 from spectrace.core.typed.traversal import binds, rewrite, subst
-from spectrace.engines.native.codegen.memos import Footprint, bit_count
+from spectrace.engines.native.codegen.memos import Footprint, count_bits
+from spectrace.engines.native.codegen.operands import element_type
 
 MAX_RECEIVERS = 9
 UNDIVIDED_BITS = 12  # a condition that reads at most this many bits is not divided
@@ -22,50 +23,44 @@ UNDIVIDED_BITS = 12  # a condition that reads at most this many bits is not divi
 
 @dataclass(frozen=True)
 class Receivers:
-    """footprints: for each receiver, the bits of the state that its verdict depends on.
+    """A division of a filter's condition.
 
-    field: the field of an element that names its only receiver.  broadcast: the condition is
-    `not forall receiver. …`, so an element stays if some receiver keeps it.  With neither, the
-    whole condition counts as one receiver.
+    Without `field` and `broadcast`, the whole condition counts as one receiver.
     """
 
-    footprints: list[Footprint]
-    field: str | None = None
+    footprints: list[Footprint]  # for each receiver, the bits that its verdict depends on
+    field: str | None = None  # the field of an element that names its only receiver
+    # The condition is `not forall receiver. …`, so an element stays if some receiver keeps it.
     broadcast: bool = False
 
     @property
     def key_bits(self) -> list[int]:
-        return [bit_count(where) for where in self.footprints]
+        return [count_bits(masks) for masks in self.footprints]
 
 
 def find_divisions(state: StateLayout, e: ir.SetOf) -> list[Receivers]:
-    """The ways to divide the condition of a filter, the best first."""
-    whole = Receivers([footprint(state, e.where)])
-    if whole.key_bits[0] <= UNDIVIDED_BITS:
-        return [whole]
-    return sorted(
-        [whole, *_addressed(state, e), *_broadcast(state, e)], key=lambda found: max(found.key_bits)
-    )
+    """The possible divisions of the condition of a filter, the best first."""
+    undivided = Receivers([footprint(state, e.where)])
+    if undivided.key_bits[0] <= UNDIVIDED_BITS:
+        return [undivided]
+    divisions = [undivided, *_divide_by_field(state, e), *_divide_by_quantifier(state, e)]
+    return sorted(divisions, key=lambda division: max(division.key_bits))
 
 
 def _is_small_sort(t: types.Type) -> bool:
     return isinstance(t, types.Sort) and 1 < types.card(t) <= MAX_RECEIVERS
 
 
-def _addressed(state: StateLayout, e: ir.SetOf) -> Iterator[Receivers]:
-    if isinstance(e.body.type, types.Record) and not binds(e.where, e.name):
-        for name, t in e.body.type.fields:
-            if _is_small_sort(t):
-                yield Receivers(
-                    [
-                        footprint(state, _with_field(e, name, ir.Const(t, v)))
-                        for v in types.values(t)
-                    ],
-                    field=name,
-                )
+def _divide_by_field(state: StateLayout, e: ir.SetOf) -> Iterator[Receivers]:
+    if not isinstance(e.body.type, types.Record) or binds(e.where, e.name):
+        return
+    for name, t in e.body.type.fields:
+        if _is_small_sort(t):
+            cases = [_substitute_field(e, name, ir.Const(t, value)) for value in types.values(t)]
+            yield Receivers([footprint(state, case) for case in cases], field=name)
 
 
-def _with_field(e: ir.SetOf, name: str, value: ir.Const) -> ir.Expr:
+def _substitute_field(e: ir.SetOf, name: str, value: ir.Const) -> ir.Expr:
     """The condition for the elements with this value in a field."""
     return rewrite(e.where, lambda x: value if get_field_name(e, x) == name else x)
 
@@ -75,23 +70,19 @@ def get_field_name(e: ir.SetOf, x: ir.Expr) -> str | None:
     return x.attr if isinstance(x, ir.Apply) and x.op == "field" and x.args[0] == e.body else None
 
 
-def _broadcast(state: StateLayout, e: ir.SetOf) -> Iterator[Receivers]:
-    if q := find_receiver_quantifier(e.where):
-        t = q.domain.type.elem  # type: ignore[attr-defined]
-        yield Receivers(
-            [footprint(state, subst(q.body, {q.name: ir.Const(t, v)})) for v in types.values(t)],
-            broadcast=True,
-        )
+def _divide_by_quantifier(state: StateLayout, e: ir.SetOf) -> Iterator[Receivers]:
+    forall = find_receiver_quantifier(e.where)
+    if forall:
+        t = element_type(forall.domain.type)
+        cases = [subst(forall.body, {forall.name: ir.Const(t, value)}) for value in types.values(t)]
+        yield Receivers([footprint(state, case) for case in cases], broadcast=True)
 
 
 def find_receiver_quantifier(cond: ir.Expr) -> ir.Quant | None:
     """The quantifier of a condition `not forall receiver. …`."""
     match cond:
-        case ir.Apply(
-            op="not", args=(ir.Quant(kind="forall", domain=ir.Apply(op="all", attr=t)) as q,)
-        ) if _is_small_sort(t):
-            return q
+        case ir.Apply(op="not", args=(ir.Quant(kind="forall") as forall,)):
+            domain = forall.domain
+            if isinstance(domain, ir.Apply) and domain.op == "all" and _is_small_sort(domain.attr):
+                return forall
     return None
-
-
-__all__ = ["Receivers", "find_divisions", "find_receiver_quantifier", "get_field_name"]

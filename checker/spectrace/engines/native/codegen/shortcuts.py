@@ -1,4 +1,4 @@
-"""Optimisations of the machine code.  Each can be switched off, without a change in the results."""
+"""Optimisations of the machine code. Switching one off does not change any result."""
 
 from __future__ import annotations
 
@@ -7,20 +7,14 @@ from spectrace.base.fast_dataclass import dataclass
 
 @dataclass(frozen=True)
 class Shortcuts:
-    """certain: leave out checks that cannot fail.  sinking: move quantifiers inwards.  lanes:
-    evaluate quantifiers without jumps.  filters: filter sets in place, and only if a step changed a
-    variable that the filter reads.  pieces: evaluate only the parts of a property whose variables
-    have changed.  touched: skip properties none of whose variables have changed.
-    """
+    """Which optimisations are on."""
 
-    certain: bool = True
-    sinking: bool = True
-    lanes: bool = True
-    filters: bool = True
-    pieces: bool = True
-    touched: bool = True
+    certain: bool = True  # leave out checks that cannot fail
+    miniscoping: bool = True  # move quantifiers inwards
+    lanes: bool = True  # evaluate quantifiers without branches
+    filters: bool = True  # filter sets in place, and only if a variable that is read has changed
+    pieces: bool = True  # evaluate only the parts of a property whose variables have changed
+    touched: bool = True  # skip properties none of whose variables have changed
 
 
 ALL = Shortcuts()
-
-__all__ = ["ALL", "Shortcuts"]

@@ -1,10 +1,11 @@
-"""`refine` in machine code: adds to the signature of each element a hash of its role in the state
-(see kernels/canon.py).
+"""Compiles `refine`, which adds a hash of each identity's role in the state to its signature.
 
-It reads the cheap variables first, and returns as soon as all signatures differ.  In most states
-the variables of the processes suffice, so the messages are not read.  Invariant: renaming the state
-and its colours renames the signatures.  Drafts and optimised code compute the same signatures; if
-you change them, raise `CANONICAL_VERSION` in jit/compiled.py.
+../kernels/canon.py uses it for colour refinement. It reads the cheap variables first, and returns
+as soon as all signatures differ. In most states the variables of the processes suffice, so the
+messages are not read.
+
+Invariant: renaming the state and its colours renames the signatures. Optimised and unoptimised code
+compute the same signatures. If you change them, increase `CANONICAL_VERSION` in ../jit/compiled.py.
 """
 
 from __future__ import annotations
@@ -13,251 +14,270 @@ from itertools import combinations
 from math import comb
 
 from spectrace.core.lower.layout import is_mask, layout
+from spectrace.core.lower.packing import StateLayout
 from spectrace.core.typed import types
-from spectrace.engines.native.codegen.emit import Bit, Num, ones
-from spectrace.engines.native.codegen.operands import Val, part_types
-from spectrace.engines.native.codegen.symmetry import MAX_UNROLLED, Identities, has_identities
+from spectrace.engines.native.codegen.comparisons import are_equal
+from spectrace.engines.native.codegen.compounds import (
+    each_variant,
+    get_element,
+    get_length,
+    get_part,
+    get_payload,
+    get_payload_or_zero,
+    get_tag,
+    is_some,
+)
+from spectrace.engines.native.codegen.elements import each_element, is_member
+from spectrace.engines.native.codegen.emit import Bit, FunctionBuilder, Num, ones
+from spectrace.engines.native.codegen.module import Emitter
+from spectrace.engines.native.codegen.operands import Val, locate_variable, part_types
+from spectrace.engines.native.codegen.packed import encode, get_address, load_if_small
+from spectrace.engines.native.codegen.ranks import from_rank
+from spectrace.engines.native.codegen.symmetry import (
+    MAX_UNROLLED,
+    Identities,
+    has_identities,
+    mask_of_parts,
+)
 
 MULTIPLIER = 0xD6E8FEB86659FD93
-# most pairs of same-sort elements for which the early return is worth its comparisons
-MAX_PAIRS = 32
+MAX_PAIRS = 32  # the most pairs of identities for which the early return is worth its comparisons
 
 
-def _factor(salt: int, place: int) -> int:
-    """An odd constant for a position in a type.  `salt`: the constant of the enclosing position."""
-    x = (salt + place + 1) * MULTIPLIER & ones(64)
-    return (x ^ x >> 32) * MULTIPLIER & ones(64) | 1
+def emit_refine(gen: Emitter, state: StateLayout, identities: Identities) -> None:
+    """Emits the body of `refine(src, colours, sig)`."""
+    hasher = _RoleHasher(gen, identities)
+    variables = [locate_variable(state, name, "%src") for name in state.types]
+    variables = [variable for variable in variables if has_identities(variable.type)]
+    variables.sort(key=lambda variable: layout(variable.type).bits)
+    returns_early = sum(comb(n, 2) for n in identities.sizes.values()) <= MAX_PAIRS
+    if returns_early:
+        hasher.add_sketches(variables)
+    for i, variable in enumerate(variables):
+        if returns_early and (i == 0 or layout(variable.type).bits > 2 * MAX_UNROLLED):
+            _return_if_all_differ(gen.fn, identities)
+        hasher.add_roles(variable, _derive_salt(0, i), True, _derive_salt(1, i))
 
 
-class Signatures(Identities):
-    """Generates `refine`.  A hash is a sum of parts, each multiplied by a constant for its
-    position.  Bits are mixed only where the elements of a collection are summed.
+def _return_if_all_differ(fn: FunctionBuilder, identities: Identities) -> None:
+    all_differ: Bit = True
+    for sort, count in identities.sizes.items():
+        if count <= 1:
+            continue
+        numbers = range(identities.offsets[sort], identities.offsets[sort] + count)
+        new_colours = [fn.add(fn.load("%colours", i), fn.load("%sig", i)) for i in numbers]
+        for a, b in combinations(new_colours, 2):
+            all_differ = fn.and1(all_differ, fn.icmp("ne", a, b))
+    done, more = fn.fresh_labels("done", "more")
+    fn.branch(all_differ, done, more)
+    fn.label(done)
+    fn.ret_default()
+    fn.label(more)
+
+
+def _derive_salt(salt: int, position: int) -> int:
+    """An odd constant for a position in a type. `salt` is that of the enclosing position."""
+    x = ((salt + position + 1) * MULTIPLIER) & ones(64)
+    return (((x ^ (x >> 32)) * MULTIPLIER) & ones(64)) | 1
+
+
+class _RoleHasher:
+    """Emits the hashes of `refine`.
+
+    A hash is a sum of parts, each multiplied by a constant for its position. Bits are mixed only
+    where the elements of a collection are summed.
     """
 
-    def refine(self) -> None:
-        variables = sorted(
-            (name for name, t in self.state.types.items() if has_identities(t)), key=self._width
-        )
-        early = sum(comb(n, 2) for n in self.sizes.values()) <= MAX_PAIRS
-        if early:
-            self._sketch(variables)
-        for i, name in enumerate(variables):
-            if early and (i == 0 or self._width(name) > 2 * MAX_UNROLLED):
-                self._return_if_all_differ()
-            self.spread(self.var(name, "%src"), _factor(0, i), True, _factor(1, i))
+    def __init__(self, gen: Emitter, identities: Identities) -> None:
+        self.gen = gen
+        self.fn = gen.fn
+        self.identities = identities
 
-    def _width(self, name: str) -> int:
-        return layout(self.state.types[name]).bits
-
-    def _return_if_all_differ(self) -> None:
+    def _mix(self, x: Num) -> Num:
         fn = self.fn
-        differ = True
-        for sort, n in self.sizes.items():
-            elements = range(self.offsets[sort], self.offsets[sort] + n) if n > 1 else ()
-            for a, b in combinations(
-                [fn.bin("add", fn.load("%colours", e), fn.load("%sig", e)) for e in elements], 2
-            ):
-                differ = fn.and1(differ, fn.icmp("ne", a, b))  # type: ignore[assignment]
-        fn.branch(differ, done := fn.fresh("done"), more := fn.fresh("more"))
-        fn.label(done)
-        fn.leave()
-        fn.label(more)
+        x = fn.mul(fn.xor(x, fn.lshr(x, 32)), MULTIPLIER)
+        return fn.xor(x, fn.lshr(x, 29))
 
-    def mixed(self, x: Num) -> Num:
-        fn = self.fn
-        x = fn.bin("mul", fn.bin("xor", x, fn.bin("lshr", x, 32)), MULTIPLIER)
-        return fn.bin("xor", x, fn.bin("lshr", x, 29))
+    def _combine(self, salt: int, *hashes: Num) -> Num:
+        total: Num = 0
+        for i, part in enumerate(hashes):
+            total = self.fn.add(total, self.fn.mul(part, _derive_salt(salt, i)))
+        return total
 
-    def _sum(self, salt: int, *parts: Num) -> Num:
-        out: Num = 0
-        for i, part in enumerate(parts):
-            out = self.fn.bin("add", out, self.fn.bin("mul", part, _factor(salt, i)))
-        return out
+    # The sketch: a cheap first hash for each identity, without colours or loops over collections.
 
-    def _add(self, element: Num, h: Num) -> None:
-        self.fn.store(self.fn.bin("add", self.fn.load("%sig", element), h), "%sig", element)
-
-    # the sketch: a cheap first hash for each element, without colours or loops over collections
-
-    def _sketch(self, variables: list[str]) -> None:
-        for sort in (types.Sort(name, n) for name, n in self.sizes.items() if n > 1):
-            with self.fn.loop(types.card(sort)) as (i, _, _):
+    def add_sketches(self, variables: list[Val]) -> None:
+        for name, count in self.identities.sizes.items():
+            if count <= 1:
+                continue
+            sort = types.Sort(name, count)
+            with self.fn.loop(count) as (i, _, _):
                 me = Val(sort, i)
-                seen = list[Num]()
-                for k, v in enumerate(self.var(name, "%src") for name in variables):
-                    if isinstance(v.type, types.MapOf) and v.type.key == sort:
-                        seen.append(self.sketch_of(self.element(v, i), me, _factor(2, k)))
-                    elif sort in types.sorts_in(v.type):
-                        seen.append(self.sketch_of(v, me, _factor(2, k)))
-                self._add(self.element_of(me), self._sum(3, *seen))
+                sketches = []
+                for k, variable in enumerate(variables):
+                    salt = _derive_salt(2, k)
+                    if isinstance(variable.type, types.MapOf) and variable.type.key == sort:
+                        sketches.append(self._sketch(get_element(self.gen, variable, i), me, salt))
+                    elif sort in types.sorts_in(variable.type):
+                        sketches.append(self._sketch(variable, me, salt))
+                index = self.identities.get_number(self.gen, me)
+                self.fn.increment("%sig", index, by=self._combine(3, *sketches))
 
-    def sketch_of(self, v: Val, me: Val, salt: int) -> Num:
-        """A hash of the cheap features of a value.
-
-        An identity contributes only whether it is `me`.
-        """
-        t = v.type
+    def _sketch(self, value: Val, me: Val, salt: int) -> Num:
+        """A hash of the cheap features of a value. An identity counts only as `me` or not `me`."""
+        gen = self.gen
         fn = self.fn
+        t = value.type
         if not has_identities(t) and not layout(t).wide:
-            return self.raw(v)
+            return encode(gen, value)
+
+        def sketch_part(part: Val, position: int) -> Num:
+            return self._sketch(part, me, _derive_salt(salt, position))
+
         match t:
             case types.Sort():
-                return fn.zext(self.equal(v, me)) if t == me.type else 0
+                return fn.zext(are_equal(gen, value, me)) if t == me.type else 0
             case types.Option():
-                return fn.select(
-                    self.present(v),
-                    self._sum(salt, 1, self.sketch_of(self.payload(v), me, _factor(salt, 2))),
-                    0,
-                )
+                present = is_some(gen, value)
+                payload = sketch_part(get_payload(gen, value), 2)
+                return fn.select(present, self._combine(salt, 1, payload), 0)
             case types.Record() | types.Tuple():
                 n = len(part_types(t))
-                return self._sum(
-                    salt,
-                    *(self.sketch_of(self.part(v, i), me, _factor(salt, n + i)) for i in range(n)),
-                )
+                fields = [sketch_part(get_part(gen, value, i), n + i) for i in range(n)]
+                return self._combine(salt, *fields)
             case types.Union():
-                return self.tag(v)
-            case types.MapOf(key, _) if (
-                isinstance(key, types.Sort) and types.card(key) <= MAX_UNROLLED
-            ):
-                out: Num = 0
+                return get_tag(gen, value)
+            case types.MapOf(types.Sort() as key, _) if types.card(key) <= MAX_UNROLLED:
+                total: Num = 0
                 for i in range(types.card(key)):
-                    entry = self.sketch_of(self.element(v, i), me, _factor(salt, 2))
-                    out = fn.bin(
-                        "add",
-                        out,
-                        self.mixed(self._sum(salt, self.sketch_of(Val(key, i), me, 0), entry)),
-                    )
-                return out
+                    entry = sketch_part(get_element(gen, value, i), 2)
+                    is_me = self._sketch(Val(key, i), me, 0)
+                    total = fn.add(total, self._mix(self._combine(salt, is_me, entry)))
+                return total
             case types.MapOf(key, _) if not has_identities(key) and types.card(key) <= MAX_UNROLLED:
                 n = types.card(key)
-                return self._sum(
-                    salt,
-                    *(self.sketch_of(self.element(v, i), me, _factor(salt, n)) for i in range(n)),
-                )
+                entries = [sketch_part(get_element(gen, value, i), n) for i in range(n)]
+                return self._combine(salt, *entries)
             case types.Set(elem, _) if elem == me.type and is_mask(t):
-                return self._sum(salt, self.length(v), fn.zext(self.set_member(me, v)))
+                length = get_length(gen, value)
+                return self._combine(salt, length, fn.zext(is_member(gen, me, value)))
             case types.Seq() | types.Set() | types.BagOf():
-                return self.length(v)
+                return get_length(gen, value)
         return 0
 
-    # the whole role of an element
+    # The full role of an identity.
 
-    def hash(self, v: Val, salt: int) -> Num:
-        """A hash of a value, in which identities count by their colours."""
-        t = v.type
-        fn = self.fn
-        if not has_identities(t):
-            if not layout(t).wide:
-                return self.raw(v)
-            words = self.address(v)
-            return fn.total(
-                "add", layout(t).words, lambda i: self.mixed(self._sum(salt, fn.load(words, i), i))
-            )
-        match t:
-            case types.Sort():
-                return fn.load("%colours", self.element_of(v))
-            case types.Option():
-                return fn.select(
-                    self.present(v),
-                    self._sum(salt, 1, self.hash(self.payload_or_any(v), _factor(salt, 2))),
-                    0,
-                )
-            case types.Record() | types.Tuple():
-                return self._hash_of_product(v, salt)
-        cell = fn.alloca()
-        fn.store(0, cell)
-        match t:
-            case types.Union():
-                for i, x in self.variants(v):
-                    fn.store(self._sum(salt, i + 1, self.hash(x, _factor(salt, 2 + i))), cell)
-            case types.MapOf():
-                with fn.loop(types.card(t.key)) as (n, _, _):
-                    entry = self._hash_of_entry(self.unrank(n, t.key), self.element(v, n), salt)
-                    fn.store(fn.bin("add", fn.load(cell), self.mixed(entry)), cell)
-            case types.Seq():
-                with self.each(v) as (x, _):
-                    fn.store(
-                        self.mixed(
-                            self._sum(salt, 1, fn.load(cell), self.hash(x, _factor(salt, 3)))
-                        ),
-                        cell,
-                    )
-            case _:
-                with self.each(v) as (x, _):
-                    fn.store(
-                        fn.bin(
-                            "add",
-                            fn.load(cell),
-                            self.mixed(self._sum(salt, 1, self.hash(x, _factor(salt, 2)))),
-                        ),
-                        cell,
-                    )
-        return fn.load(cell)
+    def add_roles(self, value: Val, context: Num, present: Bit, salt: int) -> None:
+        """Adds to the signature of each identity in a value a hash of its position and `context`.
 
-    def _hash_of_product(self, v: Val, salt: int) -> Num:
-        """Within one word, all parts without identities are hashed together."""
-        how = layout(v.type)
-        parts = part_types(v.type)
-        own = [i for i, part in enumerate(parts) if how.wide or has_identities(part)]
-        others = sum(
-            ones(layout(part).bits) << how.parts[i].shift
-            for i, part in enumerate(parts)
-            if i not in own
-        )
-        hashes = [self.hash(self.part(v, i), _factor(salt, len(parts) + 1 + i)) for i in own]
-        return self._sum(salt, self.fn.bin("and", self.raw(v), others) if others else 0, *hashes)
-
-    def _hash_of_entry(self, key: Val, value: Val, salt: int) -> Num:
-        return self._sum(
-            salt, 1, self.hash(key, _factor(salt, 3)), self.hash(value, _factor(salt, 4))
-        )
-
-    def spread(self, v: Val, h: Num, present: Bit, salt: int) -> None:
-        """Adds a hash of `h` and the element's position in `v` to the signature of every element in
-        `v`.  present: false if `v` lies inside a `none`; then nothing is added.
+        `context` is a hash of the enclosing elements and entries. `present` is false if the value
+        lies inside a `none`; then nothing is added.
         """
-        t = v.type
+        gen = self.gen
         fn = self.fn
+        t = value.type
         if not has_identities(t):
             return
         match t:
             case types.Sort():
-                self._add(self.element_of(v), fn.select(present, fn.bin("mul", h, salt), 0))
+                index = self.identities.get_number(gen, value)
+                fn.increment("%sig", index, by=fn.select(present, fn.mul(context, salt), 0))
             case types.Option():
-                self.spread(
-                    self.payload_or_any(v), h, fn.and1(present, self.present(v)), _factor(salt, 0)
-                )
+                payload = get_payload_or_zero(gen, value)
+                present = fn.and1(present, is_some(gen, value))
+                self.add_roles(payload, context, present, _derive_salt(salt, 0))
             case types.Record() | types.Tuple():
                 for i in range(len(part_types(t))):
-                    self.spread(self.part(v, i), h, present, _factor(salt, i))
-            case types.Union():
-                for i, x in self.variants(v):
-                    self.spread(x, h, present, _factor(salt, i))
+                    self.add_roles(get_part(gen, value, i), context, present, _derive_salt(salt, i))
+            case types.Union(records):
+                for name, record in each_variant(
+                    gen, value, [r.name for r in records], ("yes", "no")
+                ):
+                    self.add_roles(record, context, present, _derive_salt(salt, t.index(name)))
             case types.MapOf():
-                with fn.loop(types.card(t.key)) as (n, _, _):
-                    k = self.unrank(n, t.key)
-                    x = self.element(v, n)
-                    here = self.mixed(fn.bin("add", h, self._hash_of_entry(k, x, salt)))
-                    self.spread(k, here, present, _factor(salt, 5))
-                    self.spread(x, here, present, _factor(salt, 6))
+                with fn.loop(types.card(t.key)) as (position, _, _):
+                    key = from_rank(gen, position, t.key)
+                    entry = get_element(gen, value, position)
+                    inner = self._mix(fn.add(context, self._hash_entry(key, entry, salt)))
+                    self.add_roles(key, inner, present, _derive_salt(salt, 5))
+                    self.add_roles(entry, inner, present, _derive_salt(salt, 6))
             case types.Seq():
-                with fn.loop(self.length(v)) as (n, _, _):
-                    self.spread(
-                        self.element(v, n),
-                        self.mixed(fn.bin("add", h, n)),
-                        present,
-                        _factor(salt, 0),
-                    )
+                with fn.loop(get_length(gen, value)) as (position, _, _):
+                    element = get_element(gen, value, position)
+                    inner = self._mix(fn.add(context, position))
+                    self.add_roles(element, inner, present, _derive_salt(salt, 0))
             case _:
-                with self.each(v) as (x, _):
-                    x = self.loaded(x)
-                    self.spread(
-                        x,
-                        self.mixed(fn.bin("add", h, self.hash(x, _factor(salt, 0)))),
-                        present,
-                        _factor(salt, 1),
-                    )
+                with each_element(gen, value) as (element, _):
+                    element = load_if_small(gen, element)
+                    inner = self._mix(fn.add(context, self._hash(element, _derive_salt(salt, 0))))
+                    self.add_roles(element, inner, present, _derive_salt(salt, 1))
 
+    def _hash(self, value: Val, salt: int) -> Num:
+        """A hash of a value, in which identities count by their colours."""
+        gen = self.gen
+        fn = self.fn
+        t = value.type
+        if not has_identities(t):
+            return self._hash_words(value, salt) if layout(t).wide else encode(gen, value)
+        match t:
+            case types.Sort():
+                return fn.load("%colours", self.identities.get_number(gen, value))
+            case types.Option():
+                present = is_some(gen, value)
+                payload = self._hash(get_payload_or_zero(gen, value), _derive_salt(salt, 2))
+                return fn.select(present, self._combine(salt, 1, payload), 0)
+            case types.Record() | types.Tuple():
+                return self._hash_product(value, salt)
 
-__all__ = ["Signatures"]
+        total = fn.variable(0)
+        match t:
+            case types.Union(records):
+                for name, record in each_variant(
+                    gen, value, [r.name for r in records], ("yes", "no")
+                ):
+                    tag = t.index(name)
+                    payload = self._hash(record, _derive_salt(salt, 2 + tag))
+                    fn.store(self._combine(salt, tag + 1, payload), total)
+            case types.MapOf():
+                with fn.loop(types.card(t.key)) as (i, _, _):
+                    key = from_rank(gen, i, t.key)
+                    entry = self._hash_entry(key, get_element(gen, value, i), salt)
+                    fn.store(fn.add(fn.load(total), self._mix(entry)), total)
+            case types.Seq():
+                with each_element(gen, value) as (element, _):
+                    prefix = fn.load(total)
+                    hashed = self._hash(element, _derive_salt(salt, 3))
+                    fn.store(self._mix(self._combine(salt, 1, prefix, hashed)), total)
+            case _:
+                with each_element(gen, value) as (element, _):
+                    so_far = fn.load(total)
+                    hashed = self._hash(element, _derive_salt(salt, 2))
+                    fn.store(fn.add(so_far, self._mix(self._combine(salt, 1, hashed))), total)
+        return fn.load(total)
+
+    def _hash_words(self, value: Val, salt: int) -> Num:
+        ptr = get_address(self.gen, value)
+
+        def hash_word(i: Num) -> Num:
+            return self._mix(self._combine(salt, self.fn.load(ptr, i), i))
+
+        return self.fn.fold_words("add", layout(value.type).words, hash_word)
+
+    def _hash_product(self, value: Val, salt: int) -> Num:
+        """Within one word, all parts without identities are hashed together."""
+        field_types = part_types(value.type)
+        hashes = []
+        plain_fields = []
+        for i, t in enumerate(field_types):
+            if layout(value.type).wide or has_identities(t):
+                field_salt = _derive_salt(salt, len(field_types) + 1 + i)
+                hashes.append(self._hash(get_part(self.gen, value, i), field_salt))
+            else:
+                plain_fields.append(i)
+        mask = mask_of_parts(value.type, plain_fields)
+        plain = self.fn.and_(encode(self.gen, value), mask) if mask else 0
+        return self._combine(salt, plain, *hashes)
+
+    def _hash_entry(self, key: Val, entry: Val, salt: int) -> Num:
+        key_hash = self._hash(key, _derive_salt(salt, 3))
+        return self._combine(salt, 1, key_hash, self._hash(entry, _derive_salt(salt, 4)))

@@ -1,251 +1,235 @@
-"""Symmetry in machine code: the functions of a spec from which kernels/canon.py computes canonical
-forms.
+"""Compiles `permute` and `key`, from which ../kernels/canon.py computes canonical forms.
 
-The elements of all sorts are numbered consecutively.  `permute` renames them.  `key` gives the
-exact local state of each element, if no fact mentions two elements; otherwise `refine` is needed
-(signatures.py).  All three are derived from the types alone, which suffices because specs cannot
-name an identity.
+The identities of all sorts are numbered consecutively, and `permute` renames them. If no fact in a
+state mentions two identities, `key` gives the exact local state of each; otherwise `refine` is
+needed (signatures.py). All three are derived from the types alone, which suffices because specs
+cannot name an identity.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from functools import cache, cached_property
+from collections.abc import Iterable, Iterator
+from functools import cache, partial
 from itertools import accumulate
+from math import prod
 
-from spectrace.core.lower.layout import is_mask, is_number, layout
-from spectrace.core.typed.types import (
-    MapOf,
-    Option,
-    Record,
-    Seq,
-    Set,
-    Sort,
-    Tuple,
-    Type,
-    Union,
-    card,
-    is_scalar,
-    sorts_in,
-    values,
+from spectrace.core.lower.layout import WORD, is_mask, layout
+from spectrace.core.lower.packing import StateLayout
+from spectrace.core.typed import types
+from spectrace.engines.native.codegen.comparisons import select_value
+from spectrace.engines.native.codegen.compounds import (
+    each_variant,
+    get_element,
+    get_length,
+    get_part,
+    get_payload_or_zero,
+    is_some,
+    make_product,
+    make_some,
+    make_variant,
+    set_element,
+    set_length,
 )
+from spectrace.engines.native.codegen.elements import each_element, is_bit_set, is_member
 from spectrace.engines.native.codegen.emit import Num, ones
-from spectrace.engines.native.codegen.expressions import ExpressionEmitter
-from spectrace.engines.native.codegen.operands import Mem, Val, part_types
+from spectrace.engines.native.codegen.module import Emitter
+from spectrace.engines.native.codegen.operands import Val, locate_variable, part_types
+from spectrace.engines.native.codegen.packed import (
+    allocate,
+    as_word,
+    encode,
+    load_if_small,
+    make_constant,
+    store,
+    store_temporary,
+    to_register,
+)
+from spectrace.engines.native.codegen.ranks import from_rank, to_rank
+from spectrace.engines.native.codegen.updates import insert_element
 
 MAX_UNROLLED = 8  # elements of a mask, or entries of a map, that are handled without a loop
 
 
 @cache
-def has_identities(t: Type) -> bool:
+def has_identities(t: types.Type) -> bool:
     """Can a renaming change a value of this type?"""
-    return any(card(sort) > 1 for sort in sorts_in(t))
+    return any(types.card(sort) > 1 for sort in types.sorts_in(t))
 
 
-class Identities(ExpressionEmitter):
-    """What the functions for symmetry share.  `sizes`: the size of each sort."""
+class Identities:
+    """The consecutive numbering of the identities of all sorts."""
 
-    sizes: dict[str, int]
+    def __init__(self, sizes: dict[str, int]) -> None:
+        self.sizes = sizes  # by the name of the sort
+        self.offsets = dict(zip(sizes, accumulate(sizes.values(), initial=0)))
 
-    @cached_property
-    def offsets(self) -> dict[str, int]:
-        """The number of each sort's first element."""
-        return dict(zip(self.sizes, accumulate(self.sizes.values(), initial=0)))
-
-    def var(self, name: str, ptr: str) -> Val:
-        slot = self.state.slots[name]
-        return Val(self.state.types[name], mem=Mem(ptr, slot.word, slot.shift))
-
-    def element_of(self, v: Val) -> Num:
-        assert isinstance(v.type, Sort)
-        return self.fn.bin("add", self.num(v), self.offsets[v.type.name])
-
-    def payload_or_any(self, v: Val) -> Val:
-        """The value of an option; for `none`, the value whose bits are all 0."""
-        assert isinstance(v.type, Option)
-        if not is_number(v.type):
-            return self.payload(v)
-        return self.decode(
-            self.fn.bin("sub", self.num(v), self.fn.zext(self.present(v))), v.type.elem
-        )
-
-    def variants(self, v: Val) -> Iterator[tuple[int, Val]]:
-        """Generates a branch for each variant of a union: yields its index and its record."""
-        assert isinstance(v.type, Union)
-        done = self.fn.fresh("done")
-        for i, r in enumerate(v.type.variants):
-            yes = self.fn.fresh("yes")
-            no = self.fn.fresh("no")
-            self.fn.branch(self.is_variant(v, r.name), yes, no)
-            self.fn.label(yes)
-            yield i, self.project(v, r.name)
-            self.fn.jump(done)
-            self.fn.label(no)
-        self.fn.label(done)
+    def get_number(self, gen: Emitter, identity: Val) -> Num:
+        assert isinstance(identity.type, types.Sort)
+        return gen.fn.add(as_word(gen, identity), self.offsets[identity.type.name])
 
 
-class Symmetry(Identities):
-    """Generates `permute` and `key`."""
-
-    # permute
-
-    def permute(self) -> None:
-        """Writes the renamed state to %out."""
-        self.fn.zero("%out", self.state.words)
-        for name in self.state.types:
-            v = self.var(name, "%src")
-            to = self.var(name, "%out")
-            assert to.mem
-            self.store(to.mem, self.renamed(v))
-
-    def renamed(self, v: Val) -> Val:
-        """The value with every identity renamed."""
-        t = v.type
-        if not has_identities(t):
-            return v
-        match t:
-            case Sort():
-                return Val(t, self.fn.load("%perm", self.element_of(v)))
-            case Option():
-                return self.choose(
-                    self.present(v), self.wrap(self.renamed(self.payload_or_any(v)), t), v
-                )
-            case Record() | Tuple():
-                return self._renamed_product(v)
-            case Union():
-                out = self.temp(t)
-                for _, x in self.variants(v):
-                    self.write(out, self.inject(t, self.renamed(x)))
-                return self.loaded(out)
-            case Set(Sort() as sort, _) if is_mask(t) and card(sort) <= MAX_UNROLLED:
-                bits = [self.fn.zext(self.mask_bit(v, i)) for i in range(card(sort))]
-                return Val(
-                    t,
-                    self.join(
-                        [(bit, self.num(self.renamed(Val(sort, i)))) for i, bit in enumerate(bits)]
-                    ),
-                )
-            case MapOf():
-                out = self.temp(t)
-                with self.fn.loop(card(t.key)) as (i, _, _):
-                    k = self.renamed(self.unrank(i, t.key))
-                    self.put(out, self.rank(k), self.renamed(self.element(v, i)))
-                return self.loaded(out)
-            case Seq():
-                out = self.temp(t)
-                n = self.length(v)
-                with self.fn.loop(n) as (i, _, _):
-                    self.put(out, i, self.renamed(self.element(v, i)))
-                self.set_length(out, n)
-                return self.loaded(out)
-        out = self.temp(t)
-        with self.each(v) as (x, _):
-            self.insert(out, self.renamed(x))
-        return self.loaded(out)
-
-    def _renamed_product(self, v: Val) -> Val:
-        how = layout(v.type)
-        parts = part_types(v.type)
-        if how.wide:
-            return self.product(
-                v.type, tuple(self.renamed(self.part(v, i)) for i in range(len(parts)))
-            )
-        v, changed = self.force(v), [i for i, part in enumerate(parts) if has_identities(part)]
-        kept = self.fn.bin(
-            "and",
-            self.num(v),
-            ~sum(ones(layout(parts[i]).bits) << how.parts[i].shift for i in changed),
-        )
-        return Val(
-            v.type,
-            self.join(
-                [
-                    (kept, 0),
-                    *(
-                        (self.raw(self.renamed(self.part(v, i))), how.parts[i].shift)
-                        for i in changed
-                    ),
-                ]
-            ),
-        )
-
-    # key
-
-    def key(self) -> None:
-        """The exact local state of every element, packed (only if `unary`)."""
-        for s, n in self.sizes.items():
-            with self.fn.loop(n) as (i, _, _):
-                me = Val(Sort(s, n), i)
-                out: Num = 0
-                at = 0
-                for name, t in self.state.types.items():
-                    for bits, raw in self._local(self.var(name, "%src"), t, me):
-                        out = self.fn.bin("or", out, self.fn.bin("shl", raw, at))
-                        at += bits
-                self.fn.store(out, "%keys", self.fn.bin("add", i, self.offsets[s]))
-
-    def _local(self, v: Val, t: Type, me: Val) -> list[tuple[int, Num]]:
-        """The part of a variable that concerns one element, as (width in bits, value) pairs."""
-        match t:
-            case MapOf(k, x) if k == me.type:
-                return [(layout(x).bits, self.raw(self.element(v, self.num(me))))]
-            case Set(e, _) if e == me.type:
-                return [(1, self.fn.zext(self.set_member(me, v)))]
-            case Set(Record(_, fs) as r, _) if me.type in [f for _, f in fs]:
-                rest = Record("", tuple(f for f in fs if f[1] != me.type))
-                return [
-                    (1, self.fn.zext(self.set_member(self._record(r, x, rest, me), v)))
-                    for x in values(rest)
-                ]
-        return []
-
-    def _record(self, r: Record, rest: object, shape: Record, me: Val) -> Val:
-        others = iter(zip(shape.fields, rest.values, strict=True))  # type: ignore[attr-defined]
-        parts = []
-        for _, t in r.fields:
-            if t == me.type:
-                parts.append(me)
-            else:
-                (_, of), x = next(others)
-                parts.append(self.constant(of, x))
-        return self.product(r, tuple(parts))
+# permute
 
 
-def unary(types: dict[str, Type], sorts: dict[str, int]) -> bool:
-    """Can `key` be used?  Each fact in a state (an entry of a map, an element of a set) must
-    mention at most one identity, and all facts about one identity must fit in a word.
+def emit_permute(gen: Emitter, state: StateLayout, identities: Identities) -> None:
+    """Emits the body of `permute(src, perm, out)`, which writes the renamed state to `out`."""
+    gen.fn.zero("%out", state.words)
+    for name in state.types:
+        renamed = _rename(gen, identities, locate_variable(state, name, "%src"))
+        store(gen, locate_variable(state, name, "%out").location, renamed)
+
+
+def _rename(gen: Emitter, identities: Identities, value: Val) -> Val:
+    """The value with every identity renamed by `%perm`."""
+    t = value.type
+    if not has_identities(t):
+        return value
+    fn = gen.fn
+    rename = partial(_rename, gen, identities)
+    match t:
+        case types.Sort():
+            return Val(t, fn.load("%perm", identities.get_number(gen, value)))
+        case types.Option():
+            present = is_some(gen, value)
+            renamed = make_some(gen, t, rename(get_payload_or_zero(gen, value)))
+            return select_value(gen, present, renamed, value)
+        case types.Record() | types.Tuple():
+            return _rename_product(gen, identities, value)
+        case types.Set(types.Sort() as sort, _) if is_mask(t) and types.card(sort) <= MAX_UNROLLED:
+            bits = [fn.zext(is_bit_set(gen, value, i)) for i in range(types.card(sort))]
+            moved = [(bit, as_word(gen, rename(Val(sort, i)))) for i, bit in enumerate(bits)]
+            return Val(t, fn.join(moved))
+
+    result = allocate(gen, t)
+    match t:
+        case types.Union(records):
+            for _, record in each_variant(gen, value, [r.name for r in records], ("yes", "no")):
+                store_temporary(gen, result, make_variant(gen, t, rename(record)))
+        case types.MapOf():
+            with fn.loop(types.card(t.key)) as (i, _, _):
+                position = to_rank(gen, rename(from_rank(gen, i, t.key)))
+                set_element(gen, result, position, rename(get_element(gen, value, i)))
+        case types.Seq():
+            length = get_length(gen, value)
+            with fn.loop(length) as (i, _, _):
+                set_element(gen, result, i, rename(get_element(gen, value, i)))
+            set_length(gen, result, length)
+        case _:
+            with each_element(gen, value) as (element, _):
+                insert_element(gen, result, rename(element))
+    return load_if_small(gen, result)
+
+
+def _rename_product(gen: Emitter, identities: Identities, value: Val) -> Val:
+    shape = layout(value.type)
+    field_types = part_types(value.type)
+    if shape.wide:
+        fields = [
+            _rename(gen, identities, get_part(gen, value, i)) for i in range(len(field_types))
+        ]
+        return make_product(gen, value.type, fields)
+
+    # Within one word, all fields without identities are copied at once.
+    value = to_register(gen, value)
+    changing = [i for i, t in enumerate(field_types) if has_identities(t)]
+    unchanged = gen.fn.and_(as_word(gen, value), ~mask_of_parts(value.type, changing))
+    bit_fields: list[tuple[Num, Num]] = [(unchanged, 0)]
+    for i in changing:
+        renamed = _rename(gen, identities, get_part(gen, value, i))
+        bit_fields.append((encode(gen, renamed), shape.parts[i].shift))
+    return Val(value.type, gen.fn.join(bit_fields))
+
+
+def mask_of_parts(t: types.Type, indices: Iterable[int]) -> int:
+    """The bits that these parts take in a narrow record or tuple."""
+    field_types = part_types(t)
+    return sum(ones(layout(field_types[i]).bits) << layout(t).parts[i].shift for i in indices)
+
+
+# key
+
+
+def has_exact_keys(variables: dict[str, types.Type], sorts: dict[str, int]) -> bool:
+    """Can `key` be used?
+
+    Each fact in a state (an entry of a map, an element of a set) must mention at most one identity,
+    and all facts about one identity must fit in a word.
     """
-    widths = dict.fromkeys(sorts, 0)
-    for t in types.values():
-        found = sorts_in(t)
-        if not found:
+    key_bits = dict.fromkeys(sorts, 0)
+    for t in variables.values():
+        mentioned = types.sorts_in(t)
+        if not mentioned:
             continue
-        if len(found) > 1:
+        if len(mentioned) > 1:
             return False
-        (s,) = found
-        bits = _local_bits(t, s)
+        (sort,) = mentioned
+        bits = _count_key_bits(t, sort)
         if bits is None:
             return False
-        widths[s.name] += bits
-    return all(w <= 64 for w in widths.values())
+        key_bits[sort.name] += bits
+    return all(bits <= WORD for bits in key_bits.values())
 
 
-def _local_bits(t: Type, s: Sort) -> int | None:
+def _count_key_bits(t: types.Type, sort: types.Sort) -> int | None:
+    """The bits that a variable adds to the key of an identity; None if it cannot be in a key."""
     match t:
-        case MapOf(k, x) if k == s and not sorts_in(x) and not layout(x).wide:
-            return layout(x).bits
-        case Set(e, _) if e == s and is_mask(t):
+        case types.MapOf(key, entry) if key == sort:
+            if not types.sorts_in(entry) and not layout(entry).wide:
+                return layout(entry).bits
+        case types.Set(elem, _) if elem == sort and is_mask(t):
             return 1
-        case Set(Record(_, fs), _) if is_mask(t):
-            mine = [f for _, f in fs if f == s]
-            rest = [f for _, f in fs if f != s]
-            if (
-                len(mine) == 1
-                and not any(sorts_in(f) for f in rest)
-                and all(is_scalar(f) for f in rest)
-            ):
-                n = 1
-                for f in rest:
-                    n *= card(f)
-                return n if n <= 64 else None
+        case types.Set(types.Record(_, fields), _) if is_mask(t):
+            others = [field_type for _, field_type in fields if field_type != sort]
+            if len(others) != len(fields) - 1:
+                return None
+            if all(types.is_scalar(other) and not types.sorts_in(other) for other in others):
+                combinations = prod(map(types.card, others))
+                return combinations if combinations <= WORD else None
     return None
+
+
+def emit_key(gen: Emitter, state: StateLayout, identities: Identities) -> None:
+    """Emits the body of `key(src, keys)`, which packs each identity's local state in a word."""
+    fn = gen.fn
+    for sort, count in identities.sizes.items():
+        with fn.loop(count) as (i, _, _):
+            identity = Val(types.Sort(sort, count), i)
+            key: Num = 0
+            shift = 0
+            for name in state.types:
+                variable = locate_variable(state, name, "%src")
+                for bits, raw in _extract_facts(gen, variable, identity):
+                    key = fn.or_(key, fn.shl(raw, shift))
+                    shift += bits
+            fn.store(key, "%keys", fn.add(i, identities.offsets[sort]))
+
+
+def _extract_facts(gen: Emitter, variable: Val, identity: Val) -> list[tuple[int, Num]]:
+    """The part of a variable that concerns one identity, as (width in bits, value) pairs."""
+    sort = identity.type
+    match variable.type:
+        case types.MapOf(key, entry) if key == sort:
+            raw = encode(gen, get_element(gen, variable, as_word(gen, identity)))
+            return [(layout(entry).bits, raw)]
+        case types.Set(elem, _) if elem == sort:
+            return [(1, gen.fn.zext(is_member(gen, identity, variable)))]
+        case types.Set(types.Record() as record, _) if sort in part_types(record):
+            facts: list[tuple[int, Num]] = []
+            for element in _each_record_with(gen, record, identity):
+                facts.append((1, gen.fn.zext(is_member(gen, element, variable))))
+            return facts
+    return []
+
+
+def _each_record_with(gen: Emitter, t: types.Record, identity: Val) -> Iterator[Val]:
+    """Yields all records that have this identity in the field of its sort."""
+    rest = types.Record("", tuple(f for f in t.fields if f[1] != identity.type))
+    for combination in types.values(rest):
+        others = iter(combination.values)
+        fields = []
+        for field_type in part_types(t):
+            if field_type == identity.type:
+                fields.append(identity)
+            else:
+                fields.append(make_constant(gen, field_type, next(others)))
+        yield make_product(gen, t, fields)
