@@ -194,7 +194,7 @@ def test_what_lies_beyond_a_bound_is_not_called_unreachable(prove, tmp_path):
     """
     path = tmp_path / "beyond.spec"
     path.write_text(BEYOND)
-    assert "unreachable within the bound: there is only the initial one" in prove(path).out
+    assert "unreachable within the bound: only the initial state is reachable" in prove(path).out
     found = prove(path, "--unbounded")
     assert found.code == 15 and "not among the 1 state explored within the bound" in found.out
 
@@ -271,8 +271,8 @@ instance one: Node = 1
 def test_copies_of_a_message_are_explained(prove, tmp_path, network):
     path = tmp_path / "twice.spec"
     path.write_text(TWICE.replace("NETWORK", network))
-    assert "a message is there more than once" in prove(path, "--no-deadlock").out
-    assert "a message is there more than once" not in prove("lock.spec").out
+    assert "a message is in the network more than once" in prove(path, "--no-deadlock").out
+    assert "a message is in the network more than once" not in prove("lock.spec").out
 
 
 def test_a_search_that_stops_early_does_not_say_unreachable(prove):
@@ -283,9 +283,7 @@ def test_a_search_that_stops_early_does_not_say_unreachable(prove):
 def test_a_limit_before_the_first_state_leaves_reachability_unknown(prove, monkeypatch):
     monkeypatch.setattr("spectrace.proving.induction._limits", lambda _: Limits(time_limit=1e-9))
     found = prove("lock.spec")
-    assert (
-        found.code == 15 and "whether the first state is reachable was not looked at" in found.out
-    )
+    assert found.code == 15 and "whether the first state is reachable was not checked" in found.out
 
 
 def test_an_action_that_the_lemmas_rule_out_gets_a_warning(prove, tmp_path):
@@ -332,7 +330,7 @@ def test_the_first_proof_is_shown_if_no_lemmas_are_found(prove, monkeypatch):
     monkeypatch.setattr("spectrace.proving.lemmas.find.Finder._search", late)
     found = prove("tokens.spec", "--find-lemmas")
     assert found.code == 15 and "not inductive: " in found.out
-    assert "no proof found: the time was over" in found.out and "tried: " in found.out
+    assert "no proof found: time limit reached" in found.out and "tried: " in found.out
 
 
 @pytest.mark.parametrize(
@@ -341,7 +339,10 @@ def test_the_first_proof_is_shown_if_no_lemmas_are_found(prove, monkeypatch):
 )
 def test_what_was_proved_before_a_limit_is_shown(cli, monkeypatch, over, limit):
     found = cli("prove", "two_phase_commit", "--time-limit", "1ms")
-    assert found.code == 20 and "the time was over before the questions were written" in found.err
+    assert (
+        found.code == 20
+        and "time limit reached before the proof obligations were encoded" in found.err
+    )
     ask = Induction.ask
     asked = []
 
@@ -379,7 +380,7 @@ def test_an_interrupt_is_reported(cli, monkeypatch):
     def interrupted(*_, **__):
         raise KeyboardInterrupt
 
-    monkeypatch.setattr("spectrace.proving.api.prove", interrupted)
+    monkeypatch.setattr("spectrace.commands.prove.prove", interrupted)
     found = cli("prove", "two_phase_commit")
     assert (found.code, found.out, found.err) == (130, "", "error: interrupted\n")
 

@@ -109,7 +109,7 @@ def test_no_time_for_machine_code(monkeypatch: pytest.MonkeyPatch) -> None:
     instance = replace(spectrace.bind("two_phase_commit", "three"))  # a copy has nothing cached
     found = crosscheck(instance)
     assert (found.states, found.chosen) == (0, 0)
-    assert "not cross-checked: there was no time" in str(found.lines(instance)[0])
+    assert "not cross-checked: the time or memory limit" in str(found.lines(instance)[0])
     assert found.data(None)["agrees"] is None
     assert explored(instance, Settings(), 100, 10.0) == ([], True, False)
 

@@ -234,7 +234,7 @@ def test_no_search_if_the_goal_is_false() -> None:
 
 def test_the_time_limit_ends_the_search() -> None:
     _, found = find_lemmas(without_lemmas("two_phase_commit"), None, True, 0.001)
-    assert found.proof is None and found.why == "the time was over"
+    assert found.proof is None and found.why == "time limit reached"
 
 
 @st.composite

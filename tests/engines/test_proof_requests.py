@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from pathlib import Path
 from typing import Any
 
@@ -9,6 +10,7 @@ import pytest
 
 import spectrace
 from spectrace.base.deadline import TimeLimitExceeded
+from spectrace.base.errors import BindError, UnsupportedError
 from spectrace.proving import induction
 from spectrace.proving.any_size import AttemptAny
 
@@ -114,6 +116,30 @@ def test_a_proof_whose_encoding_was_cut_short_asks_its_queries_later(
         patch.setattr(attempt, "encode", encode_too_late)
         assert not attempt.ask()
     assert attempt.finish(None).verdict == "violated"
+
+
+def test_an_error_during_precompilation_prints_no_traceback(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
+) -> None:
+    def fail(*_: object) -> None:
+        raise BindError("no such size")
+
+    instance = spectrace.bind(write(tmp_path, "var x: bool = false\n"))
+    monkeypatch.setattr(induction, "explore_with", fail)
+    end = time.perf_counter() + induction.KILLABLE_FROM
+    induction.precompile(instance, induction.Settings(end=end))
+    assert capfd.readouterr().err == ""
+
+
+def test_the_time_limit_during_every_encoding_of_a_lemma_search_is_reported(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def run_out_of_time(*_: object) -> None:
+        raise TimeLimitExceeded
+
+    monkeypatch.setattr(induction.Induction, "__init__", run_out_of_time)
+    with pytest.raises(UnsupportedError, match="time limit reached"):
+        prove(write(tmp_path, "var x: bool = false\n"), find_lemmas=True)
 
 
 def test_bounded_model_checking_does_not_claim_liveness(tmp_path: Path) -> None:

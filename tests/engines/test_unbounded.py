@@ -141,15 +141,15 @@ def bind_text(text: str) -> Instance:
 REFUSED = {
     "the size of a sort": (
         "var n: 0..3 = 0\ninvariant Few: n < len(Node)",
-        r"len\(Node\): sizes are not known",
+        r"len\(Node\): cardinalities are not encoded",
         4,
     ),
-    "len": ("var s: set[Node] = {}\ninvariant Few: len(s) < 3", "sizes are not known", 4),
+    "len": ("var s: set[Node] = {}\ninvariant Few: len(s) < 3", "cardinalities are not encoded", 4),
     "bag": ("var b: bag[Node, 3] = {}", "multiplicities", 3),
     "in flight": (
         "network bag capacity 3\nmessage Ping\nprocess Node\n    on Ping\n        pass\n"
         "invariant Few: in_flight < 2",
-        "how many messages",
+        "message counts are not encoded",
         8,
     ),
     "capacity": ("var s: set[Node, 2] = {}", "a set with a capacity", 3),
@@ -276,7 +276,7 @@ def test_assumptions_about_sizes_are_reported() -> None:
         "var s: set[Node] = {}\ninvariant I: s == {}"
     )
     said = encoded(bind_text(text)).scope()
-    assert "where every two Pair meet, as is claimed (not at Node = 4)" in said
+    assert "assuming the claim that every two Pair meet (not at Node = 4)" in said
     assert "every two Most meet, whatever the sizes" in said
 
 
@@ -308,7 +308,7 @@ def test_full_networks_are_not_claimed() -> None:
     found = Inductive(
         ProveArguments("x", unbounded=True), prove_any(bind_text(text), Settings(timeout=60))
     )
-    assert "no spec fault but for full networks" in str(found.lines()[1])
+    assert "no spec fault except network overflow" in str(found.lines()[1])
 
 
 def test_a_full_network_does_not_count_as_a_counterexample() -> None:

@@ -864,5 +864,5 @@ def test_a_register_of_any_length_is_proved() -> None:
 
 def test_the_scope_names_the_network_abstractions() -> None:
     said = encoded(model_of(RIGHT["bag: faults"])).scope()
-    assert {"any number of messages lost", "any number of messages doubled"} < set(said)
-    assert "whatever the order of messages in the network, and however often each is there" in said
+    assert {"any number of messages lost", "any number of messages duplicated"} < set(said)
+    assert "any order of messages in the network, and any number of copies of each" in said

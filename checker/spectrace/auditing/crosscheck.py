@@ -44,8 +44,8 @@ def _crosscheck(instance: Instance) -> CrossCheck:
     except TimeLimitExceeded:
         if not found.states:
             found.why_not = (
-                f"{report.format_seconds(SECONDS)} were not enough to write it for the solver and "
-                "to judge one state"
+                f"{report.format_seconds(SECONDS)} were not enough to encode the instance and "
+                "compare one state"
             )
     except TooLarge as why:
         found.why_not = f"the solver cannot represent this instance: {why}"
@@ -75,7 +75,7 @@ def _compare(instance: Instance, found: CrossCheck, end: float) -> None:
         states = list(sample_states(exploration, result.distinct_states, SAMPLE))
         found.chosen = len(states)
         if not states and result.stopped_by:
-            found.why_not = "there was no time, or no memory, to explore it"
+            found.why_not = "the time or memory limit was reached before any state was explored"
             return
         native = Native(exploration)
         for state in states:
@@ -84,7 +84,9 @@ def _compare(instance: Instance, found: CrossCheck, end: float) -> None:
                 by_solver = solver(_with_fixed_parameters(instance, state), end)
             except NotAState:
                 found.states += 1
-                found.disagreements.append(("a reachable state is none to the solver", state))
+                found.disagreements.append(
+                    ("the solver's encoding cannot represent a reachable state", state)
+                )
                 continue
             found.states += 1
             for p, a, b in zip(program.predicates, by_native.hits, by_solver.hits, strict=False):
@@ -97,7 +99,7 @@ def _compare(instance: Instance, found: CrossCheck, end: float) -> None:
                     _note(found, f"{action.name} is enabled", a, b, state)
                 _note(
                     found,
-                    "some action runs into a spec fault",
+                    "some action has an evaluation error",
                     by_native.faulty,
                     by_solver.faulty,
                     state,

@@ -2,19 +2,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 from typer import Option
 
 from spectrace.commands import options
 from spectrace.language.settings import parse_definitions, parse_duration
 from spectrace.proving.api import prove
-
-if TYPE_CHECKING:
-    pass
-
-
-# ── on the command line ──
 
 
 def command(
@@ -26,20 +20,20 @@ def command(
         str, Option("--method", metavar="METHOD", help="induction, k-induction, or bmc.")
     ] = "induction",
     depth: Annotated[
-        int, Option("--depth", metavar="N", help="bmc: look at behaviours of up to N steps.", min=0)
+        int, Option("--depth", metavar="N", help="bmc: check traces of up to N steps.", min=0)
     ] = 20,
     k: Annotated[
-        int, Option("--k", metavar="K", help="k-induction: how many good states come first.", min=1)
+        int, Option("--k", metavar="K", help="k-induction: states in the hypothesis.", min=1)
     ] = 2,
     jobs: Annotated[
-        int, Option("--jobs", metavar="N", help="How many processes.", min=1, max=64)
+        int, Option("--jobs", metavar="N", help="Number of solver processes.", min=1, max=64)
     ] = 2,
     timeout: Annotated[
         str | None,
         Option(
             "--timeout",
             metavar="TIME",
-            help="For each query (bmc: in all; --unbounded: each attempt): 30s, 2m.",
+            help="Time per query (bmc: in total; --unbounded: per attempt): 30s, 2m.",
         ),
     ] = None,
     max_states: Annotated[
@@ -47,16 +41,16 @@ def command(
         Option(
             "--max-states",
             metavar="N",
-            help="How far to look for a counterexample to induction.",
+            help="States to explore to see if a counterexample to induction is reachable.",
             min=1,
         ),
     ] = 1_000_000,
     unbounded: Annotated[
         bool,
-        Option("--unbounded", help="For any size of the sorts and any bounds, not one instance."),
+        Option("--unbounded", help="Prove for all sort sizes and bounds, not for one instance."),
     ] = False,
     find_lemmas: Annotated[
-        bool, Option("--find-lemmas", help="Look for the lemmas that the proof needs.")
+        bool, Option("--find-lemmas", help="Search for the lemmas that the proof needs.")
     ] = False,
     max_memory: options.MaxMemory = None,
     time_limit: Annotated[
@@ -72,7 +66,7 @@ def command(
         Option(
             "--show",
             metavar="epr",
-            help="epr: do not prove; print the quantifier graph, its cycles, what would break them.",
+            help="epr: instead of proving, print the quantifier graph and how to break its cycles.",
         ),
     ] = None,
     no_deadlock: options.NoDeadlock = False,
@@ -82,11 +76,12 @@ def command(
 ) -> int:
     """Prove an instance with a solver, without exploring it.
 
-    induction: what holds at the start and is kept by every action; `lemma` declarations help.  bmc:
-    counterexamples
-    of up to --depth steps.  Exit codes: those of check; 15 not inductive; 20 also if no
-    counterexample has up to
-    --depth steps, or the solver left something open; 71 the audit contradicts the proof.
+    induction: proves that the invariants hold initially and that every action preserves them;
+    `lemma` declarations strengthen the hypothesis. bmc: searches for counterexamples of up to
+    --depth steps.
+
+    Exit codes: those of check; 15 not inductive; 20 also if there is no counterexample of up to
+    --depth steps, or a query is undecided; 71 the audit contradicts the proof.
     """
     max_bytes, seconds = options.parse_limits(max_memory, time_limit)
     sizes = parse_definitions(define or ())
@@ -96,7 +91,7 @@ def command(
             spec,
             instance,
             sizes,
-            method=method,  # type: ignore[arg-type]  # `prove` says which there are
+            method=method,  # type: ignore[arg-type]  # `prove` validates it
             depth=depth,
             k=k,
             jobs=jobs,

@@ -326,7 +326,7 @@ def encoding(settings: Settings) -> Iterator[None]:
 
 def no_time() -> UnsupportedError:
     return UnsupportedError(
-        "the time was over before the questions were written", "a longer --time-limit"
+        "time limit reached before the proof obligations were encoded", "increase --time-limit"
     )
 
 
@@ -514,8 +514,9 @@ def precompile(instance: Instance, settings: Settings) -> None:
 
 def _compile(instance: Instance, deadlock: bool, parent: int) -> None:
     ends_with(parent)
+    # The parent repeats the work, and reports any error properly.
     with (
-        suppress(UnsupportedError, KeyboardInterrupt),
+        suppress(Exception, KeyboardInterrupt),
         explore_with(instance, Limits(max_states=1), deadlock),
     ):
         pass
@@ -552,7 +553,7 @@ def _label(
         precompile(instance, settings)
         with explore_with(instance, _limits(settings), settings.deadlock) as (search, r):
             if not r.distinct_states and r.stopped_by:
-                return Label(None, why_not="there was no time, or no memory, for that"), None
+                return Label(None, why_not="the time or memory limit was reached"), None
             way = search.trace_through([cti.trace.initial, *(s.state for s in cti.trace.steps)])
             everything = r.stopped_by is None and (within_bound or not r.cut)
             reachable = True if way is not None else False if everything else None

@@ -1,5 +1,6 @@
-"""The report of a proof, as text and as JSON: the claim, a table of the queries, and the
-counterexample to induction.
+"""The report of a proof by induction, as text and as JSON.
+
+It has the verdict, a table of the proof obligations, and the counterexample (to induction).
 """
 
 from __future__ import annotations
@@ -16,294 +17,296 @@ from spectrace.engines.results import State, Verdict
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.plan import Answered
 from spectrace.proving.induction import Label, Proof
-from spectrace.report import liveness
-from spectrace.report import text as report
+from spectrace.report import liveness, text
 from spectrace.report.trace import JsonEncoder
 
 COPIES_HINT = (
-    "a message is there more than once: how often no lemma can say (only `in_flight` counts, "
-    "and only in an instance); "
-    "let messages carry a number, or their receiver ignore what it has seen"
+    "a message is in the network more than once, and a lemma cannot count copies (only "
+    "`in_flight` can, and only in an instance); "
+    "number the messages, or let the receiver ignore duplicates"
 )
-SEARCH_HINT = "`--find-lemmas` looks for it"
-COLOURS = {Verdict.HOLDS: report.GOOD, Verdict.UNKNOWN: report.DOUBT}
-WORDS = {Verdict.NOT_INDUCTIVE: "not inductive", Verdict.SPEC_FAULT: "spec fault"}
+MISSING_LEMMA = "a lemma that excludes it is missing (`--find-lemmas` searches for it)"
+VERDICT_COLOURS = {Verdict.HOLDS: text.GOOD, Verdict.UNKNOWN: text.DOUBT}
+VERDICT_NAMES = {Verdict.NOT_INDUCTIVE: "not inductive", Verdict.SPEC_FAULT: "spec fault"}
+STATUS_COLOURS = {"proved": text.GOOD, "refuted": text.BAD, "unknown": text.DOUBT}
+# What a query without a target property establishes.
+GOALS = {p.FAULT: "no spec fault", p.DEADLOCK: "no deadlock"}
 
 
-def lines(proof: Proof, total: float, audited: Sequence[str] = ()) -> report.Lines:
-    """The report as text.  audited: the line about the audit, if there was one."""
-    word = WORDS.get(proof.verdict, proof.verdict.value)
-    out = [
-        _title(proof),
-        Text.assemble((f"{word}:", COLOURS.get(proof.verdict, report.BAD)), " " + claim(proof)),
+def format_report(proof: Proof, total: float, audit_lines: Sequence[str] = ()) -> text.Lines:
+    """The report as text. `total` is the duration of the request in seconds."""
+    verdict = VERDICT_NAMES.get(proof.verdict, proof.verdict.value)
+    colour = VERDICT_COLOURS.get(proof.verdict, text.BAD)
+    lines = [
+        _format_title(proof),
+        Text.assemble((f"{verdict}:", colour), " " + _format_claim(proof)),
     ]
-    out += [Text("  " + line) for line in (*_scope(proof), _cost(proof, total), *audited)]
-    out += [] if proof.vacuous else [Text(""), *_table(proof)]
-    out += report.format_warnings(
-        f"action {a} cannot happen where the lemmas and invariants hold" for a in proof.impossible
-    )
-    if proof.found and proof.found.result.trace is not None:
-        return [
-            *out,
-            Text(""),
-            *report.format_trace(proof.found.instance, proof.found.result.trace),
-            *proof.found.why(),
-        ]
-    return out + _cti(proof)
+    details = [*_format_caveats(proof), _format_timing(proof, total), *audit_lines]
+    lines += [Text("  " + line) for line in details]
+    if not proof.vacuous:
+        lines += [Text(""), *_format_table(proof)]
+    lines += text.format_warnings(_warnings(proof))
+    counterexample = proof.found
+    if counterexample and counterexample.result.trace is not None:
+        trace = text.format_trace(counterexample.instance, counterexample.result.trace)
+        return [*lines, Text(""), *trace, *counterexample.why()]
+    return lines + _format_cti(proof)
 
 
-def claim(proof: Proof) -> str:
-    """The verdict in words."""
+def _format_title(proof: Proof) -> Text:
+    if proof.scope is None:
+        return text.format_title(proof.instance)
+    parts = [f"{proof.instance.model.name}, any sizes"]
+    for name, value in proof.switches.items():
+        parts.append(f"{name} = {str(value).lower() if isinstance(value, bool) else value}")
+    return Text("; ".join(parts), style=text.BOLD)
+
+
+def _format_claim(proof: Proof) -> str:
+    """The text after the verdict."""
     match proof.verdict:
         case Verdict.HOLDS:
-            under = report.format_conditions(proof.instance)
-            where = (
-                "of this instance" + (f", {under}" if under else "")
-                if proof.scope is None
-                else "whatever the sizes"
-            )
-            return f"{_proved_text(proof)} — by {method(proof)}, in every reachable state {where}"
-        case Verdict.UNKNOWN if proof.assumed:
-            sizes = ", ".join(proof.assumed)
-            return (
-                f"proved only as long as these sizes are enough: {sizes}; a lemma can limit them, "
-                "and --unbounded needs none"
-            )
+            return _format_holds(proof)
+        case Verdict.UNKNOWN:
+            return _format_unknown(proof)
         case Verdict.NOT_INDUCTIVE:
             refuted = proof.status("refuted")
-            which = ", ".join(dict.fromkeys(target(a) for a in refuted))
-            have = "has" if len(refuted) == 1 else "have"
-            return (
-                f"{which} — {len(refuted)} of {len(_asked(proof))} queries {have} a "
-                "counterexample to induction"
-            )
-        case Verdict.UNKNOWN if proof.vacuous == p.NO_START_IN_BOUND:
-            return "no initial state is within the bound of the instance, so nothing is proved"
-        case Verdict.UNKNOWN if proof.vacuous:
-            return f"{proof.vacuous}, so nothing is proved"
-        case Verdict.UNKNOWN:
-            n = len(proof.status("unknown"))
-            return (
-                f"the solver left {report.format_count(n, 'query', 'queries')} of "
-                f"{len(_asked(proof))} undecided"
-            )
+            goals = ", ".join(dict.fromkeys(_goal(answer) for answer in refuted))
+            verb = "has" if len(refuted) == 1 else "have"
+            queries = _count_queries(len(_obligations(proof)))
+            return f"{goals} — {len(refuted)} of {queries} {verb} a counterexample to induction"
     assert proof.found
-    where = f", at {_sizes(proof, proof.found.instance)}" if proof.scope is not None else ""
-    return (
-        report.format_claim(
-            proof.found.instance, proof.found.result, report.VerdictScope(proof.settings.deadlock)
-        )
-        + where
-    )
-
-
-def _title(proof: Proof) -> Text:
-    if proof.scope is None:
-        return report.format_title(proof.instance)
-    text = "; ".join(
-        [
-            f"{proof.instance.model.name}, any sizes",
-            *(f"{n} = {_text(v)}" for n, v in proof.switches.items()),
-        ]
-    )
-    return Text(text, style=report.BOLD)
-
-
-def _text(v: Any) -> str:
-    return str(v).lower() if isinstance(v, bool) else str(v)
-
-
-def _sizes(proof: Proof, instance: Instance) -> str:
-    """The sizes of an instance, without the switches, which are in the title."""
-    return (
-        ", ".join(f"{n} = {v}" for n, v in instance.sizes.items() if n not in proof.switches)
-        or "the only sizes"
-    )
-
-
-def method(proof: Proof) -> str:
-    name = "induction" if proof.settings.k == 1 else f"{proof.settings.k}-induction"
-    n = len(proof.plan.lemmas)
-    return name + (f" with {report.format_count(n, 'lemma')}" if n else "")
-
-
-def _proved_text(proof: Proof) -> str:
-    names = [*proof.plan.invariants, *proof.plan.steps]
-    parts = [", ".join(names)] if names else []
-    faults = "no spec fault" + (
-        " but for full networks" if proof.scope is not None and proof.instance.model.limited else ""
-    )
-    return "; ".join([*parts, faults, *(["no deadlock"] if proof.plan.deadlock else [])])
-
-
-def _scope(proof: Proof) -> list[str]:
-    out = list(proof.scope or ())
-    if proof.scope is not None and proof.verdict is Verdict.UNKNOWN and not proof.vacuous:
-        none = "no instance of small sizes was looked at"
-        if proof.tried:
-            none = f"no counterexample at the sizes up to {_sizes(proof, proof.tried)}"
-        out.append(f"what is open may be an artefact of the encoding: {none}")
+    scope = text.VerdictScope(proof.settings.deadlock)
+    claim = text.format_claim(proof.found.instance, proof.found.result, scope)
     if proof.scope is not None:
-        out.append("deadlocks were not looked for: `spectrace check` does")
-    elif not proof.settings.deadlock:
-        out.append("deadlocks were not looked for (--no-deadlock)")
-    if (
-        proof.instance.bound is not None
-        and proof.scope is None
-        and proof.verdict is not Verdict.HOLDS
-    ):
-        out.append("only within the bound of the instance")
-    wanted = [x.name for x in proof.instance.properties if x.kind == "reachable"]
-    if wanted and not proof.found:
-        out.append(
-            f"not asked: {', '.join(wanted)} (induction shows what cannot happen, not what can)"
+        claim += f", at {_format_sizes(proof, proof.found.instance)}"
+    return claim
+
+
+def _format_holds(proof: Proof) -> str:
+    properties = [*proof.plan.invariants, *proof.plan.steps]
+    proved = [", ".join(properties)] if properties else []
+    if proof.scope is not None and proof.instance.model.limited:
+        proved.append("no spec fault except network overflow")
+    else:
+        proved.append("no spec fault")
+    if proof.plan.deadlock:
+        proved.append("no deadlock")
+
+    method = "induction" if proof.settings.k == 1 else f"{proof.settings.k}-induction"
+    if proof.plan.lemmas:
+        method += f" with {text.format_count(len(proof.plan.lemmas), 'lemma')}"
+
+    conditions = text.format_conditions(proof.instance)
+    if proof.scope is not None:
+        scope = "whatever the sizes"
+    elif conditions:
+        scope = f"of this instance, {conditions}"
+    else:
+        scope = "of this instance"
+    return f"{'; '.join(proved)} — by {method}, in every reachable state {scope}"
+
+
+def _format_unknown(proof: Proof) -> str:
+    if proof.assumed:
+        return (
+            f"proved only as long as these sizes are enough: {', '.join(proof.assumed)}; "
+            "a lemma can limit them, and --unbounded needs none"
         )
-    return out + liveness.skipped_lines(proof.instance)
+    if proof.vacuous == p.NO_START_IN_BOUND:
+        return "no initial state is within the bound of the instance, so nothing is proved"
+    if proof.vacuous:
+        return f"{proof.vacuous}, so nothing is proved"
+    undecided = _count_queries(len(proof.status("unknown")))
+    return f"the solver left {undecided} of {len(_obligations(proof))} undecided"
 
 
-def _cost(proof: Proof, total: float) -> str:
-    s = {k: report.format_seconds(v) for k, v in proof.seconds.items()}
-    return (
-        f"{report.format_seconds(total)}: encoded in {s['encode']}, "
-        f"{len(proof.answered)} queries in {s['solve']}"
-    )
-
-
-# the table
-
-
-def target(a: Answered) -> str:
-    if a.query.kind == p.START:
-        return "no spec fault"
-    if a.query.kind == p.DEFINED:
-        return f"no spec fault in {a.query.target}"
-    return a.query.target or {p.FAULT: "no spec fault", p.DEADLOCK: "no deadlock"}.get(
-        a.query.kind, a.query.kind
-    )
-
-
-def _asked(proof: Proof) -> list[Answered]:
-    return [a for a in proof.answered if a.query.kind not in (p.POSSIBLE, p.IMPLIED)]
-
-
-def _rows(proof: Proof) -> dict[str, list[Answered]]:
-    rows: dict[str, list[Answered]] = {}
-    for a in _asked(proof):
-        rows.setdefault(target(a), []).append(a)
-    return rows
-
-
-def _table(proof: Proof) -> Iterator[Text]:
-    """A line for each property: the number of proved queries, the unproved ones, and the time."""
-    rows = _rows(proof)
-    kinds = {x.name: x.kind for x in proof.instance.properties}
-    names = {n: f"{kinds[n]} {n}" if n in kinds else n for n in (*proof.implied, *rows)}
-    width = max(map(len, names.values()), default=0)
-    for n in proof.plan.invariants:
-        if n in proof.implied:
-            spent = sum(a.seconds for a in proof.answered if a.query.target == n)
-            yield _row(names[n], width, "proved", "implied by the others", spent)
-    for n, found in rows.items():
-        yield _row(
-            names[n], width, _worst(found), _summary(proof, found), sum(a.seconds for a in found)
-        )
-
-
-def _row(name: str, width: int, status: str, text: str, seconds: float) -> Text:
-    colour = {"proved": report.GOOD, "refuted": report.BAD}.get(status, report.DOUBT)
-    return Text.assemble(
-        f"  {name:<{width}}  ",
-        (f"{status:<7}", colour),
-        f"  {report.format_seconds(seconds):>8}  {text}".rstrip(),
-    )
-
-
-def _worst(found: list[Answered]) -> str:
-    states = {a.status for a in found}
-    return next(s for s in ("refuted", "unknown", "proved") if s in states)
-
-
-def _summary(proof: Proof, found: list[Answered]) -> str:
-    good = sum(a.status == "proved" for a in found)
-    parts = [
-        f"{good} of {len(found)}"
-        if good < len(found)
-        else report.format_count(good, "query", "queries")
+def _format_sizes(proof: Proof, instance: Instance) -> str:
+    """The sizes of an instance, without the switches, which are in the title."""
+    sizes = [
+        f"{name} = {value}" for name, value in instance.sizes.items() if name not in proof.switches
     ]
-    for status in ("refuted", "unknown"):
-        where = [_where(proof, a) for a in found if a.status == status] if len(found) > 1 else []
-        parts += [f"{status}: {', '.join(dict.fromkeys(where))}"] if where else []
+    return ", ".join(sizes) or "the only sizes"
+
+
+def _format_caveats(proof: Proof) -> list[str]:
+    """What the verdict does not cover."""
+    caveats = list(proof.scope or ())
+    if proof.scope is not None:
+        if proof.verdict is Verdict.UNKNOWN and not proof.vacuous:
+            evidence = "no small instance was checked"
+            if proof.tried:
+                evidence = f"no counterexample at sizes up to {_format_sizes(proof, proof.tried)}"
+            caveats.append(f"the undecided queries may be an artefact of the encoding: {evidence}")
+        caveats.append("deadlocks were not checked: use `spectrace check`")
+    else:
+        if not proof.settings.deadlock:
+            caveats.append("deadlocks were not checked (--no-deadlock)")
+        if proof.instance.bound is not None and proof.verdict is not Verdict.HOLDS:
+            caveats.append("only within the bound of the instance")
+    skipped = _reachability_properties(proof)
+    if skipped and not proof.found:
+        caveats.append(f"not checked: {', '.join(skipped)} (induction cannot show reachability)")
+    return caveats + liveness.skipped_lines(proof.instance)
+
+
+def _format_timing(proof: Proof, total: float) -> str:
+    return (
+        f"{text.format_seconds(total)}: "
+        f"encoded in {text.format_seconds(proof.seconds['encode'])}, "
+        f"{_count_queries(len(proof.answered))} in {text.format_seconds(proof.seconds['solve'])}"
+    )
+
+
+def _count_queries(count: int) -> str:
+    return text.format_count(count, "query", "queries")
+
+
+def _reachability_properties(proof: Proof) -> list[str]:
+    return [prop.name for prop in proof.instance.properties if prop.kind == "reachable"]
+
+
+def _warnings(proof: Proof) -> list[str]:
+    return [
+        f"action {name} cannot happen where the lemmas and invariants hold"
+        for name in proof.impossible
+    ]
+
+
+# The table
+
+
+def _obligations(proof: Proof) -> list[Answered]:
+    return [answer for answer in proof.answered if answer.query.kind not in (p.POSSIBLE, p.IMPLIED)]
+
+
+def _goal(answer: Answered) -> str:
+    """What the query helps to establish, which is the name of its row."""
+    query = answer.query
+    if query.kind == p.START:
+        return "no spec fault"
+    if query.kind == p.DEFINED:
+        return f"no spec fault in {query.target}"
+    return query.target or GOALS.get(query.kind, query.kind)
+
+
+def _format_table(proof: Proof) -> Iterator[Text]:
+    """A row for each property: its status, the time, and which queries are not proved."""
+    rows: dict[str, list[Answered]] = {}
+    for answer in _obligations(proof):
+        rows.setdefault(_goal(answer), []).append(answer)
+    kinds = {prop.name: prop.kind for prop in proof.instance.properties}
+    labels = {
+        goal: f"{kinds[goal]} {goal}" if goal in kinds else goal for goal in (*proof.implied, *rows)
+    }
+    width = max(map(len, labels.values()), default=0)
+
+    def format_row(goal: str, status: str, summary: str, answers: list[Answered]) -> Text:
+        seconds = text.format_seconds(sum(answer.seconds for answer in answers))
+        return Text.assemble(
+            f"  {labels[goal]:<{width}}  ",
+            (f"{status:<7}", STATUS_COLOURS[status]),
+            f"  {seconds:>8}  {summary}".rstrip(),
+        )
+
+    for name in proof.plan.invariants:
+        if name in proof.implied:
+            answers = [answer for answer in proof.answered if answer.query.target == name]
+            yield format_row(name, "proved", "implied by the others", answers)
+    for goal, answers in rows.items():
+        yield format_row(goal, _worst_status(answers), _summarise(proof, answers), answers)
+
+
+def _worst_status(answers: list[Answered]) -> str:
+    statuses = {answer.status for answer in answers}
+    return next(status for status in ("refuted", "unknown", "proved") if status in statuses)
+
+
+def _summarise(proof: Proof, answers: list[Answered]) -> str:
+    proved = sum(answer.status == "proved" for answer in answers)
+    if proved == len(answers):
+        return _count_queries(proved)
+    parts = [f"{proved} of {len(answers)}"]
+    if len(answers) > 1:
+        for status in ("refuted", "unknown"):
+            actions = [
+                _action_name(proof, answer) or "initially"
+                for answer in answers
+                if answer.status == status
+            ]
+            if actions:
+                parts.append(f"{status}: {', '.join(dict.fromkeys(actions))}")
     return "; ".join(parts)
 
 
-def _where(proof: Proof, a: Answered) -> str:
-    return proof.actions[a.query.action] if a.query.action is not None else "initially"
+def _action_name(proof: Proof, answer: Answered) -> str | None:
+    return None if answer.query.action is None else proof.actions[answer.query.action]
 
 
-# the counterexample
+# The counterexample to induction
 
 
-def _cti(proof: Proof) -> report.Lines:
+def _format_cti(proof: Proof) -> text.Lines:
     if proof.step is None or proof.cti is None or proof.label is None:
-        late = proof.verdict is Verdict.NOT_INDUCTIVE
-        return (
-            [
-                Text(""),
-                Text("no counterexample could be worked out in this time: give a longer --timeout"),
-            ]
-            if late
-            else []
-        )
+        if proof.verdict is not Verdict.NOT_INDUCTIVE:
+            return []
+        return [Text(""), Text("no counterexample was constructed in time: increase --timeout")]
     trace = proof.step.result.trace
     assert trace is not None
-    size = "the smallest" if proof.cti.minimal else "a"
-    head = f"{size} state in which all lemmas and invariants hold"
-    out = [Text(""), *report.format_trace(proof.where, trace, head), *proof.step.why()]
-    out[1:1] = [Text(f"at {_sizes(proof, proof.shown)}")] if proof.shown else []
-    out += [Text(""), Text(_reachable(proof.label), report.BOLD)]
-    return [*out, Text(COPIES_HINT)] if _repeated(proof.where, trace.initial) else out
+    article = "the smallest" if proof.cti.minimal else "a"
+    heading = f"{article} state in which all lemmas and invariants hold"
+    lines = [Text("")]
+    if proof.shown:
+        lines.append(Text(f"at {_format_sizes(proof, proof.shown)}"))
+    lines += text.format_trace(proof.where, trace, heading)
+    lines += proof.step.why()
+    lines += [Text(""), Text(_format_reachability(proof.label), text.BOLD)]
+    if _has_duplicate_messages(proof.where, trace.initial):
+        lines.append(Text(COPIES_HINT))
+    return lines
 
 
-def _repeated(instance: Instance, state: State) -> bool:
-    """Does the network hold several copies of a message?"""
-    world = EvaluationScope(instance, state)
-    found = [m for name in instance.messages for m in messages_in_network(world, name)]
-    bags = [content for m in instance.messages.values() if isinstance(content := state[m.var], Bag)]
-    return len(set(found)) < len(found) or any(b[x] > 1 for b in bags for x in b)
+def _has_duplicate_messages(instance: Instance, state: State) -> bool:
+    scope = EvaluationScope(instance, state)
+    messages = [m for name in instance.messages for m in messages_in_network(scope, name)]
+    if len(set(messages)) < len(messages):
+        return True
+    for declaration in instance.messages.values():
+        content = state[declaration.var]
+        if isinstance(content, Bag) and any(content[message] > 1 for message in content):
+            return True
+    return False
 
 
-def _reachable(label: Label) -> str:
+def _format_reachability(label: Label) -> str:
     if label.why_not:
-        return f"whether the first state is reachable was not looked at: {label.why_not}"
-    states = report.format_count(label.states, "state") + (
-        " up to symmetry" if label.symmetry else ""
-    )
+        return f"whether the first state is reachable was not checked: {label.why_not}"
+    states = text.format_count(label.states, "state")
+    if label.symmetry:
+        states += " up to symmetry"
     within = " within the bound" if label.cut else ""
     if label.reachable is False:
-        all_ = (
-            f"it is none of all {states}" if label.states > 1 else "there is only the initial one"
-        )
-        return (
-            f"the first state is unreachable{within}: {all_}; "
-            f"a lemma that excludes it is missing ({SEARCH_HINT})"
-        )
+        reason = "only the initial state is reachable"
+        if label.states > 1:
+            reason = f"the search covered all {states}"
+        return f"the first state is unreachable{within}: {reason}; {MISSING_LEMMA}"
     return (
         f"the first state is not among the {states} explored{within}, to depth {label.depth}: "
-        f"perhaps unreachable, then a lemma that excludes it is missing ({SEARCH_HINT})"
+        f"if it is unreachable, {MISSING_LEMMA}"
     )
 
 
 # JSON
 
 
-def data(proof: Proof, total: float) -> dict[str, Any]:
+def to_json(proof: Proof, total: float) -> dict[str, Any]:
     """The report as JSON."""
-    found = proof.found
-    result = found.result if found else None
-    refuted = proof.status("refuted")
-    return {
+    counterexample = proof.found
+    result = counterexample.result if counterexample else None
+    first_refuted = next((answer.query.target for answer in proof.status("refuted")), None)
+    data = {
         "verdict": proof.verdict.value,
-        "property": result.property if result else next((a.query.target for a in refuted), None),
+        "property": result.property if result else first_refuted,
         "message": result.message if result else proof.vacuous,
         "place": result.place if result else None,
         "k": proof.settings.k,
@@ -315,45 +318,45 @@ def data(proof: Proof, total: float) -> dict[str, Any]:
         "assumed": proof.assumed,
         "lemmas": list(proof.plan.lemmas),
         "implied": sorted(proof.implied),
-        "not_asked": [x.name for x in proof.instance.properties if x.kind == "reachable"],
-        "queries": [_query(proof, a) for a in proof.answered],
-        "warnings": [
-            f"action {a} cannot happen where the lemmas and invariants hold"
-            for a in proof.impossible
-        ],
+        "not_asked": _reachability_properties(proof),
+        "queries": [_query_to_json(proof, answer) for answer in proof.answered],
+        "warnings": _warnings(proof),
         "seconds": {**proof.seconds, "total": total},
-        "cti": _cti_data(proof),
-        "trace_sizes": _sizes_data(found.instance) if found else None,
-        "trace": JsonEncoder(found.instance).trace(found.result.trace) if found else None,
-        "reason": found.reason_data() if found else None,
+        "cti": _cti_to_json(proof),
+        "trace_sizes": None,
+        "trace": None,
+        "reason": None,
     }
+    if counterexample:
+        data["trace_sizes"] = _sizes_to_json(counterexample.instance)
+        data["trace"] = JsonEncoder(counterexample.instance).trace(counterexample.result.trace)
+        data["reason"] = counterexample.reason_data()
+    return data
 
 
-def _query(proof: Proof, a: Answered) -> dict[str, Any]:
-    action = None if a.query.action is None else proof.actions[a.query.action]
+def _query_to_json(proof: Proof, answer: Answered) -> dict[str, Any]:
     return {
-        "kind": a.query.kind,
-        "target": a.query.target,
-        "action": action,
-        "status": a.status,
-        "seconds": a.seconds,
+        "kind": answer.query.kind,
+        "target": answer.query.target,
+        "action": _action_name(proof, answer),
+        "status": answer.status,
+        "seconds": answer.seconds,
     }
 
 
-def _sizes_data(instance: Instance) -> dict[str, Any]:
-    plain = JsonEncoder(instance)
-    return {n: plain.value(v) for n, v in instance.sizes.items()}
+def _sizes_to_json(instance: Instance) -> dict[str, Any]:
+    encoder = JsonEncoder(instance)
+    return {name: encoder.value(value) for name, value in instance.sizes.items()}
 
 
-def _cti_data(proof: Proof) -> dict[str, Any] | None:
+def _cti_to_json(proof: Proof) -> dict[str, Any] | None:
     if proof.step is None or proof.cti is None or proof.label is None:
         return None
-    plain = JsonEncoder(proof.where)
     return {
         "kind": proof.cti.query.kind,
         "property": proof.cti.query.target,
         "minimal": proof.cti.minimal,
-        "sizes": _sizes_data(proof.where),
+        "sizes": _sizes_to_json(proof.where),
         "reachable": proof.label.reachable,
         "explored": {
             "states": proof.label.states,
@@ -361,6 +364,6 @@ def _cti_data(proof: Proof) -> dict[str, Any] | None:
             "symmetry": proof.label.symmetry,
             "cut": proof.label.cut,
         },
-        "trace": plain.trace(proof.step.result.trace),
+        "trace": JsonEncoder(proof.where).trace(proof.step.result.trace),
         "reason": proof.step.reason_data(),
     }

@@ -274,9 +274,9 @@ class Bmc:
         elif f.bad.rank == "fault":
             found = find_errors(self.instance, last, prop)
             agreed = bool(found)
-            place = (
-                self.instance.model.place(f.bad.site) if f.bad.site and f.bad.site.span else None
-            )  # type: ignore[arg-type]
+            place = None
+            if f.bad.site and f.bad.site.span:
+                place = self.instance.model.place(f.bad.site)  # type: ignore[arg-type]
             same_place = [error for error in found if error.place == place]
             if found:
                 result = result.with_error((same_place or found)[0], trace)
@@ -286,9 +286,7 @@ class Bmc:
             agreed = evaluate_property(self.instance, prop, *states) is False
             result = result.with_(verdict=Verdict.VIOLATED, property=prop.name, trace=trace)
         if not agreed:
-            raise Disagreement(
-                f"the solver says that {f.bad.rank} {f.bad.property or ''} is so, but it is not"
-            )
+            raise Disagreement(f"the solver's {f.bad.rank} {f.bad.property or ''} does not replay")
         return result
 
 

@@ -166,7 +166,9 @@ def _replayed(induction: Induction, cti: Cti) -> Cti:
         case _:
             agreed = prop is not None and evaluate_property(instance, prop, states[-1]) is not True
     if not agreed:
-        raise Disagreement(f"the solver refutes {q.kind} {q.target or ''}, the definition does not")
+        raise Disagreement(
+            f"the solver refutes {q.kind} {q.target or ''}, the reference interpreter does not"
+        )
     return Cti(q, cti.trace, cti.minimal, found[0] if found else None)
 
 

@@ -32,7 +32,9 @@ def check_initial_values(program: Program, timeout: float | None) -> bool:
     if answer != z3.sat:
         return bool(answer == z3.unsat)
     _replay(program, faults, solver.model())
-    raise Disagreement("the solver says that an initial value has a spec fault, but it has none")
+    raise Disagreement(
+        "the solver finds an error in an initial value, the reference interpreter does not"
+    )
 
 
 def _replay(program: Program, faults: list[ExecutionPath], model: z3.ModelRef) -> None:

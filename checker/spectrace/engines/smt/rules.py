@@ -222,7 +222,7 @@ def rules(program: Program, state: dict[str, Sym]) -> tuple[list[Rule], list[Fau
         runner = RuleBuilder(program.vars)
         for end in runner.run(action.body, ExecutionPath(True, state, {})):
             if len(found) == MAX_RULES:
-                raise TooLarge(f"there are more than {MAX_RULES:,} ways to take a step")
+                raise TooLarge(f"there are more than {MAX_RULES:,} paths through the actions")
             after = {v: end.state[v] for v in program.vars if v in end.written}
             found.append(Rule(i, end.guard, after, end.chosen))
         faults += [FaultRule(i, g, site) for g, site in runner.faults]

@@ -400,7 +400,7 @@ def _cross(parts: Iterable[Any]) -> list[tuple[tuple[Value, ...], Bit]]:
     out: list[tuple[tuple[Value, ...], Bit]] = [((), True)]
     for p in parts:
         inner = cases(p)
-        check_cases(len(out) * len(inner), "values to tell apart")
+        check_cases(len(out) * len(inner), "distinct values")
         out = [((*xs, x), both(b, bit)) for xs, b in out for x, bit in inner]
     return out
 
@@ -420,7 +420,7 @@ def known(v: Any) -> Value:
 
 
 def _not_constant(_: Bit) -> bool:
-    raise ValueError("it depends on something")
+    raise ValueError("the value is not constant")
 
 
 def _gathered(v: SlotList, xs: list[Value]) -> Value:

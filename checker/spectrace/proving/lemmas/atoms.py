@@ -73,11 +73,21 @@ class Atoms:
 
     def __init__(self, model: Model, byzantine: Sequence[str] = ()) -> None:
         self.model = model
+        enums = [t for t in model.types.values() if isinstance(t, Enum)]
         self.taken = {
-            *RESERVED, *model.vars, *model.params, *model.types, *model.messages, *model.defs, *model.quorums, *model.processes,
-            *model.sorts, *(m for t in model.types.values() if isinstance(t, Enum) for m in t.members),
-            *(p.name for p in model.properties), *(a.name for a in model.actions),
-        }  # fmt: skip
+            *RESERVED,
+            *model.vars,
+            *model.params,
+            *model.types,
+            *model.messages,
+            *model.defs,
+            *model.quorums,
+            *model.processes,
+            *model.sorts,
+            *(member for enum in enums for member in enum.members),
+            *(prop.name for prop in model.properties),
+            *(action.name for action in model.actions),
+        }
         self.taken |= {n.rsplit(".", 1)[-1] for n in model.vars}
         self.taken |= bound_in(model)
         bound = {"x": next(self.names("x")), "q": next(self.names("q"))}
@@ -133,8 +143,9 @@ class Atoms:
         return f"forall {', '.join(heads)}. {body}" if heads else body
 
     def _body(self, c: Clause, names: list[str]) -> str:
-        said = {sign: [self.atoms[a].pattern.filled(names[v] for v in vs) for a, vs, s in c.literals if s == sign]
-                for sign in (True, False)}  # fmt: skip
+        said: dict[bool, list[str]] = {True: [], False: []}
+        for atom, variables, sign in c.literals:
+            said[sign].append(self.atoms[atom].pattern.filled(names[v] for v in variables))
         conclusion = " or ".join(said[True])
         premise = " and ".join(said[False])
         if not said[False]:

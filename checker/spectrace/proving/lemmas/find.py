@@ -97,9 +97,9 @@ class Finder:
             with enforce_deadline(self.end):
                 self.found.why = self._search() or ""
         except TimeLimitExceeded:
-            self.found.why = "the time was over"
+            self.found.why = "time limit reached"
         except MemoryLimitExceeded:
-            self.found.why = "the memory was over"
+            self.found.why = "memory limit reached"
         except TooLarge as why:
             self.found.why = f"the solver cannot represent the instance: {why}"
         self.found.seconds = time.perf_counter() - self.started
@@ -109,7 +109,9 @@ class Finder:
         """Returns the reason why there is no proof, or None if one was found."""
         where = self._main_instance()
         if where is None:
-            return "what is to be proved is false at small sizes, or too large to be explored"
+            return (
+                "a property is violated at small sizes, or no instance is small enough to explore"
+            )
         self._sample_other_sizes(where)
         self.words = Atoms(self.model, self._byzantine())
         self.words.atoms = self._encodable(self.words) if self.unbounded else self.words.atoms
@@ -165,11 +167,11 @@ class Finder:
             clauses = search.run()
             self.wrong |= pool.banned
             if clauses is None:
-                return "what was found is not enough for other sizes"
+                return "the lemmas found do not suffice for other sizes"
             self._name_lemmas(clauses)
         proof = self._proof(search)
         self.found.proof = proof if proof.verdict is Verdict.HOLDS else None
-        return None if self.found.proof else "with what was found the proof does not go through"
+        return None if self.found.proof else "the proof fails even with the lemmas found"
 
     def _judge(self, instance: Instance) -> AtomEvaluator:
         seconds_left(self.end)

@@ -1,4 +1,4 @@
-"""The report of a search for lemmas, as text that can be pasted into the spec, and as JSON."""
+"""The report of a lemma search, as text that can be pasted into the spec, and as JSON."""
 
 from __future__ import annotations
 
@@ -8,66 +8,62 @@ from rich.text import Text
 
 from spectrace.base.source import Source
 from spectrace.language.format import format_text
-from spectrace.report import text as report
+from spectrace.report.text import BOLD, Lines, format_count, format_seconds
 
-if TYPE_CHECKING:  # importing it makes Z3 terms, and a report is written without the lock on Z3
+if TYPE_CHECKING:  # importing it creates Z3 terms, and a report is written without the lock on Z3
     from spectrace.proving.lemmas.find import FoundLemmas
 
 
-def lines(found: FoundLemmas) -> report.Lines:
+def format_report(search: FoundLemmas) -> Lines:
     """The lemmas, or why there are none."""
-    if found.proof is None:
+    if search.proof is None:
         return [
             Text(""),
-            Text.assemble(("no proof found", report.BOLD), f": {found.why}"),
-            Text("  tried: " + tried(found)),
+            Text.assemble(("no proof found", BOLD), f": {search.why}"),
+            Text("  tried: " + _format_statistics(search)),
         ]
-    n = len(found.lemmas)
-    if not n:
+    if not search.lemmas:
         return [Text(""), Text("no further lemma is needed")]
-    head = (
-        f"{report.format_count(n, 'lemma')} found in {report.format_seconds(found.seconds)} "
-        f"({tried(found)}); in the spec"
+    heading = (
+        f"{format_count(len(search.lemmas), 'lemma')} found in {format_seconds(search.seconds)} "
+        f"({_format_statistics(search)}); add to the spec"
     )
+    source = format_text(Source("lemmas", "\n".join([*search.lemmas, ""])))
     return [
         Text(""),
-        Text.assemble((head, report.BOLD), ":"),
+        Text.assemble((heading, BOLD), ":"),
         Text(""),
-        *map(Text, formatted(found)),
+        *map(Text, source.rstrip("\n").split("\n")),
     ]
 
 
-def tried(found: FoundLemmas) -> str:
-    """Statistics of the search."""
-    t = found.tried
-    where = f" of instances about {found.sizes}" if found.sizes else ""
+def _format_statistics(search: FoundLemmas) -> str:
+    statistics = search.tried
+    states = format_count(statistics.states, "reachable state")
+    if search.sizes:
+        states += f" of instances near {search.sizes}"
     parts = [
-        f"{report.format_count(t.states, 'reachable state')}{where}",
-        report.format_count(t.atoms, "atom"),
+        states,
+        format_count(statistics.atoms, "atom"),
+        format_count(statistics.bad, "counterexample"),
     ]
-    parts.append(report.format_count(t.bad, "counterexample"))
-    return ", ".join(parts) + (
-        f", {report.format_count(t.banned, 'lemma')} given up" if t.banned else ""
-    )
+    if statistics.banned:
+        parts.append(f"{format_count(statistics.banned, 'lemma')} discarded")
+    return ", ".join(parts)
 
 
-def formatted(found: FoundLemmas) -> list[str]:
-    """The lemmas, formatted as in a spec."""
-    return format_text(Source("lemmas", "\n".join([*found.lemmas, ""]))).rstrip("\n").split("\n")
-
-
-def data(found: FoundLemmas) -> dict[str, Any]:
+def to_json(search: FoundLemmas) -> dict[str, Any]:
     """The report as JSON."""
-    t = found.tried
+    statistics = search.tried
     return {
-        "found_lemmas": found.lemmas if found.proof else [],
-        "not_found": found.why,
+        "found_lemmas": search.lemmas if search.proof else [],
+        "not_found": search.why,
         "tried": {
-            "sizes": found.sizes,
-            "states": t.states,
-            "atoms": t.atoms,
-            "counterexamples": t.bad,
-            "given_up": t.banned,
-            "seconds": found.seconds,
+            "sizes": search.sizes,
+            "states": statistics.states,
+            "atoms": statistics.atoms,
+            "counterexamples": statistics.bad,
+            "given_up": statistics.banned,
+            "seconds": search.seconds,
         },
     }

@@ -158,7 +158,7 @@ def never_empty(model: Model, params: dict[str, Any], name: str) -> bool:
 
 def size_assumptions(model: Model, params: dict[str, Any]) -> list[str]:
     """The assumptions of a proof about sizes, in words."""
-    out = [f"where {a.text}, as is assumed" for a in model.assumes]
+    out = [f"assuming {a.text}" for a in model.assumes]
     for one, other in intersecting_pairs(model):
         if model.quorums[one].majority and one == other:
             continue
@@ -180,5 +180,5 @@ def size_assumptions(model: Model, params: dict[str, Any]) -> list[str]:
                 if isinstance(missed, dict)
                 else ""
             )
-            out.append(f"where {pair}, as is claimed" + (f" (not at {at})" if at else ""))
+            out.append(f"assuming the claim that {pair}" + (f" (not at {at})" if at else ""))
     return out

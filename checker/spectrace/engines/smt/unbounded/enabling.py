@@ -15,7 +15,7 @@ from spectrace.core.typed.traversal import assigned_variables, map_parts
 from spectrace.core.typed.uses import walk_with_definitions
 from spectrace.engines.smt.unbounded.shapes import NotEncodable
 
-HINT = "say the guard in a `def`, for the action and the property"
+HINT = "put the guard in a `def` and use it in both the action and the property"
 
 
 def enabled(model: Model, stopping: frozenset[str | None], e: ir.Enabled) -> ir.Expr:
@@ -24,9 +24,7 @@ def enabled(model: Model, stopping: frozenset[str | None], e: ir.Enabled) -> ir.
     stopping: the processes that may stop.  Raises NotEncodable.
     """
     if e.process in stopping:
-        raise NotEncodable(
-            f"`enabled {e.action}`: which processes have stopped is not known here", HINT, e
-        )
+        raise NotEncodable(f"`enabled {e.action}`: stopped processes are not encoded", HINT, e)
     # bind the arguments first: the action has its own `self`
     given = [ir.Local(a.type, fresh_name("given")) if a else None for a in e.args]
     found: ir.Expr = FALSE
@@ -53,7 +51,7 @@ class Guard(EnablingTranslator):
         if a.receive:
             if self.model.network.kind == "fifo":
                 raise NotEncodable(
-                    f"`enabled {a.receive.message}`: the order of messages is not known here", HINT
+                    f"`enabled {a.receive.message}`: message order is not encoded", HINT
                 )
             m = self.model.messages[a.receive.message]
             fields = [

@@ -20,23 +20,26 @@ from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.unbounded import names
 from spectrace.engines.smt.unbounded.induction import Unbounded
 
-EXISTS = "exists"
-MEETS = "meets"
-VALUE = "value"
-CONTENT = "content"
-FUNCTION = "function"
+# The kinds of edges.
+EXISTS = "exists"  # an existential quantifier below a universal one
+MEETS = "meets"  # the intersection axiom of quorums
+VALUE = "value"  # a map has a value for every key
+CONTENT = "content"  # a message pattern with `_` hides an existential quantifier
+FUNCTION = "function"  # an uninterpreted function
+
+# How to change a spec to remove an edge of each kind.
 CHANGES = {
-    EXISTS: "name what exists: a ghost that says which one it is, or a message with it among its fields",
-    MEETS: (
-        "keep what is said of members out of what must exist for them: "
-        "a lemma of its own about one member"
-    ),
+    EXISTS: "replace the `exists` by a witness: record it in a ghost variable or a message field",
+    MEETS: "move the condition on quorum members out of the `exists`, into its own lemma",
     VALUE: (
-        "compare the value (`<`, `==` with something known) instead of naming it, "
-        "or make its type ordered: `0..max`"
+        "compare the value (`<`, `==`) with a known one instead of binding it to a name, "
+        "or give it an ordered type such as `0..max`"
     ),
-    CONTENT: "ask for the whole message instead of `_`, or key the message by what is known of it",
-    FUNCTION: "leave out the arithmetic: an ordered type that is only compared needs no numbers",
+    CONTENT: (
+        "give every field of the message instead of `_`, "
+        "or key the message by the fields that are given"
+    ),
+    FUNCTION: "remove the arithmetic: a type that is only compared is encoded as a total order",
 }
 
 
@@ -67,7 +70,7 @@ def _properties(u: Unbounded) -> Iterator[Edge]:
         for a, b, how in _pairs(f.pos, True):
             yield Edge(a, b, how, f"{kind} {n}", _place(u, u.props[n]))
         for a, b, how in _pairs(f.neg, False):
-            yield Edge(a, b, how, f"{kind} {n}, denied", _place(u, u.props[n]))
+            yield Edge(a, b, how, f"{kind} {n}, negated", _place(u, u.props[n]))
 
 
 def _steps(u: Unbounded) -> Iterator[Edge]:
@@ -87,7 +90,7 @@ def _steps(u: Unbounded) -> Iterator[Edge]:
                         a,
                         b,
                         how,
-                        f"{prop.kind} {prop.name}, denied after {step.name}",
+                        f"{prop.kind} {prop.name}, negated after {step.name}",
                         _place(u, prop),
                     )
 

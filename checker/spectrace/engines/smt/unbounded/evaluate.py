@@ -48,7 +48,7 @@ from spectrace.engines.smt.unbounded.state import Net
 
 Env = dict[str, Value]
 COUNTING_HINT = (
-    "say it with a quorum: `quorum Majority of NODE`, and `exists q: Majority. forall a in q. …`"
+    "use a quorum: `quorum Majority of NODE`, and `exists q: Majority. forall a in q. …`"
 )
 ARITHMETIC = {"mul": "*", "div": "//"}
 
@@ -121,13 +121,15 @@ class Evaluator(UnboundedOperators):
                 ident = self.w.model.processes[e.process].ident
                 return FALSE if ident is None else Members(ident, lambda _: FALSE)
             case ir.Size():
-                raise NotEncodable(f"len({e.sort}): sizes are not known here", COUNTING_HINT, e)
+                raise NotEncodable(
+                    f"len({e.sort}): cardinalities are not encoded", COUNTING_HINT, e
+                )
             case ir.Enabled():
                 return self.value(enabled(self.w.model, self.w.stopping, e), env)
             case ir.InFlight():
                 raise NotEncodable(
-                    "in_flight: how many messages there are is not known here",
-                    "ask for single ones: `sent M(…)`",
+                    "in_flight: message counts are not encoded",
+                    "test for individual messages: `sent M(…)`",
                 )
         raise NotEncodable(f"`{type(e).__name__.lower()}` has no encoding for any size")
 
@@ -257,9 +259,10 @@ class Evaluator(UnboundedOperators):
             of = getattr(e.type, "elem", types.Unknown())
 
             def gathered(x: Value) -> F:
-                inside = lambda i: both(
-                    self.formula(e.where, i), self.w.contains(self.value(e.body, i), x)
-                )  # noqa: E731
+                def inside(inner: Env) -> F:
+                    selected = self.formula(e.where, inner)
+                    return both(selected, self.w.contains(self.value(e.body, inner), x))
+
                 return self._quantified(e, env, inside, "exists")
 
             return Members(of, gathered)
@@ -289,7 +292,7 @@ class Evaluator(UnboundedOperators):
         """[item for i in a range if a condition]"""
         if not (isinstance(e.body, ir.Apply) and e.body.op == "seq"):
             raise NotEncodable(
-                "a sequence with several `for`", "say it of single elements, or of positions"
+                "a sequence with several `for`", "quantify over elements or positions instead"
             )
         (item,) = e.body.args
         (first, length) = self._range(e.domain, env)
@@ -359,12 +362,12 @@ class Evaluator(UnboundedOperators):
             case "all":
                 return Members(e.attr, lambda x: self.w.is_one(e.attr, x))
             case "len" if not isinstance(e.args[0].type, types.Seq):
-                raise NotEncodable("len(…): sizes are not known here", COUNTING_HINT, e)
+                raise NotEncodable("len(…): cardinalities are not encoded", COUNTING_HINT, e)
         rule = getattr(self, f"_op_{e.op}", None)
         if e.op in ARITHMETIC:
             raise NotEncodable(
                 f"`{ARITHMETIC[e.op]}` of numbers",
-                "only +, - and (where it goes round once) % can be encoded",
+                "only +, - and % (if it wraps at most once) can be encoded",
                 e,
             )
         expand = TABLE[e.op].expand

@@ -493,28 +493,26 @@ class Unbounded:
             out.append(f"{', '.join(map(names.shown, self.w.ordered))} taken as any total order")
         if self.numbers:
             out.append(
-                "numbers taken as whole numbers within their bounds, "
-                "as there is arithmetic or a sequence"
+                "numbers encoded as integers within their bounds, "
+                "because the spec uses arithmetic or a sequence"
             )
         if any(s.kind == "crash" for s in self.steps):
             out.append("any number of crashes")
         out += [
-            f"any number of messages {'lost' if s.kind == 'loss' else 'doubled'}"
+            f"any number of messages {'lost' if s.kind == 'loss' else 'duplicated'}"
             for s in self.steps
             if s.messages
         ]
         if self.model.network.kind != "set" and self.model.messages:
-            out.append(
-                "whatever the order of messages in the network, and however often each is there"
-            )
+            out.append("any order of messages in the network, and any number of copies of each")
         if self.model.limited:
             out.append(
-                "any number of messages in the network: that its capacity suffices is not proved"
+                "any number of messages in the network: its capacity is not proved to suffice"
             )
         if self.unread:
             out.append(
-                f"that {', '.join(self.unread)} has a value everywhere is not proved: "
-                "it cannot be said without sizes"
+                f"not proved free of evaluation errors: {', '.join(self.unread)} "
+                "(no encoding for any size)"
             )
         return out + size_assumptions(self.model, self.params)
 

@@ -64,8 +64,8 @@ class SymbolicLoops(Writer):
         for x in walk_with_definitions(self.model, s):
             if isinstance(x, ir.Sent) and x.message in sent:
                 raise NotEncodable(
-                    "a `for` that asks for what it sends",
-                    "ask before the `for`, and name the answer with `let`",
+                    "a `for` that tests for the messages it sends",
+                    "do the test before the `for`, and bind its result with `let`",
                     x,
                 )
 

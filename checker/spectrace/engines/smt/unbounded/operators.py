@@ -171,9 +171,8 @@ class UnboundedOperators:
         return Members(e.type.elem, lambda x: both(self.w.contains(a, x), self.w.contains(b, x)))  # type: ignore[attr-defined]
 
     def _op_diff(self, e: ir.Apply, a: Members, b: Members) -> Value:
-        return Members(
-            e.type.elem, lambda x: both(self.w.contains(a, x), negation(self.w.contains(b, x)))
-        )  # type: ignore[attr-defined]
+        elem = e.type.elem  # type: ignore[attr-defined]
+        return Members(elem, lambda x: both(self.w.contains(a, x), negation(self.w.contains(b, x))))
 
     def _op_subset(self, e: ir.Apply, a: Members, b: Members) -> F:
         return self.w.for_all(a.elem, lambda x: implies(a.has(x), self.w.contains(b, x)))

@@ -53,7 +53,7 @@ def steps(model: Model, decl: InstanceDecl) -> list[SymbolicStep]:
             which = (f.target,) if f.target else tuple(model.messages)
             out.append(SymbolicStep(name, f.kind, None, None, which, span=f.span))
         else:
-            raise NotEncodable(f"the fault {f.kind}", "it can be looked at in an instance only", f)
+            raise NotEncodable(f"the fault {f.kind}", "it can only be checked in an instance", f)
     return out
 
 

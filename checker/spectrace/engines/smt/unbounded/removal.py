@@ -117,7 +117,7 @@ class Discarded:
             ):
                 raise NotEncodable(
                     "`discard` that depends on what was sent",
-                    "say it with a variable of the process",
+                    "use a variable of the process instead",
                     a,
                 )
 

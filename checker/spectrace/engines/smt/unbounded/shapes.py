@@ -9,7 +9,7 @@ from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.typed.types import Type
 from spectrace.engines.smt.unbounded.formula import FALSE, TRUE, F
 
-ELEMENTS_HINT = "tell what is in it one by one: a message, an element or a name for each"
+ELEMENTS_HINT = "handle its elements individually: use one message, element or name for each"
 
 
 class NotEncodable(Exception):

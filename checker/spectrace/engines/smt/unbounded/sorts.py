@@ -151,7 +151,7 @@ class Sorts:
             case types.Tuple(es):
                 return self._product(list(es), t)
         raise NotEncodable(
-            f"a value of type {types.show(t)} cannot stand in a message, in a set, "
+            f"a value of type {types.show(t)} cannot be used in a message, in a set, "
             "or under a quantifier",
             ELEMENTS_HINT,
         )

@@ -99,13 +99,13 @@ class Symbols:
             case types.Set():
                 raise NotEncodable(
                     f"`{name}` is a set with a capacity",
-                    "leave the capacity away: any number of elements is meant",
+                    "omit the capacity: the proof covers any number of elements",
                 )
             case types.Seq(e, _):
                 return self._sequence(name, t, keys)
             case types.BagOf():
                 raise NotEncodable(
-                    f"`{name}` is of type {types.show(t)}: multiplicities cannot be counted here",
+                    f"`{name}` is of type {types.show(t)}: multiplicities are not encoded",
                     HINT,
                 )
         return self._scalar(name, t, keys)
@@ -144,8 +144,8 @@ class Symbols:
             for cond, tag, scalars in w.scalars(e, x):
                 out = either(
                     out,
-                    both(cond, w.within_all(scalars, lambda xs, f=cases[tag]: same(f(*ks, *xs)))),
-                )  # type: ignore[misc]
+                    both(cond, w.within_all(scalars, lambda xs, f=cases[tag]: same(f(*ks, *xs)))),  # type: ignore[misc]
+                )
             return out
 
         if w.numbers:
@@ -163,7 +163,7 @@ class Symbols:
         if len(cases) != 1:
             raise NotEncodable(
                 f"the keys of `{name}` may be none",
-                "use a map of the keys that are there, and a variable for none",
+                "use a map for the other keys, and a separate variable for none",
             )
         inner = self.value(name, v, (*keys, *cases[0][1]))
         return lambda ks: SymbolicMap(
@@ -307,8 +307,8 @@ class Relations:
             if "_" in a:
                 yield (
                     tuple(self.sorts(m, a)),
-                    lambda xs, m=m, a=a, f=f: z3.Implies(f(*xs), self._whole(m, a, xs)),
-                )  # type: ignore[misc]
+                    lambda xs, m=m, a=a, f=f: z3.Implies(f(*xs), self._whole(m, a, xs)),  # type: ignore[misc]
+                )
 
     def _whole(self, m: str, a: Pattern, xs: list[Any]) -> Any:
         cases = []

@@ -175,7 +175,7 @@ class Theory(World):
             case types.Set():
                 raise NotEncodable(
                     f"a value of type {types.show(t)}",
-                    "leave the capacity away: any number of elements is meant",
+                    "omit the capacity: the proof covers any number of elements",
                 )
             case types.Seq(e, cap):
                 most = self.in_range(

@@ -1,0 +1,91 @@
+"""The options of `prove`, and their validation."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+
+from spectrace.base import arguments
+from spectrace.base.errors import UsageError
+from spectrace.core.typed.model import Model
+from spectrace.language.settings import Size
+
+
+@dataclass(frozen=True)
+class ProveArguments:
+    """What to prove, by which method, and within which limits."""
+
+    spec: str | Path | Model
+    """A file, the name of a library spec, or a loaded model."""
+    instance: str | None = None
+    """The name of an instance of the spec; None selects the default one."""
+    sizes: Mapping[str, Size] = field(default_factory=dict)
+    """Overrides of sort sizes and parameters."""
+    method: str = "induction"
+    """One of "induction", "k-induction" and "bmc"."""
+    depth: int = 20
+    """For bmc, the maximum length of a counterexample."""
+    k: int = 2
+    """For k-induction, the number of states in the induction hypothesis."""
+    jobs: int = 1
+    """The number of solver processes."""
+    timeout: float | None = None
+    """Seconds for each query."""
+    deadlock: bool = True
+    """Whether a deadlock is a violation."""
+    max_states: int = 1_000_000
+    """Limits the search that tells whether a counterexample to induction is reachable."""
+    unbounded: bool = False
+    """Whether to prove the spec for all sizes instead of one instance."""
+    find_lemmas: bool = False
+    """Whether to search for the lemmas that the proof needs."""
+    time_limit: float | None = None
+    """Seconds for the whole request."""
+    max_memory: int | None = None
+    """Bytes that the request may use."""
+    show: str | None = None
+    """With "epr", the quantifier alternation graph is returned instead of a proof."""
+    started: float = field(default_factory=time.perf_counter, compare=False)
+    """When the request began, by `time.perf_counter`."""
+
+    @property
+    def end(self) -> float | None:
+        """The deadline, by `time.perf_counter`."""
+        return None if self.time_limit is None else self.started + self.time_limit
+
+    def flags(self) -> list[str]:
+        """The command-line flags that decide what is proved, and how."""
+        flags = []
+        if self.method == "bmc":
+            flags += ["--method", "bmc", "--depth", str(self.depth)]
+        if self.method == "k-induction":
+            flags += ["--method", "k-induction", "--k", str(self.k)]
+        if self.unbounded:
+            flags.append("--unbounded")
+        if self.find_lemmas:
+            flags.append("--find-lemmas")
+        if not self.deadlock:
+            flags.append("--no-deadlock")
+        if self.timeout is not None:
+            flags += ["--timeout", f"{self.timeout:g}s"]
+        return flags
+
+
+def validate_options(options: ProveArguments) -> ProveArguments:
+    """Checks the options and normalises their durations. Raises UsageError."""
+    arguments.check_numbers(0, depth=options.depth)
+    arguments.check_numbers(1, arguments.MAX_INDUCTION_STEPS, k=options.k)
+    arguments.check_numbers(1, max_states=options.max_states, max_memory=options.max_memory)
+    arguments.check_numbers(1, arguments.MAX_THREADS, jobs=options.jobs)
+    for flag, given in (("--unbounded", options.unbounded), ("--find-lemmas", options.find_lemmas)):
+        if given and options.method != "induction":
+            raise UsageError(f"{flag} is for a proof by induction: omit --method")
+    if options.show and not options.unbounded:
+        raise UsageError("--show epr is about a proof for any size: add --unbounded")
+    return replace(
+        options,
+        timeout=arguments.validate_seconds(timeout=options.timeout),
+        time_limit=arguments.validate_seconds(time_limit=options.time_limit),
+    )
