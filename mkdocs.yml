@@ -13,6 +13,7 @@ markdown_extensions:
       noclasses: true
       auto_title: false
   - pymdownx.superfences
+  - sane_lists
   - toc:
       permalink: true
       slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}}  # as on GitHub
