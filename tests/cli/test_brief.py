@@ -7,11 +7,12 @@ from pathlib import Path
 
 from called import REPO, Command
 
-from spectrace.base.command_result import BRIEF_LINES, shorten_lines
+from spectrace.base.command_result import BRIEF_LINES, fit_to_page
 from spectrace.core.typed.operators import CALLS
 from spectrace.language.instances import COUNTS, FAULTS, VERDICTS
 from spectrace.language.lalr import parser
 from spectrace.language.resolve import NETWORKS
+from spectrace.report.document import TextDocument
 
 
 def test_a_brief_answer(cli: Command) -> None:
@@ -32,8 +33,24 @@ def test_a_brief_answer(cli: Command) -> None:
     )
 
 
+def test_brief_keeps_the_steps_of_a_long_trace(cli: Command, tmp_path: Path) -> None:
+    """Steps with one digit are indented like values if the trace has a hundred steps."""
+    spec = tmp_path / "count.spec"
+    spec.write_text(
+        "protocol count\nvar x: 0..120 = 0\naction Up\n    x := x + 1\ninvariant Low: x < 110\n"
+    )
+    lines = cli("check", spec, "--brief", "--engine", "python").out.splitlines()
+    assert "  1  Up" in lines and "110  Up" in lines
+    assert not any("→" in line for line in lines)
+
+
+def test_brief_does_not_depend_on_the_text_of_lines() -> None:
+    lines = ["initially", "    x: 0"]
+    assert TextDocument("", {}, lines).brief() == lines
+
+
 def test_a_brief_answer_is_never_long() -> None:
-    lines = shorten_lines([f"line {n} {'x' * n}" for n in range(1000)])
+    lines = fit_to_page([f"line {n} {'x' * n}" for n in range(1000)])
     assert len(lines) == BRIEF_LINES and max(map(len, lines)) <= 240
     assert lines[0].startswith("line 0") and lines[-1].startswith("line 999")
 

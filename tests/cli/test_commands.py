@@ -35,8 +35,8 @@ def test_every_instance_against_its_expectation(cli):
         ("lock", "careless"): "ok",
     }
     assert got["wrong", "mistaken"]["problems"] == [
-        "it expects `holds`, and this is `violates Zero`",
-        "it expects states 3 (by nobody), and this is 2",
+        "expected `holds`, got `violates Zero`",
+        "expected states 3 (by nobody), got 2",
     ]
 
 
@@ -70,7 +70,7 @@ def test_states_are_counted_without_symmetry_and_orbits_with_it(cli, tmp_path):
     (row,) = found.json["instances"]
     assert (row["states"], row["orbits"]) == (8832, 314)
     spec.write_text(text + "instance five: RM = 5\n    expect holds, orbits 313\n")
-    assert "it expects orbits 313, and this is 314" in cli("test", spec).out
+    assert "expected orbits 313, got 314" in cli("test", spec).out
 
 
 def test_why_an_instance_has_no_verdict(cli, tmp_path):
@@ -92,7 +92,7 @@ def test_junit(cli, tmp_path):
     (suite,) = ElementTree.parse(report).getroot()
     assert (suite.get("tests"), suite.get("failures"), suite.get("skipped")) == ("3", "1", "1")
     failure = suite.find("testcase[@name='mistaken']/failure")
-    assert failure is not None and "expects `holds`" in failure.get("message", "")
+    assert failure is not None and "expected `holds`" in failure.get("message", "")
 
 
 ENDLESS = """protocol endless
@@ -113,7 +113,7 @@ instance large: limit = 2000000000
 
 @pytest.mark.parametrize(
     ("limit", "why"),
-    [(("--time-limit", "1s"), "the time limit"), (("--max-memory", "20M"), "on memory")],
+    [(("--time-limit", "1s"), "the time limit"), (("--max-memory", "20M"), "memory limit")],
 )
 @pytest.mark.parametrize("where", ["states", "initial values"])
 def test_limits_apply_to_each_instance(cli, tmp_path, limit, why, where):
@@ -127,7 +127,7 @@ def test_limits_apply_to_each_instance(cli, tmp_path, limit, why, where):
     quick, large = found.json["instances"]
     assert found.code == 20 and found.json["ok"] is False
     assert quick["status"] == "ok" and (large["status"], large["found"]) == ("unknown", "unknown")
-    assert why in large["problems"][0] and "expects" not in large["problems"][0]
+    assert why in large["problems"][0] and "expected" not in large["problems"][0]
     (suite,) = ElementTree.parse(report).getroot()
     assert (suite.get("failures"), suite.get("errors")) == ("0", "1")
 
@@ -263,7 +263,7 @@ def test_the_graph_has_distinct_labels_and_marks_violations(cli):
         "s3 -> s4",
         "s4 -> s3",
     ]
-    assert ["breaks Once" in x for x in red] == [False, False, True, True]
+    assert ["violates Once" in x for x in red] == [False, False, True, True]
 
 
 def test_a_graph_too_large_to_draw_is_refused(cli):

@@ -83,7 +83,7 @@ def test_what_the_native_engine_cannot_represent(cli):
 def test_no_deadlock_flag(cli):
     found = cli("check", "stuck.spec", "--no-deadlock")
     assert found.code == 0
-    assert "deadlocks were not looked for" in found.out
+    assert "deadlocks were not checked" in found.out
 
 
 def test_simulate(cli):

@@ -131,11 +131,14 @@ def test_values_are_read_in_every_form(validate: Run, form: str) -> None:
 
 
 REFUSED = {
-    "a truth value for a number": ({"x": False}, "state 0, `x`: `false` is no value of type 0..9"),
-    "no whole number": ({"x": 0.5}, "`0.5` is no value"),
-    "a key too few": ({"seats": {"#map": [["ann", "red"]]}}, "1 keys instead of 2"),
+    "a truth value for a number": (
+        {"x": False},
+        "state 0, `x`: `false` is not a value of type 0..9",
+    ),
+    "no whole number": ({"x": 0.5}, "`0.5` is not a value"),
+    "a key too few": ({"seats": {"#map": [["ann", "red"]]}}, "1 key instead of 2"),
     "a key twice": ({"seats": {"#map": [["ann", "red"], ["ann", "red"]]}}, "a key occurs twice"),
-    "another field": ({"mark": {"at": "ann", "n": 1, "of": 2}}, "`of` is no field of it"),
+    "another field": ({"mark": {"at": "ann", "n": 1, "of": 2}}, "`of` is not one of its fields"),
     "what the tool could not say": (
         {"seen": {"#unserializable": "Int"}},
         "could not write this value",
@@ -145,7 +148,7 @@ REFUSED = {
         "`m::a::x` and `m::b::x` would both be the variable `x`",
     ),
     "another one beside it": ({"x": 0, "m::a::x": 0}, "`x` and `m::a::x` would both"),
-    "an unknown one in a module": ({"m::a::y": 0}, "`m::a::y` that shelf has not"),
+    "an unknown one in a module": ({"m::a::y": 0}, "`m::a::y` that shelf lacks"),
     "nothing to compare": (
         {"mbt::actionTaken": "init"},
         "its variables are mbt::actionTaken; shelf has x, slot",
@@ -195,7 +198,7 @@ def test_constants_are_read_from_the_first_state(validate: Run, listed: bool) ->
     assert validate(trace(3, 3))[0] == 0
     assert validate(trace(3, 4))[0] == 14
     code, out = validate(trace(5, 4))
-    assert code == 1 and "`most` is 5 in the file, and 3 in the instance one" in out
+    assert code == 1 and "`most` is 5 in the file, but 3 in the instance one" in out
 
 
 @pytest.mark.parametrize(

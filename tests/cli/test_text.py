@@ -58,4 +58,4 @@ def test_a_verdict_always_has_its_scope(cli):
     assert "11 distinct" not in exhaustive
     assert "within the bound, which cut 1 transition" in cli("check", "bounded.spec").out
     assert "not exhaustive" in cli("check", "lock.spec", "--max-states", "5").out
-    assert "says nothing about the rest" in cli("simulate", "lock.spec", "--traces", "1").out
+    assert "other behaviours were not checked" in cli("simulate", "lock.spec", "--traces", "1").out

@@ -52,8 +52,8 @@ def test_every_violation_is_found(spec: Path, engine: str) -> None:
     ]
     assert [r["property"] for r in found.data()["others"]] == ["Grows", "AtMostOne", None]
     text = str(found)
-    assert "also violated: AtMostOne — a shortest behaviour to it has 4 steps" in text
-    assert "AtMostOne (line 17) is false" in text and "nothing can happen here" in text
+    assert "also violated: AtMostOne (shortest counterexample: 4 steps)" in text
+    assert "AtMostOne (line 17) is false" in text and "why each action is disabled" in text
 
 
 def test_only_the_first_violation_is_reported_by_default(spec: Path) -> None:

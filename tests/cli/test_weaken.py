@@ -120,13 +120,11 @@ def states(instance: Instance) -> tuple[Result, set[object]]:
 
 
 def test_the_example_of_the_guide() -> None:
-    """The spec of the README, and the properties that the guide adds to it."""
-    readme, guide = (
-        (ROOT / name).read_text(encoding="utf-8") for name in ("README.md", "docs/guides/weaken.md")
-    )
-    (text,) = re.findall(r"^    protocol two_phase_commit\n(?:(?:    .*)?\n)+", readme, flags=re.M)
-    more = re.findall(r"^    (?:step|reachable) .*\n", guide, flags=re.M)
-    told = re.findall(r"^      commit.spec:(\d+)  \w+: ([^:]*): (.*)$", guide, flags=re.M)
+    """The spec of the guide, and the properties that the guide adds to it."""
+    guide = (ROOT / "docs/how-to/weaken.md").read_text(encoding="utf-8")
+    (text,) = re.findall(r"^protocol two_phase_commit\n.*?(?=```)", guide, flags=re.M | re.S)
+    more = re.findall(r"^(?:step|reachable) .*\n", guide.partition(text)[2], flags=re.M)
+    told = re.findall(r"^  two_phase_commit.spec:(\d+)  \w+: ([^:]*): (.*)$", guide, flags=re.M)
     for added, expected in (([], told), (more, [x for x in told if x[1] == "on Prepared"])):
         spec = dedent(text + "\n" + "".join(added)).lstrip()
         edits = [

@@ -100,7 +100,7 @@ def test_all_byzantine_and_nothing_can_happen() -> None:
     assert not [o for a in instance.actions for o in successors(instance, a, state)]
     why = {(b.action, b.why) for b in StuckStateExplainer(instance).blocked(state)}
     assert ("Say", "it is Byzantine") in why
-    assert ("byzantine Node Word", "it is Byzantine, or nobody who sends this is") in why
+    assert ("byzantine Node Word", "it is Byzantine, or no sender of this message is") in why
 
 
 def test_too_many_contents() -> None:

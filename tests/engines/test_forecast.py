@@ -55,7 +55,7 @@ def test_a_search_that_was_stopped_near_its_end() -> None:
         and found.left
         and whole.distinct_states <= part.distinct_states + found.left < 2 * whole.distinct_states
     )
-    assert f"some {found.left:,} states are still to come" in str(part)
+    assert f"about {found.left:,} states remain" in str(part)
 
 
 @pytest.mark.parametrize("threads", [1, 2])

@@ -72,13 +72,13 @@ def test_unanswered_queries_are_written_as_unknown(
 @pytest.mark.parametrize("unbounded", [False, True])
 def test_no_time_to_write_the_questions(unbounded: bool) -> None:
     with pytest.raises(
-        UnsupportedError, match="the time was over before the questions were written"
+        UnsupportedError, match="time limit reached before the proof obligations were encoded"
     ):
         export_smt2("lock_server", unbounded=unbounded, seconds=1e-9)
 
 
 def test_no_time_to_draw_the_quantifier_graph() -> None:
-    with pytest.raises(UnsupportedError, match="the time was over before"):
+    with pytest.raises(UnsupportedError, match="time limit reached before"):
         prove("lock_server", unbounded=True, show="epr", time_limit=1e-9)
 
 

@@ -61,7 +61,7 @@ def test_omitted_scenarios_are_mentioned() -> None:
     text = TEXTS["constant"] + "scenario nothing_happens\n    expect true\n"
     model = load_model(Source("constant", text))
     assert (
-        "left out: the scenario nothing_happens"
+        "omitted: the scenario nothing_happens"
         in export(bind(model, next(iter(model.instances))))[0]
     )
 

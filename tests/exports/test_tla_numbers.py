@@ -55,7 +55,7 @@ def test_large_constants_are_refused_with_their_place(
 ) -> None:
     with pytest.raises(
         ExportError,
-        match=f"^a/sizes.spec:{place}: TLC has no numbers beyond 2,147,483,647, and here is {number}$",
+        match=f"^a/sizes.spec:{place}: TLC has no numbers beyond 2,147,483,647, but this needs {number}$",
     ):
         export(exporter(**other).instance)
 

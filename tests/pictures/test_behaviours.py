@@ -17,7 +17,7 @@ from spectrace.report.diagrams import mermaid, plantuml
 from spectrace.report.diagrams.formats import FORMATS, render_diagram
 from spectrace.report.diagrams.layout import MAX_LINES, DiagramLayout
 from spectrace.report.diagrams.text import (
-    UNSEEN,
+    INVISIBLE,
     display_width,
     escape_invisible,
     escape_markup,
@@ -40,7 +40,7 @@ def test_text_is_escaped_in_markup(text: str) -> None:
     assert ElementTree.fromstring(
         f"<a b='{escape_markup(text)}'>{escape_markup(text)}</a>"
     ).text == (isolate_rtl(escape_invisible(text)) or None)
-    assert not UNSEEN.search(escape_invisible(text))
+    assert not INVISIBLE.search(escape_invisible(text))
 
 
 @given(st.text(max_size=60), st.integers(8, 40))
@@ -144,7 +144,7 @@ def test_mermaid(hasty: spectrace.Result) -> None:
         "    participant p2 as RM2",
         "    participant p3 as RM3",
         "    Note over p0,p3: two_phase_commit · hasty<br/>violated: "
-        "Consistent — a shortest behaviour to it has 3 steps<br/>"
+        "Consistent (shortest counterexample: 3 steps)<br/>"
         "tm: init<br/>ready: {}<br/>rm_state: working (for each)",
         "    Note over p0: 1 TM: DecideCommit<br/>tm: init → done_commit",
         "    Note over p1: 2 RM1: ChooseToAbort<br/>rm_state[RM1]: working → aborted",
@@ -155,7 +155,7 @@ def test_mermaid(hasty: spectrace.Result) -> None:
 def test_a_long_behaviour_fits_into_an_issue() -> None:
     text = mermaid.render_mermaid(behaviour(6, 2000))
     assert 0.9 * mermaid.MAX_DIAGRAM < len(text) <= mermaid.MAX_DIAGRAM
-    assert text.count("are left out") == 1 and re.search(r"steps 6 to \d+ are left out", text)
+    assert text.count("are omitted") == 1 and re.search(r"steps 6 to \d+ are omitted", text)
     assert " 2000 " in text
 
 
@@ -176,7 +176,7 @@ def test_without_a_behaviour() -> None:
     assert holds.verdict == "holds" and "holds: " in "".join(Page(holds.html()).words)
     for form in FORMATS:
         assert "holds" in holds.draw(form)
-    with pytest.raises(spectrace.Mistake, match="no picture is called"):
+    with pytest.raises(spectrace.Mistake, match="unknown diagram format"):
         holds.draw("png")
 
 

@@ -44,7 +44,7 @@ def opened(chromium: Browser, tmp_path: Path) -> Callable[..., Browser]:
 
 def test_keys_and_clicks(opened: Callable[..., Browser]) -> None:
     b = behaviour(3, 12)
-    found = opened(b)
+    found = opened(b, "#0")
     assert found.run(CURRENT) == "0"
     for key, step in (
         ("ArrowRight", 1),
@@ -67,7 +67,7 @@ def test_keys_and_clicks(opened: Callable[..., Browser]) -> None:
 
 def test_the_state_after_each_step(opened: Callable[..., Browser]) -> None:
     b = behaviour(3, 12)
-    found = opened(b)
+    found = opened(b, "#0")
     state = dict(b.first)
     for n, step in enumerate(b.steps, 1):
         found.press("ArrowRight")
@@ -83,6 +83,45 @@ def test_the_state_after_each_step(opened: Callable[..., Browser]) -> None:
         }
         assert shown == state
         assert found.run("document.querySelectorAll('#state .new').length") == len(step.changes), n
+
+
+IS_IN_VIEW = """(selector, container) => {
+    const box = document.querySelector(selector).getBoundingClientRect();
+    const view = document.querySelector(container).getBoundingClientRect();
+    return box.height > 0 && box.top >= view.top - 1 && box.bottom <= view.bottom + 1;
+}"""
+
+
+@pytest.mark.parametrize("width", [390, 1280])
+@pytest.mark.parametrize("loop", [None, 190])
+def test_a_page_opens_at_the_failure(
+    opened: Callable[..., Browser], width: int, loop: int | None
+) -> None:
+    """The last step and the reason are on the first screen, however long the trace is."""
+    window = opened(behaviour(4, 200, loop=loop), width=width)
+    assert window.run(CURRENT) == "200"
+    assert window.run(f"({IS_IN_VIEW})('tr.wrong', 'main')")
+    assert window.run(f"({IS_IN_VIEW})('.why', 'body')")
+    window.press("Home")
+    window.run("new Promise(done => setTimeout(done, 300))")
+    assert window.run("location.hash") == "#0"
+    assert window.run(f"({IS_IN_VIEW})('.why', 'body')")
+
+
+def test_a_long_reason_leaves_space_for_the_failure(opened: Callable[..., Browser]) -> None:
+    diagram = behaviour(4, 50)
+    diagram.why = [f"line {n} of the reason" for n in range(100)]
+    assert opened(diagram).run(f"({IS_IN_VIEW})('tr.wrong', 'main')")
+
+
+def test_a_page_without_a_failure_opens_at_the_start(opened: Callable[..., Browser]) -> None:
+    diagram = behaviour(3, 12)
+    diagram.wrong = False
+    assert opened(diagram).run(CURRENT) == "0"
+
+
+def test_a_page_without_a_trace_has_no_script_error(opened: Callable[..., Browser]) -> None:
+    assert opened(Diagram("a spec", "holds")).run("document.querySelector('tr')") is None
 
 
 def test_stepping_wraps_around_a_cycle(opened: Callable[..., Browser]) -> None:
@@ -159,7 +198,7 @@ def test_five_hundred_steps(opened: Callable[..., Browser], chromium: Browser) -
 
     chromium.open(Path(__file__).with_name("conftest.py"))
     start = layouts()
-    opened(behaviour(7, 500))
+    opened(behaviour(7, 500), "#0")
     shown = layouts()
     chromium.run(
         "(async () => { for (let i = 0; i < 50; i++) { next(); "
@@ -191,7 +230,7 @@ def test_mermaid_draws_it(chromium: Browser, tmp_path: Path) -> None:
     chromium.open(tmp_path / "page.html")
     chromium.run("mermaid.initialize({startOnLoad: false})")
     for seed in range(20):  # unescaped syntax would break the rest of the diagram
-        assert "again and again" in chromium.run(
+        assert "repeat forever" in chromium.run(
             f"({draw})({json.dumps(mermaid.render_mermaid(behaviour(4, 30, seed, 10, HOSTILE_TEXTS)))})"
         )
     for text in HOSTILE_TEXTS:

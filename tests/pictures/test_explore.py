@@ -16,10 +16,7 @@ from spectrace.tools.explorer.session import Explorer
 
 pytestmark = pytest.mark.slow
 
-IDLE = (
-    "new Promise(done => { const t = setInterval(() => { if (!busy) { clearInterval(t); "
-    "done() } }, 10) })"
-)
+IDLE = "(async () => { while (isBusy) await new Promise(done => setTimeout(done, 10)); })()"
 
 
 @pytest.fixture
@@ -53,7 +50,7 @@ def opened(chromium: Browser) -> Iterator[Callable[..., Browser]]:
 
 def steps(b: Browser) -> list[str]:
     b.run(IDLE)
-    return list(b.run("shown.labels"))
+    return list(b.run("view.labels"))
 
 
 def test_clicks_and_keys(opened: Callable[..., Browser]) -> None:
@@ -94,7 +91,7 @@ def test_violations_and_unreachable_goals_are_shown(opened: Callable[..., Browse
     b.click("#reach")
     assert (
         len(steps(b)) == 3
-        and b.run("$('said').textContent") == "no state from here on is like that"
+        and b.run("$('said').textContent") == "no such state is reachable from here"
     )
 
 

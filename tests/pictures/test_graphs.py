@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import json
+import math
 import random
 import re
+from collections.abc import Iterator
 from html import unescape
-from itertools import combinations
+from itertools import combinations, pairwise
 from pathlib import Path
 from xml.etree import ElementTree
 
@@ -16,9 +18,8 @@ from pictured import HOSTILE_TEXTS, Page
 
 import spectrace
 from spectrace.report.diagrams import state_graph
-from spectrace.report.diagrams.layout import LANE_CELL
-from spectrace.report.diagrams.state_graph import ROW, GraphLayout
-from spectrace.report.diagrams.text import display_width
+from spectrace.report.diagrams.graph_layout import GraphLayout, Point, Route
+from spectrace.report.diagrams.layout import SMALL_LINE_HEIGHT
 from spectrace.report.graph import GraphDrawing, GraphEdge, GraphNode, InstanceGraph
 
 
@@ -29,7 +30,7 @@ def drawing(n: int, seed: int = 1, texts: tuple[str, ...] = ("x = 1",)) -> Graph
         GraphNode(
             tuple(r.choices(texts, k=1 + i % 3)),
             i == 0,
-            "breaks P" if i % 7 == 6 else "",
+            "violates P" if i % 7 == 6 else "",
             1 + i % 2,
         )
         for i in range(n)
@@ -44,31 +45,71 @@ def drawing(n: int, seed: int = 1, texts: tuple[str, ...] = ("x = 1",)) -> Graph
     return GraphDrawing("made up", nodes, edges)
 
 
+Rectangle = tuple[float, float, float, float]  # left, right, top, bottom
+TEXTS = ("x = 1", "a_rather_long_name = {1, 2, 3}", "y: 0")
+
+
+def node_rectangles(layout: GraphLayout) -> list[Rectangle]:
+    return [(b.x - b.width / 2, b.x + b.width / 2, b.y, b.y + b.height) for b in layout.boxes]
+
+
+def label_rectangles(layout: GraphLayout) -> list[Rectangle]:
+    rectangles = []
+    for route in layout.routes:
+        if route.label:
+            assert route.label_at
+            x, y = route.label_at
+            half = SMALL_LINE_HEIGHT / 2
+            rectangles.append((x, x + route.label_width, y - half, y + half))
+    return rectangles
+
+
+def points_along(route: Route) -> Iterator[Point]:
+    """Samples the Bézier curves of an edge about every five pixels."""
+    start = route.start
+    for curve in route.curves:
+        controls = [start, *curve]
+        samples = 2 + int(sum(math.dist(a, b) for a, b in pairwise(controls)) / 5)
+        for i in range(samples + 1):
+            t = i / samples
+            weights = [(1 - t) ** 3, 3 * (1 - t) ** 2 * t, 3 * (1 - t) * t**2, t**3]
+            x = sum(weight * point[0] for weight, point in zip(weights, controls, strict=True))
+            y = sum(weight * point[1] for weight, point in zip(weights, controls, strict=True))
+            yield x, y
+        start = curve[-1]
+
+
 @pytest.mark.parametrize("n", [1, 2, 9, 30, 150])
 def test_nothing_overlaps(n: int) -> None:
     for seed in range(4):
-        places = GraphLayout(drawing(n, seed, ("x = 1", "a_rather_long_name = {1, 2, 3}", "y: 0")))
-        boxes = [(b.x - b.width / 2, b.x + b.width / 2, b.y, b.y + b.height) for b in places.boxes]
-        texts = [
-            (
-                c.at[0] - display_width(c.label) * LANE_CELL / 2,
-                c.at[0] + display_width(c.label) * LANE_CELL / 2,
-                c.at[1] - ROW / 2,
-                c.at[1] + ROW / 2,
-            )
-            for c in places.curves
-            if c.at
-        ]
-        for a, b in [
-            *combinations(boxes, 2),
-            *combinations(texts, 2),
-            *((a, b) for a in boxes for b in texts),
-        ]:
+        layout = GraphLayout(drawing(n, seed, TEXTS))
+        rectangles = node_rectangles(layout) + label_rectangles(layout)
+        for a, b in combinations(rectangles, 2):
             assert a[1] <= b[0] or b[1] <= a[0] or a[3] <= b[2] + 1 or b[3] <= a[2] + 1
-        assert all(
-            left >= 0 and right <= places.width and top >= 0 and low <= places.height
-            for left, right, top, low in boxes
-        )
+        for left, right, top, bottom in rectangles:
+            assert 0 <= left < right <= layout.width and 0 <= top < bottom <= layout.height
+
+
+@pytest.mark.parametrize(("n", "seed"), [(2, 0), (9, 1), (9, 2), (20, 3), (30, 4), (45, 5)])
+def test_no_edge_crosses_a_label_or_a_state(n: int, seed: int) -> None:
+    layout = GraphLayout(drawing(n, seed, TEXTS))
+    labels = label_rectangles(layout)
+    assert labels
+    rectangles = labels + node_rectangles(layout)
+    for route in layout.routes:
+        for x, y in points_along(route):
+            assert 0 <= x <= layout.width and 0 <= y <= layout.height
+            for left, right, top, bottom in rectangles:
+                assert not (left < x < right and top + 0.01 < y < bottom - 0.01)
+
+
+def test_each_edge_joins_its_two_states() -> None:
+    layout = GraphLayout(drawing(40))
+    rectangles = node_rectangles(layout)
+    for route in layout.routes:
+        for node, (x, y) in ((route.edge.source, route.start), (route.edge.target, route.end)):
+            left, right, top, bottom = rectangles[node]
+            assert left < x < right and y in (top, bottom)
 
 
 def test_steps_lead_at_most_one_layer_down() -> None:
@@ -77,7 +118,7 @@ def test_steps_lead_at_most_one_layer_down() -> None:
         places.boxes[e.target].layer <= places.boxes[e.source].layer + 1
         for e in places.drawing.edges
     )
-    assert len(places.curves) == sum(e.source != e.target for e in places.drawing.edges)
+    assert len(places.routes) == sum(e.source != e.target for e in places.drawing.edges)
 
 
 def test_states_that_look_alike_are_one_node() -> None:
@@ -97,7 +138,7 @@ def test_states_that_look_alike_are_one_node() -> None:
         for s in found.states.values()
         if {"committed", "aborted"} <= set(s["rm_state"].values())
     }
-    assert sum("breaks Consistent" in n.wrong for n in small.nodes) == len(wrong)
+    assert sum("violates Consistent" in n.wrong for n in small.nodes) == len(wrong)
     assert any(e.marked for e in small.edges)
 
 
@@ -123,7 +164,7 @@ def test_a_graph_of_the_library() -> None:
     found = spectrace.graph("die_hard")
     assert found.states == 16 and found.draw("dot").count("label=") > 16
     assert "jugs = (0, 0)" in found.draw("svg")
-    with pytest.raises(spectrace.Mistake, match="no state graph is called"):
+    with pytest.raises(spectrace.Mistake, match="unknown format `png`"):
         found.draw("png")
 
 
@@ -179,3 +220,47 @@ def test_walking_from_state_to_state(chromium: Browser, tmp_path: Path) -> None:
         chromium.press("ArrowLeft")
         assert chromium.run(now) == before
     assert chromium.requests == [page.as_uri()] and not chromium.errors
+
+
+@pytest.mark.slow
+def test_zooming_and_panning(chromium: Browser, tmp_path: Path) -> None:
+    page = tmp_path / "graph.html"
+    page.write_text(state_graph.render_graph_html(drawing(60, texts=TEXTS)), encoding="utf-8")
+    chromium.look()
+    chromium.open(page)
+
+    def box(selector: str) -> dict[str, float]:
+        script = f"document.querySelector({json.dumps(selector)}).getBoundingClientRect().toJSON()"
+        return dict(chromium.run(script))
+
+    def mouse(kind: str, x: float, y: float, **more: object) -> None:
+        chromium.ask("Input.dispatchMouseEvent", type=kind, x=x, y=y, **more)
+        chromium.run(
+            "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))"
+        )
+
+    width = box("#graph")["width"]
+    chromium.click("#zoom-in")
+    assert box("#graph")["width"] == pytest.approx(1.25 * width, abs=3)
+    chromium.click("#zoom-out")
+    assert box("#graph")["width"] == pytest.approx(width, abs=3)
+    chromium.press("0")
+    assert box("#graph")["width"] <= box("main")["width"]
+    assert box("#graph")["height"] <= box("main")["height"]
+
+    # Ctrl + wheel keeps the point under the pointer in place, once the graph fills the window.
+    for _ in range(10):
+        chromium.click("#zoom-in")
+    before = box("#graph")
+    mouse("mouseWheel", 600, 300, deltaX=0, deltaY=100, modifiers=2)
+    after = box("#graph")
+    assert after["width"] < before["width"]
+    fractions = [(600 - each["left"]) / each["width"] for each in (before, after)]
+    assert fractions[0] == pytest.approx(fractions[1], abs=0.01)
+
+    mouse("mousePressed", 600, 300, button="left", clickCount=1)
+    mouse("mouseMoved", 560, 270, button="left", buttons=1)
+    mouse("mouseReleased", 560, 270, button="left", clickCount=1)
+    assert box("#graph")["left"] == pytest.approx(after["left"] - 40, abs=1)
+    assert chromium.run("document.querySelector('.node.on').dataset.n") == "0"
+    assert not chromium.errors

@@ -93,16 +93,21 @@ def test_a_recorded_run() -> None:
         ("Ax", "Bx", 4, 8, "lost"),
     ]
     assert [s.label for s in b.steps[2:6]] == [
-        "c asks put(x)",
+        "c requests put(x)",
         "Ax: Take",
         "Bx receives M(x) from Ax",
-        "c is answered x",
+        "c gets the reply x",
     ]
+
+
+def test_a_recorded_run_shows_arguments_in_its_lanes() -> None:
+    steps = diagram_from_record(record_lines(), title="run").steps
+    assert ["".join(step.caption) for step in steps[2:6]] == ["put(x)", "Take", "M(x)", "reply(x)"]
 
 
 def test_a_long_run_is_drawn_from_its_end() -> None:
     b = diagram_from_record(record_lines(tuple(map(str, range(400)))), title="run")
-    assert len(b.steps) == 500 and b.begin == "after 1,105 steps"
+    assert len(b.steps) == 500 and b.begin == "after step 1,105"
     assert dict(b.first)["v[B399]"] == "275"  # as it was before the first step that is drawn
     assert all(a.start is None or 0 < a.start <= 500 for a in b.arrows)
 
@@ -162,9 +167,11 @@ def test_bars_do_not_overlap() -> None:
     chart = Chart(Timeline("", "", [], bars, []))
     for before, after in zip(bars, bars[4:], strict=False):
         assert chart.x[before.end or 0] < chart.x[after.start]
-    points = [x for _, x in chart.effects()]
+    points = [x for _, x in chart.linearization_points()]
     assert points == sorted(points)
-    assert all(chart.x[o.start] <= x <= chart.x[o.end or 0] for o, x in chart.effects())
+    assert all(
+        chart.x[o.start] <= x <= chart.x[o.end or 0] for o, x in chart.linearization_points()
+    )
 
 
 def test_texts_of_a_history_are_escaped() -> None:

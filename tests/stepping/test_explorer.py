@@ -105,7 +105,7 @@ def test_from_a_file(run: Explorer, tmp_path: Path) -> None:
         == run.labels[:2]
     )
     with pytest.raises(
-        spectrace.Mistake, match="step 7 of the behaviour is not possible: TM: DecideCommit"
+        spectrace.Mistake, match="step 7 of the trace is not possible: TM: DecideCommit"
     ):
         spectrace.explorer(
             "two_phase_commit", "hasty", start=_with_a_wrong_last_state(run, tmp_path)
@@ -128,10 +128,10 @@ def test_from_a_log() -> None:
     )
     last = spectrace.explorer("two_phase_commit", start=log)
     assert (
-        last.begin.endswith("the last one that the spec explains")
+        last.begin.endswith("the last one that the spec accepts")
         and "rm1 receives Commit" in last.next
     )
-    with pytest.raises(spectrace.Mistake, match="nothing explains line 9"):
+    with pytest.raises(spectrace.Mistake, match="no step matches line 9"):
         spectrace.explorer("two_phase_commit", start=log, step=9)
 
 

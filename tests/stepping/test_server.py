@@ -119,7 +119,7 @@ def test_a_request_that_is_too_long(server: ExplorerServer) -> None:
 
 def test_a_port_that_is_taken(server: ExplorerServer) -> None:
     with pytest.raises(spectrace.Mistake, match=f"--port {server.server_port}"):
-        ExplorerServer(server.run, "", server.server_port)
+        ExplorerServer(server.explorer, "", server.server_port)
 
 
 def test_a_forwarded_port_of_another_number(server: ExplorerServer) -> None:

@@ -1,8 +1,7 @@
-"""The common shape of what the functions of the library return."""
+"""The base class of what the functions of the library return."""
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from html import escape
 from typing import TYPE_CHECKING, Any
@@ -14,15 +13,12 @@ from spectrace.base.thread_stack import deepen_methods
 if TYPE_CHECKING:
     from rich.text import Text
 
-
-# lines and characters of a brief answer
-BRIEF_LINES = 40
-BRIEF_WIDTH = 240
-STATE = re.compile(r" +(?!\d+  )|initially$")  # a line of a behaviour that names no step
+BRIEF_LINES = 40  # the most lines that `--brief` prints
+BRIEF_WIDTH = 240  # the most characters in each of them
 
 
 class StyledLine(str):
-    """A line of text; `to_lines` is the same text in colours."""
+    """A line of plain text that also has a coloured form."""
 
     styled: Text
 
@@ -34,22 +30,25 @@ class StyledLine(str):
     def __reduce__(self) -> tuple[Any, ...]:
         return type(self), (self.styled,)
 
+    @property
+    def is_detail(self) -> bool:
+        """Whether the formatter has marked the line as one that `--brief` omits."""
+        return bool(getattr(self.styled, "is_detail", False))
+
 
 class CommandResult:
-    """The answer of a function of the library, and of the command with the same name.
+    """The result of a library function, and of the command with the same name.
 
-    `str()` is the text that the command prints, `lines()` its lines, and `data()` what it prints
-    with `--json`.
+    `str()` gives the text that the command prints, and `data()` what it prints with `--json`.
     """
 
     verdict: str
     total: float = 0.0
-    """Seconds that the whole request took."""
+    """The seconds that the whole request took."""
 
     def __init_subclass__(cls) -> None:
-        """Reports are made on demand, after the library call has returned, and they evaluate the
-        spec.
-        """
+        # Reports are rendered on demand, after the library call has returned. They evaluate the
+        # spec, so they need a deep stack of their own.
         deepen_methods(cls)
 
     @property
@@ -66,63 +65,49 @@ class CommandResult:
         raise NotImplementedError
 
     def brief(self) -> list[str]:
-        """The lines that `--brief` prints: of behaviours only the names of the steps, and never
-        more than a page.
-        """
-        return shorten_lines(self.lines())
+        """The lines that `--brief` prints: at most a page, and traces without their values."""
+        lines = self.lines()
+        return fit_to_page([x for x in lines if not (isinstance(x, StyledLine) and x.is_detail)])
 
     def draw(self, form: str = "html") -> str:
-        """A picture of the answer as text: "html" (a page), "svg", "mermaid" or "plantuml".
+        """Renders a diagram as "html", "svg", "mermaid" or "plantuml".
 
-        Raises UsageError if it has none.
+        Raises UsageError if the result has no diagram.
         """
-        raise UsageError("there is no picture of this answer")
+        raise UsageError("this result has no diagram")
 
     def html(self) -> str:
         """The page that the command writes with `--html`."""
         return self.draw("html")
 
     def pictured(self) -> bool:
-        """Does `html()` show more than the text?"""
+        """Whether `html()` shows more than the text does."""
         return False
 
     def _repr_html_(self) -> str:
-        """For notebooks."""
+        """The representation in notebooks."""
         return embed_page(self.html()) if self.pictured() else f"<pre>{escape(str(self))}</pre>"
 
     def __str__(self) -> str:
         return "\n".join(self.lines())
 
 
-def shorten_lines(lines: Sequence[str]) -> list[str]:
-    """At most a page of an answer: drops the states of behaviours, and then the middle if it is
-    still too long.
-    """
-    kept = list[str]()
-    behaviour = False
-    for line in lines:
-        behaviour = line == "initially" or (behaviour and bool(line))
-        if not behaviour or not STATE.match(line):
-            kept.append(str(line) if len(line) <= BRIEF_WIDTH else f"{line[: BRIEF_WIDTH - 2]} …")
-    if len(kept) > BRIEF_LINES:
-        kept[BRIEF_LINES // 2 : 1 - BRIEF_LINES // 2] = [
-            f"… {len(kept) - BRIEF_LINES + 1} lines left out"
-        ]
-    return kept
+def fit_to_page(lines: Sequence[str]) -> list[str]:
+    """Truncates long lines, and omits lines in the middle if there are too many."""
+    page = [str(x) if len(x) <= BRIEF_WIDTH else f"{x[: BRIEF_WIDTH - 2]} …" for x in lines]
+    if len(page) <= BRIEF_LINES:
+        return page
+    head = BRIEF_LINES // 2
+    tail = BRIEF_LINES - head - 1
+    return [*page[:head], f"… {len(page) - head - tail} lines omitted", *page[-tail:]]
 
 
 def embed_page(page: str) -> str:
     """Embeds a page in an iframe, so that it keeps its own styles and scripts."""
-    look = "width: 100%; height: 640px; border: 1px solid #8886; border-radius: 4px"
-    return f'<iframe srcdoc="{escape(page)}" sandbox="allow-scripts" style="{look}"></iframe>'
+    style = "width: 100%; height: 640px; border: 1px solid #8886; border-radius: 4px"
+    return f'<iframe srcdoc="{escape(page)}" sandbox="allow-scripts" style="{style}"></iframe>'
 
 
 def to_lines(lines: Sequence[Text | str]) -> list[str]:
-    """Converts each Rich text to a `StyledLine`, which keeps its colours.
-
-    Plain strings stay as they are.
-    """
+    """Converts each Rich text to a `StyledLine`. Plain strings stay as they are."""
     return [line if isinstance(line, str) else StyledLine(line) for line in lines]
-
-
-__all__ = ["CommandResult", "StyledLine", "embed_page", "shorten_lines", "to_lines"]

@@ -1,4 +1,4 @@
-"""Finds the properties that a given behaviour violates."""
+"""Finds the properties that a given trace violates."""
 
 from __future__ import annotations
 
@@ -16,22 +16,26 @@ from spectrace.engines.results import Trace
 
 @dataclass(frozen=True)
 class Violation:
-    """A property that fails in a behaviour."""
+    """A property that fails along a trace."""
 
     property: str
-    step: int  # the number of steps up to its first failure
+    step: int
+    """The number of steps up to its first failure."""
     message: str
-    is_fault: bool = False  # it has no value there
+    is_fault: bool = False
+    """Whether it fails with an evaluation error, rather than being false."""
 
 
 def find_violations(instance: Instance, trace: Trace) -> tuple[Violation, ...]:
     """The invariants, step properties and refinements that fail, each once, the earliest first."""
     first: dict[str, Violation] = {}
     # A search with smaller capacities may have done without these variables.
-    uncut = {name: evaluate(v.init, {}) for name, v in instance.vars.items() if describes_cut(name)}
+    within_bound = {
+        name: evaluate(v.init, {}) for name, v in instance.vars.items() if describes_cut(name)
+    }
     before = None
-    for step, shown in enumerate(trace.states):
-        state = uncut | shown
+    for step, values in enumerate(trace.states):
+        state = within_bound | values
         for violation in _violations_at(instance, before, state, step):
             first.setdefault(violation.property, violation)
         before = state
@@ -44,17 +48,17 @@ def _violations_at(
     where = f"after step {step}" if step else "in the initial state"
     for prop in instance.properties:
         if prop.kind in ("invariant", "lemma"):
-            yield from _failure(prop, evaluate_property(instance, prop, state), step, where)
+            yield from _check_value(prop, evaluate_property(instance, prop, state), step, where)
     for prop in instance.properties:
         if prop.kind == "step" and before is not None:
-            yield from _failure(
+            yield from _check_value(
                 prop, evaluate_property(instance, prop, before, state), step, f"in step {step}"
             )
     for refinement in instance.refinements:
-        yield from _refinement_failure(instance, refinement, before, state, step)
+        yield from _check_refinement(instance, refinement, before, state, step)
 
 
-def _failure(
+def _check_value(
     prop: Property, value: bool | EvaluationError, step: int, where: str
 ) -> Iterator[Violation]:
     if isinstance(value, EvaluationError):
@@ -65,7 +69,7 @@ def _failure(
         yield Violation(prop.name, step, f"{prop.name} is false {where}")
 
 
-def _refinement_failure(
+def _check_refinement(
     instance: Instance, refinement: BoundRefinement, before: State | None, state: State, step: int
 ) -> Iterator[Violation]:
     name = refinement.name
@@ -73,9 +77,9 @@ def _refinement_failure(
     try:
         source = None if before is None else map_state(instance, refinement, before)
         target = map_state(instance, refinement, state)
-    except EvaluationError as fault:
+    except EvaluationError as error:
         yield Violation(
-            name, step, f"the mapping to {name} has no value at {what}: {fault.text}", is_fault=True
+            name, step, f"the mapping to {name} has no value at {what}: {error.text}", is_fault=True
         )
         return
     if not is_abstract_step(refinement, source, target):

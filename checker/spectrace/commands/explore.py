@@ -9,7 +9,7 @@ import sys
 import webbrowser
 from collections.abc import Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import Annotated
 
 from typer import Option
 
@@ -21,30 +21,27 @@ from spectrace.language.settings import parse_definitions
 from spectrace.report.output import print_json, print_lines
 from spectrace.tools.explorer.api import explorer
 
-if TYPE_CHECKING:
-    pass
 
-
-def _counterexample(
+def _find_counterexample(
     spec: str, instance: str | None, define: list[str] | None, faults: str | None
 ) -> Trace:
-    """The behaviour that `check` finds.  Raises UsageError if there is none."""
+    """The counterexample that `check` finds. Raises UsageError if there is none."""
     result = check(spec, instance, parse_definitions(define or ()), faults=faults or "")
     if result.trace is None:
         text = f"there is no counterexample: {result.message or result.verdict}"
-        raise UsageError(text, "without --counterexample it begins at the start")
+        raise UsageError(text, "omit --counterexample to start in an initial state")
     return result.trace
 
 
 def _has_browser() -> bool:
-    """Is there a browser that the user would see?"""
-    seen = (
+    """Whether there is a browser that the user would see."""
+    has_display = (
         sys.platform == "darwin"
         or os.environ.get("DISPLAY")
         or os.environ.get("WAYLAND_DISPLAY")
         or os.environ.get("BROWSER")
     )
-    if not seen or os.environ.get("SSH_CONNECTION"):
+    if not has_display or os.environ.get("SSH_CONNECTION"):
         return False
     try:
         webbrowser.get()
@@ -53,27 +50,22 @@ def _has_browser() -> bool:
     return True
 
 
-def _choices(text: str) -> list[int]:
+def _parse_choices(text: str) -> list[int]:
     if not re.fullmatch(r"\d{1,9}(\.\d{1,9})*", text):
         raise UsageError(
-            f"--at {text}: it takes numbers with dots between them", "`explore` prints them: 0.3.1"
+            f"--at {text}: expected numbers separated by dots", "`explore` prints them: 0.3.1"
         )
     return [int(x) for x in text.split(".")]
 
 
-def _command_line(spec: str, given: Sequence[tuple[str, Any]]) -> str:
+def _format_command_line(spec: str, flags: Sequence[tuple[str, str | list[str] | None]]) -> str:
     """The command line that starts this exploration again."""
-    flags = [
-        x
-        for flag, value in given
-        if value
-        for v in ([value] if isinstance(value, str) else value)
-        for x in (flag, v)
-    ]
-    return shlex.join(["spectrace", "explore", spec, *flags])
-
-
-# ── on the command line ──
+    words = ["spectrace", "explore", spec]
+    for flag, given in flags:
+        values = [given] if isinstance(given, str) else given or []
+        for value in filter(None, values):
+            words += [flag, value]
+    return shlex.join(words)
 
 
 def command(
@@ -86,7 +78,7 @@ def command(
         Option(
             "--from",
             metavar="FILE[:N]",
-            help="Go on from step N of a trace (ITF), or from line N of a log.",
+            help="Resume from step N of a trace (ITF), or from line N of a log.",
         ),
     ] = None,
     binding: Annotated[
@@ -95,51 +87,51 @@ def command(
             "--binding",
             "-b",
             metavar="FILE",
-            help="For a log: how lines and spec meet, as in `validate`.",
+            help="The binding for a log, as in `validate`.",
         ),
     ] = None,
     counterexample: Annotated[
         bool,
         Option(
-            "--counterexample", help="Begin at the end of the counterexample that `check` finds."
+            "--counterexample", help="Start at the end of the counterexample that `check` finds."
         ),
     ] = False,
     at: Annotated[
         str | None,
-        Option("--at", metavar="CHOICES", help="Begin where these choices lead, as in a link."),
+        Option("--at", metavar="CHOICES", help="Start after these choices, as in the page's URL."),
     ] = None,
     terminal: Annotated[
-        bool, Option("--terminal", help="In this terminal (default: if there is no browser).")
+        bool, Option("--terminal", help="Use the terminal (default if there is no browser).")
     ] = False,
     port: Annotated[
         int,
         Option(
             "--port",
             metavar="N",
-            help="Where the page is served (default: any free port).",
+            help="The port of the page (default: any free port).",
             min=0,
             max=65535,
         ),
     ] = 0,
     no_open: Annotated[
-        bool, Option("--no-open", help="Print the address of the page, and open no browser.")
+        bool, Option("--no-open", help="Print the page's URL without opening a browser.")
     ] = False,
     json: options.Json = False,
 ) -> int:
     """Run a spec step by step: choose what happens next, in a browser or in the terminal.
 
-    The page is served to this machine only, until Ctrl-C. With --json the state is printed, with
-    what can happen next.
+    The page is served to this machine only, until Ctrl-C. --json prints the state and the enabled
+    steps.
     """
     if counterexample and start:
-        raise UsageError("--counterexample and --from both say where to begin")
+        raise UsageError("--counterexample and --from cannot be combined")
     file: str | Trace | None = start
     step = None
     if start and not Path(start).exists() and (parts := re.fullmatch(r"(.+):(\d{1,15})", start)):
         file = parts[1]
         step = int(parts[2])
     if counterexample:
-        file = _counterexample(spec, instance, define, faults)
+        file = _find_counterexample(spec, instance, define, faults)
     run = explorer(
         spec,
         instance,
@@ -150,26 +142,26 @@ def command(
         faults=faults or "",
     )
     if at:
-        run.go(_choices(at))
+        run.go(_parse_choices(at))
     if json:
         print_json(run.data())
         return 0
     if terminal or not (no_open or port or _has_browser()):
         from spectrace.tools.explorer.terminal import run_terminal
 
-        run_terminal(run, _read, print_lines)
+        run_terminal(run, _read_line, print_lines)
         return 0
     from spectrace.tools.explorer.server import ExplorerServer
 
-    given = [
+    flags = [
         ("-i", instance),
         ("-D", define),
         ("--faults", faults),
         ("--from", start),
         ("--binding", binding),
     ]
-    with ExplorerServer(run, _command_line(spec, given), port) as server:
-        print_lines([server.address, "Ctrl-C ends it."])
+    with ExplorerServer(run, _format_command_line(spec, flags), port) as server:
+        print_lines([server.address, "Press Ctrl-C to stop."])
         if not no_open:
             webbrowser.open(server.address)
         try:
@@ -179,7 +171,7 @@ def command(
     return 0
 
 
-def _read(prompt: str) -> str:
+def _read_line(prompt: str) -> str:
     """A line that the user types."""
     if sys.stdin.isatty():
         import readline  # noqa: F401  # enables line editing in `input`

@@ -4,20 +4,19 @@ from __future__ import annotations
 
 from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import AuditSummary
-from spectrace.report.text import format_count
+from spectrace.report.units import format_count
 
 
-def audit_line(instance: Instance, audit: AuditSummary) -> str:
+def format_audit(instance: Instance, audit: AuditSummary) -> str:
+    """What the reference interpreter has confirmed, or why it has checked nothing."""
     limit = f"; stopped by the {audit.stopped_by} limit" if audit.stopped_by else ""
     if not audit.states:
         return f"not audited: no state fits into the budget, which --audit raises{limit}"
-    return (
-        "audited: the reference interpreter agrees on "
-        f"{_coverage(audit)}{_liveness(instance, audit)}{limit}"
-    )
+    coverage = _format_coverage(audit) + _format_liveness(instance, audit)
+    return f"audited: the reference interpreter agrees on {coverage}{limit}"
 
 
-def _coverage(audit: AuditSummary) -> str:
+def _format_coverage(audit: AuditSummary) -> str:
     if audit.complete:
         return "the only state" if audit.states == 1 else f"all {audit.states:,} states"
     sources = ["breadth first"]
@@ -28,7 +27,7 @@ def _coverage(audit: AuditSummary) -> str:
     return f"{format_count(audit.states, 'state')} ({', '.join(sources)})"
 
 
-def _liveness(instance: Instance, audit: AuditSummary) -> str:
+def _format_liveness(instance: Instance, audit: AuditSummary) -> str:
     if audit.liveness:
         return ", and on liveness"
     if instance.temporal or instance.refines_fairly:

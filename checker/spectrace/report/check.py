@@ -1,6 +1,4 @@
-"""The report of a check: the result, the reason for it, and whether the spec expects it; as text
-and as JSON.
-"""
+"""The report of a check: its result, the explanation, and whether the spec expects it."""
 
 from __future__ import annotations
 
@@ -16,20 +14,19 @@ from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.base.exits import VERDICTS, Exit
 from spectrace.base.source import LINES_PER_MODULE
 from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Expect
-from spectrace.engines.results import Limits, Result, Verdict
-from spectrace.report import liveness
-from spectrace.report import text as report
+from spectrace.engines.results import Limits, Result, Trace, Verdict
+from spectrace.report import text
 from spectrace.report.advice import suggest_next_step
-from spectrace.report.audit import audit_line
+from spectrace.report.audit import format_audit
 from spectrace.report.crosscheck import CrossCheck
-from spectrace.report.expectations import find_mismatches
+from spectrace.report.expectations import expectation_data, find_mismatches
 from spectrace.report.explain import Explainer, Reason
+from spectrace.report.liveness import explain_fairness, explain_lasso, temporal_property_names
 from spectrace.report.named_values import strip_names
 from spectrace.report.needed_sizes import needed_sizes_data
 from spectrace.report.refinement import (
     RefinementMismatch,
-    broken_fairness,
+    explain_abstract_fairness,
     find_refinement_mismatch,
 )
 from spectrace.report.stuck import BlockedAction, FaultReport, StuckStateExplainer
@@ -39,39 +36,46 @@ from spectrace.report.watch import WatchedExpressions
 if TYPE_CHECKING:
     from spectrace.report.diagrams.diagram import Diagram
 
-EXPLAIN_SECONDS = 2.0  # seconds for the explanation, even after the time limit
+EXPLAIN_SECONDS = 2.0  # the explanation gets this long even after the time limit
 
 
 @dataclass
 class CheckReport(CommandResult):
-    """What `spectrace check` prints: a result and its explanation.
-
-    deadlock, threads, limits, witnesses: the arguments of the check.  end: its deadline.  watched:
-    expressions to show along behaviours.
-    """
+    """What `spectrace check` prints, as text, as JSON and as a diagram."""
 
     instance: Instance
     result: Result
     deadlock: bool = True
+    """Whether deadlocks were checked."""
     threads: int = 1
     limits: Limits = field(default_factory=Limits)
     witnesses: tuple[str, ...] = ()
+    """The `reachable` properties whose traces are shown."""
     end: float | None = None
+    """The deadline of the check, on the clock of `time.perf_counter`."""
     cross: CrossCheck | None = None
+    """The result of `--crosscheck`."""
     watched: WatchedExpressions | None = None
+    """Expressions whose values are shown along traces."""
+
+    # `explain` sets at most one of the next four.
     reason: Reason | None = None
+    """Why an invariant or a step property is false."""
     stuck: list[BlockedAction] = field(default_factory=list)
+    """Why each action is disabled in a deadlock."""
     fault: FaultReport | None = None
+    """The values that cause an evaluation error."""
     impossible: RefinementMismatch | None = None
+    """Why the abstract spec of a refinement does not allow the last step."""
     explained: bool = False
+    """Whether `explain` has run."""
 
     def __post_init__(self) -> None:
-        r = self.result
-        if r.trace is not None or r.witness_traces:
-            witnessed = {name: strip_names(t) for name, t in r.witness_traces.items()}
-            self.result = r.with_(
-                trace=None if r.trace is None else strip_names(r.trace), witness_traces=witnessed
-            )
+        result = self.result
+        if result.trace is not None or result.witness_traces:
+            trace = None if result.trace is None else strip_names(result.trace)
+            witness_traces = {name: strip_names(t) for name, t in result.witness_traces.items()}
+            self.result = result.with_(trace=trace, witness_traces=witness_traces)
 
     @property
     def exit(self) -> int:
@@ -79,151 +83,138 @@ class CheckReport(CommandResult):
             return Exit.DISAGREE
         if self.result.stopped_by == "interrupt":
             return Exit.INTERRUPTED
-        return Exit.NEVER if self._endless else VERDICTS[self.result.verdict]
+        return Exit.NEVER if self._violates_liveness else VERDICTS[self.result.verdict]
 
     @property
-    def _endless(self) -> bool:
-        """Is a liveness property, or the fairness of an abstract spec, violated?"""
-        r = self.result
-        return r.verdict is Verdict.VIOLATED and (
-            r.property in liveness.temporal_property_names(self.instance)
-            or (r.trace is not None and r.trace.loop is not None)
-        )
+    def _violates_liveness(self) -> bool:
+        """Whether a temporal property, or the fairness of an abstract spec, is violated."""
+        result = self.result
+        if result.verdict is not Verdict.VIOLATED:
+            return False
+        is_lasso = result.trace is not None and result.trace.loop is not None
+        return is_lasso or result.property in temporal_property_names(self.instance)
 
     @property
     def problems(self) -> list[str]:
         """The differences from what the spec expects."""
-        expect = self.instance.expect
-        return (
-            find_mismatches(expect, self.result)
-            if expect and self.result.verdict is not Verdict.UNKNOWN
-            else []
-        )
+        if self.instance.expect is None or self.result.verdict is Verdict.UNKNOWN:
+            return []
+        return find_mismatches(self.instance.expect, self.result)
 
     def explain(self) -> CheckReport:
-        """Finds out why a property is violated, why there is a deadlock, or which values led to a
-        fault.
-        """
-        if not self.explained:
+        """Finds the reason for a violation, a deadlock or an evaluation error. Returns self."""
+        if not self.explained and self.result.trace is not None:
+            deadline = self.end
+            if deadline is not None:
+                deadline = max(deadline, time.perf_counter() + EXPLAIN_SECONDS)
             self.explained = True
-            with (
-                suppress(TimeLimitExceeded),
-                enforce_deadline(
-                    None
-                    if self.end is None
-                    else max(self.end, time.perf_counter() + EXPLAIN_SECONDS)
-                ),
-            ):
-                self._explain()
+            with suppress(TimeLimitExceeded), enforce_deadline(deadline):
+                self._explain(self.result.trace)
         return self
 
-    def _explain(self) -> None:
-        r = self.result
-        instance = self.instance
-        if r.trace is None:
-            return
-        last = r.trace.steps[-1].state if r.trace.steps else r.trace.initial
-        match r.verdict:
-            case Verdict.VIOLATED if r.property:
-                self.reason = Explainer(instance).property(r.property, r.trace)
-                self.impossible = find_refinement_mismatch(instance, r.property, r.trace)
+    def _explain(self, trace: Trace) -> None:
+        result = self.result
+        last_state = trace.states[-1]
+        match result.verdict:
+            case Verdict.VIOLATED if result.property:
+                self.reason = Explainer(self.instance).property(result.property, trace)
+                self.impossible = find_refinement_mismatch(self.instance, result.property, trace)
             case Verdict.DEADLOCK:
-                self.stuck = StuckStateExplainer(instance).blocked(last)
+                self.stuck = StuckStateExplainer(self.instance).blocked(last_state)
             case Verdict.SPEC_FAULT:
-                self.fault = StuckStateExplainer(instance).fault(last, r.message, r.place)
+                explainer = StuckStateExplainer(self.instance)
+                self.fault = explainer.fault(last_state, result.message, result.place)
 
-    # text
+    @property
+    def _scope(self) -> text.VerdictScope:
+        return text.VerdictScope(self.deadlock, self.total)
+
+    def _warnings(self) -> list[str]:
+        of_spec = self.instance.model.warnings
+        located = [f"{w.message} ({w.source.name}:{w.span.line})" for w in of_spec]
+        return [*located, *self.result.warnings]
+
+    # ── text ──
 
     def lines(self) -> list[str]:
         self.explain()
-        r = self.result
-        model = self.instance.model
-        scope = report.VerdictScope(self.deadlock, self.total)
-        lines = report.format_verdict(self.instance, r, scope)
-        lines += [Text("  " + audit_line(self.instance, r.audit))] if r.audit else []
-        lines += report.format_witnesses(r)
-        if r.verdict is not Verdict.UNKNOWN:
-            lines += report.format_expectation(self.instance.expect, self.problems, r)
-        lines += report.format_disabled_actions(self.instance, r)
-        lines += report.format_warnings([*(_warning_text(w) for w in model.warnings), *r.warnings])
-        lines += self._others()
-        lines += self.cross.lines(self.instance) if self.cross else []
-        if r.trace is not None:
-            lines += [Text(""), *self.behaviour()]
-        hint = suggest_next_step(self.instance, r)
-        lines += [
-            *self.why(),
-            *self._witnessed(),
-            *([Text(""), Text(f"hint: {hint}")] if hint else []),
-        ]
-        for other in self._reports():
-            claim = report.format_verdict(other.instance, other.result, scope)[1]
-            lines += [Text(""), claim, Text(""), *other.behaviour(), *other.why()]
+        lines = self._summary()
+        lines += _paragraph(self.behaviour())
+        lines += self.why()
+        for name in self.witnesses:
+            lines += _paragraph(self._format_witness(name))
+        if hint := suggest_next_step(self.instance, self.result):
+            lines += _paragraph([Text(f"hint: {hint}")])
+        for other in self._other_reports():
+            lines += _paragraph([text.format_headline(other.instance, other.result, self._scope)])
+            lines += _paragraph(other.behaviour())
+            lines += other.why()
         return to_lines(lines)
 
-    def behaviour(self) -> report.Lines:
-        """The counterexample."""
-        t = self.result.trace
-        return [] if t is None else report.format_trace(self.instance, t, watched=self.watched)
+    def _summary(self) -> text.Lines:
+        """Everything above the counterexample."""
+        instance = self.instance
+        result = self.result
+        lines = text.format_verdict(instance, result, self._scope)
+        if result.audit:
+            lines.append(Text("  " + format_audit(instance, result.audit)))
+        lines += text.format_witnesses(result)
+        if result.verdict is not Verdict.UNKNOWN:
+            lines += text.format_expectation(instance.expect, self.problems, result)
+        lines += text.format_disabled_actions(instance, result)
+        lines += text.format_warnings(self._warnings())
+        for other in result.others:
+            lines.append(Text("  also ") + text.format_headline(instance, other, self._scope))
+        if self.cross:
+            lines += self.cross.lines(instance)
+        return lines
 
-    def _reports(self) -> list[CheckReport]:
-        """The reports of the further violations, if the check was asked to find all."""
-        made = (r.reporter(r) for r in self.result.others if r.reporter and r.trace is not None)
-        return [r.explain() for r in made if isinstance(r, CheckReport)]
+    def behaviour(self) -> text.Lines:
+        """The counterexample, if there is one."""
+        if self.result.trace is None:
+            return []
+        return text.format_trace(self.instance, self.result.trace, watched=self.watched)
 
-    def _others(self) -> report.Lines:
-        """The further violations, one line each."""
-        scope = report.VerdictScope(self.deadlock)
-        return [
-            Text("  also ") + report.format_verdict(self.instance, r, scope)[1]
-            for r in self.result.others
-        ]
+    def why(self) -> text.Lines:
+        """The explanation after an empty line, or nothing if there is none."""
+        return _paragraph(self._format_explanation())
 
-    def why(self) -> report.Lines:
-        """The explanation, if there is one, after an empty line."""
-        if self._endless:
-            lines = ["", *liveness.explain_lasso(self.instance, self.result)]
-            if (r := self.result).property in {
-                x.name for x in self.instance.refinements
-            } and r.trace:
-                lines.insert(1, broken_fairness(self.instance, str(r.property), r.trace))
+    def _format_explanation(self) -> text.Lines:
+        instance = self.instance
+        result = self.result
+        if self._violates_liveness:
+            lines = list(explain_lasso(instance, result))
+            if result.trace and result.property in {r.name for r in instance.refinements}:
+                promise = explain_abstract_fairness(instance, str(result.property), result.trace)
+                lines.insert(0, promise)
             return [Text(line) for line in lines]
-        if self.result.property in {s.name for s in self.instance.scenarios}:
-            return [Text(""), Text(self.result.message)]
+        if result.property in {scenario.name for scenario in instance.scenarios}:
+            return [Text(result.message)]
         if self.reason:
-            return [Text(""), *report.format_reason(self.reason)]
+            return text.format_reason(self.reason)
         if self.impossible:
-            return [
-                Text(""),
-                *report.format_refinement_mismatch(
-                    self.instance, self.impossible, len(self.result.trace or ())
-                ),
-            ]
+            last_step = len(result.trace or ())
+            return text.format_refinement_mismatch(instance, self.impossible, last_step)
         if self.stuck:
-            return [Text(""), *report.format_blocked(self.stuck)]
+            return text.format_blocked(self.stuck)
         if self.fault:
-            return [Text(""), *report.format_fault(self.instance, self.fault, self.result.message)]
+            return text.format_fault(instance, self.fault, result.message)
         return []
 
-    def _witnessed(self) -> report.Lines:
-        out: report.Lines = []
-        for name in self.witnesses:
-            found = self.result.witness_traces.get(name)
-            if found is None:
-                out += [Text(""), Text(f"{name} was not reached")]
-            else:
-                head = Text(
-                    f"{name} is reached after {report.format_count(len(found), 'step')}:",
-                    report.BOLD,
-                )
-                out += [
-                    Text(""),
-                    head,
-                    *report.format_trace(self.instance, found, watched=self.watched),
-                ]
-        return out
+    def _format_witness(self, name: str) -> text.Lines:
+        trace = self.result.witness_traces.get(name)
+        if trace is None:
+            return [Text(f"{name} was not reached")]
+        heading = Text(_witness_heading(name, trace), text.BOLD)
+        return [heading, *text.format_trace(self.instance, trace, watched=self.watched)]
 
-    # picture
+    def _other_reports(self) -> list[CheckReport]:
+        """The reports of further counterexamples, if the check was asked to find all."""
+        others = self.result.others
+        reports = [r.reporter(r) for r in others if r.reporter and r.trace is not None]
+        return [report.explain() for report in reports if isinstance(report, CheckReport)]
+
+    # ── diagram ──
 
     def draw(self, form: str = "html") -> str:
         from spectrace.report.diagrams.formats import render_diagram
@@ -231,120 +222,105 @@ class CheckReport(CommandResult):
         return render_diagram(self.picture(), form)
 
     def pictured(self) -> bool:
-        r = self.result
-        return (r.stopped_by == "event" and r.trace is not None) or any(
-            n in r.witness_traces for n in self.witnesses
-        )
+        result = self.result
+        has_counterexample = result.stopped_by == "event" and result.trace is not None
+        return has_counterexample or any(name in result.witness_traces for name in self.witnesses)
 
     def picture(self) -> Diagram:
-        """The counterexample as lanes; without one, the first witness that was asked for."""
+        """The diagram of the counterexample, or else of the first requested witness."""
         from spectrace.report.diagrams.diagram import Diagram, diagram_from_trace
 
         self.explain()
-        r = self.result
         instance = self.instance
-        _, claim, *facts = (
-            line.plain.strip()
-            for line in report.format_verdict(instance, r, report.VerdictScope(self.deadlock))
-        )
-        facts = [report.format_sizes(instance), *facts[:-1]]  # drop the line with time and memory
+        result = self.result
+        facts = [text.format_sizes(instance), *text.format_scope(instance, result, self._scope)]
         heading: dict[str, Any] = {
             "title": f"{instance.model.name} · {instance.name}",
-            "claim": claim,
-            "facts": [f for f in facts if f],
+            "claim": text.format_headline(instance, result, self._scope).plain,
+            "facts": [fact for fact in facts if fact],
         }
-        witness = next((n for n in self.witnesses if n in r.witness_traces), None)
-        if r.trace is not None and r.stopped_by == "event":
-            return diagram_from_trace(
-                instance,
-                r.trace,
-                **heading,
-                wrong=True,
-                why=[line.plain for line in self.why()[1:]],
-            )
-        if witness is None:
-            return Diagram(**heading, wrong=r.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN))
-        heading["facts"].append(
-            f"{witness} is reached after "
-            f"{report.format_count(len(r.witness_traces[witness]), 'step')}:"
-        )
-        return diagram_from_trace(instance, r.witness_traces[witness], **heading)
+        if result.trace is not None and result.stopped_by == "event":
+            why = [line.plain for line in self._format_explanation()]
+            return diagram_from_trace(instance, result.trace, **heading, wrong=True, why=why)
+        for name in self.witnesses:
+            if (trace := result.witness_traces.get(name)) is not None:
+                heading["facts"].append(_witness_heading(name, trace))
+                return diagram_from_trace(instance, trace, **heading)
+        return Diagram(**heading, wrong=result.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN))
 
-    # JSON
+    # ── JSON ──
 
     def data(self) -> dict[str, Any]:
         self.explain()
-        r = self.result
-        i = self.instance
-        plain = JsonEncoder(self.instance)
-        explore = r.seconds.get("explore", 0.0)
+        instance = self.instance
+        result = self.result
+        encoder = JsonEncoder(instance)
+        exploring = result.seconds.get("explore", 0.0)
+        witness = result.witness_traces.get(self.witnesses[0]) if self.witnesses else None
+        is_comparable = instance.expect is not None and result.verdict is not Verdict.UNKNOWN
         return {
-            "spec": i.model.name,
-            "file": i.model.source.name,
-            "instance": i.name,
-            "sizes": {n: plain.value(v) for n, v in i.sizes.items()},
-            "verdict": r.verdict.value,
-            "property": r.property,
-            "message": r.message,
-            "place": r.place,
-            "distinct_states": r.distinct_states,
-            "transitions": r.transitions,
-            "depth": r.depth,
-            "exhaustive": r.exhaustive,
-            "cut": r.cut,
-            "excluded": r.excluded,
-            "beyond_bound": "not checked" if r.cut or r.excluded else None,
-            "bound": report.format_bound(i),
-            "view": report.format_view(i) if r.viewed else None,
-            "needed": needed_sizes_data(i, r.needed),
-            "faults": report.format_faults(i),
-            "symmetry": r.symmetry,
-            "symmetric_sorts": report.symmetric_sorts(i) if r.symmetry else [],
-            "reduced": r.reduced,
-            "obstacles": r.obstacles,
-            "advice": r.advice,
-            "hint": suggest_next_step(self.instance, r),
+            "spec": instance.model.name,
+            "file": instance.model.source.name,
+            "instance": instance.name,
+            "sizes": {name: encoder.value(size) for name, size in instance.sizes.items()},
+            "verdict": result.verdict.value,
+            "property": result.property,
+            "message": result.message,
+            "place": result.place,
+            "distinct_states": result.distinct_states,
+            "transitions": result.transitions,
+            "depth": result.depth,
+            "exhaustive": result.exhaustive,
+            "cut": result.cut,
+            "excluded": result.excluded,
+            "beyond_bound": "not checked" if result.cut or result.excluded else None,
+            "bound": text.format_bound(instance),
+            "view": text.format_view(instance) if result.viewed else None,
+            "needed": needed_sizes_data(instance, result.needed),
+            "faults": text.format_faults(instance),
+            "symmetry": result.symmetry,
+            "symmetric_sorts": text.symmetric_sorts(instance) if result.symmetry else [],
+            "reduced": result.reduced,
+            "obstacles": result.obstacles,
+            "advice": result.advice,
+            "hint": suggest_next_step(instance, result),
             "deadlock_checked": self.deadlock,
-            "stopped_by": None if r.stopped_by == "event" else r.stopped_by,
-            "limits": _limits(self.limits),
-            "engine": r.engine,
+            "stopped_by": None if result.stopped_by == "event" else result.stopped_by,
+            "limits": _limits_data(self.limits),
+            "engine": result.engine,
             "threads": self.threads,
             "seconds": {
-                "compile": r.seconds.get("compile", 0.0),
-                "explore": explore,
+                "compile": result.seconds.get("compile", 0.0),
+                "explore": exploring,
                 "total": self.total,
             },
-            "cpu_seconds": r.cpu_seconds,
-            "states_per_second": r.distinct_states / explore if explore else None,
-            "peak_memory_bytes": r.peak_memory_bytes,
-            "bytes_per_state": r.bytes_per_state,
-            "fired": r.fired,
-            "warnings": [*(_warning_text(w) for w in i.model.warnings), *r.warnings],
-            "switched_off": r.switched_off,
-            "witnesses": r.witnesses,
-            "expected": expectation_data(i.expect),
-            "as_expected": None
-            if i.expect is None or r.verdict is Verdict.UNKNOWN
-            else not self.problems,
+            "cpu_seconds": result.cpu_seconds,
+            "states_per_second": result.distinct_states / exploring if exploring else None,
+            "peak_memory_bytes": result.peak_memory_bytes,
+            "bytes_per_state": result.bytes_per_state,
+            "fired": result.fired,
+            "warnings": self._warnings(),
+            "switched_off": result.switched_off,
+            "witnesses": result.witnesses,
+            "expected": expectation_data(instance.expect),
+            "as_expected": not self.problems if is_comparable else None,
             "problems": self.problems,
-            "trace": plain.trace(r.trace),
-            "loop": r.trace.loop if r.trace else None,
-            "fairness": liveness.explain_fairness(i, r.trace) if r.trace else [],
-            "witness": plain.trace(
-                r.witness_traces.get(self.witnesses[0]) if self.witnesses else None
-            ),
+            "trace": encoder.trace(result.trace),
+            "loop": result.trace.loop if result.trace else None,
+            "fairness": explain_fairness(instance, result.trace) if result.trace else [],
+            "witness": encoder.trace(witness),
             "reason": self.reason_data(),
-            "others": [r.data() for r in self.result.others],
-            "audit": asdict(r.audit) if r.audit else None,
-            "crosscheck": self.cross.data(plain) if self.cross else None,
+            "others": [other.data() for other in result.others],
+            "audit": asdict(result.audit) if result.audit else None,
+            "crosscheck": self.cross.data(encoder) if self.cross else None,
         }
 
     def reason_data(self) -> dict[str, Any] | None:
-        """The explanation as data."""
+        """The explanation as JSON."""
         if self.reason:
             return {"property": self.reason.text, **_reason_data(self.reason)}
         if self.impossible:
-            return impossible_data(self.instance, self.impossible)
+            return _mismatch_data(self.instance, self.impossible)
         if self.stuck:
             return {
                 "blocked": [{"who": b.who, "action": b.action, "why": b.why} for b in self.stuck]
@@ -358,52 +334,41 @@ class CheckReport(CommandResult):
         return None
 
 
-def impossible_data(instance: Instance, found: RefinementMismatch) -> dict[str, Any]:
-    """A step that the abstract protocol does not have, as data."""
-    plain = JsonEncoder(next(r.abstract for r in instance.refinements if r.name == found.name))
-    before = None if found.before is None else plain.state(found.before)
-    actions = [{"action": label, "why": why} for label, why in found.actions]
+def _paragraph(lines: text.Lines) -> text.Lines:
+    """Puts an empty line before some lines, unless there are none."""
+    return [Text(""), *lines] if lines else []
+
+
+def _witness_heading(name: str, trace: Trace) -> str:
+    return f"{name} is reached after {text.format_count(len(trace), 'step')}:"
+
+
+def _reason_data(reason: Reason) -> dict[str, Any]:
     return {
-        "refines": found.name,
-        "before": before,
-        "after": plain.state(found.after),
-        "actions": actions,
+        "line": reason.line and reason.line % LINES_PER_MODULE,
+        "bindings": [list(binding) for binding in reason.bindings],
+        "parts": [
+            {"text": p.text, "value": p.truth, "values": dict(p.values), **_reason_data(p)}
+            for p in reason.parts
+        ],
     }
 
 
-def expectation_data(e: Expect | None) -> dict[str, Any] | None:
-    """The `expect` of an instance as data."""
-    if e is None:
-        return None
+def _mismatch_data(instance: Instance, mismatch: RefinementMismatch) -> dict[str, Any]:
+    encoder = JsonEncoder(next(r.abstract for r in instance.refinements if r.name == mismatch.name))
     return {
-        "verdict": e.verdict,
-        "property": e.property,
-        **{n: c.number for n, c in e.counts.items()},
+        "refines": mismatch.name,
+        "before": None if mismatch.before is None else encoder.state(mismatch.before),
+        "after": encoder.state(mismatch.after),
+        "actions": [{"action": label, "why": why} for label, why in mismatch.actions],
     }
 
 
-def _reason_data(r: Reason) -> dict[str, Any]:
-    """A reason as data, with its parts."""
-    parts = [
-        {"text": p.text, "value": p.truth, "values": dict(p.values), **_reason_data(p)}
-        for p in r.parts
-    ]
-    return {
-        "line": r.line and r.line % LINES_PER_MODULE,
-        "bindings": [list(b) for b in r.bindings],
-        "parts": parts,
-    }
-
-
-def _warning_text(w: Any) -> str:
-    return f"{w.message} ({w.source.name}:{w.span.line})"
-
-
-def _limits(limits: Limits) -> dict[str, Any]:
-    given = {
+def _limits_data(limits: Limits) -> dict[str, Any]:
+    values = {
         "max_states": limits.max_states,
         "max_depth": limits.max_depth,
         "max_memory": limits.max_memory,
         "time_limit": limits.time_limit,
     }
-    return {n: v for n, v in given.items() if v is not None}
+    return {name: value for name, value in values.items() if value is not None}

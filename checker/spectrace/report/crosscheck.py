@@ -1,4 +1,4 @@
-"""The outcome of `check --crosscheck`, for people and for programs."""
+"""The result of `check --crosscheck`, which compares the solver with the native code."""
 
 from __future__ import annotations
 
@@ -8,78 +8,67 @@ from typing import Any
 from rich.text import Text
 
 from spectrace.core.typed.instance import Instance
-from spectrace.engines.results import State, Trace
-from spectrace.report import text as report
+from spectrace.engines.results import State
+from spectrace.report.display import Display
+from spectrace.report.text import BAD, DOUBT, Lines, format_state
+from spectrace.report.trace import JsonEncoder
+from spectrace.report.units import format_count, format_seconds
 
-MAX_SHOWN = 3  # disagreements that are printed
+MAX_SHOWN = 3  # disagreements
 
 
 @dataclass
 class CrossCheck:
-    """The comparison of the engines.  states: how many of the `chosen` states were compared.
-    disagreements: each as a description and a state.  why_not: the reason if nothing was
-    compared.
-    """
+    """What was compared, and where the engines disagree."""
 
     states: int = 0
+    """How many of the chosen states were compared before the time limit."""
     chosen: int = 0
     properties: int = 0
     actions: int = 0
-    left_out: bool = False  # some properties or actions could not be encoded in time
+    left_out: bool = False
+    """Whether some properties or actions could not be encoded in time."""
     disagreements: list[tuple[str, State]] = field(default_factory=list)
+    """A description of each, and the state in which it occurs."""
     seconds: float = 0.0
     why_not: str = ""
+    """The reason if nothing was compared."""
 
-    def lines(self, instance: Instance) -> report.Lines:
-        """As text."""
+    def lines(self, instance: Instance) -> Lines:
         if self.why_not:
-            return [Text(f"  not cross-checked: {self.why_not}", report.DOUBT)]
-        rest = " (the others take too long to write)" if self.left_out else ""
-        what = (
-            f"{report.format_count(self.properties, 'property', 'properties')} and "
-            f"{report.format_count(self.actions, 'action')}{rest}"
-        )
-        part = (
-            f"{self.states:,} of {report.format_count(self.chosen, 'reachable state')} that were "
-            "chosen, as the time was over"
-        )
-        states = (
-            report.format_count(self.states, "reachable state")
-            if self.states == self.chosen
-            else part
-        )
-        where = f"{what} in {states}, {report.format_seconds(self.seconds)}"
+            return [Text(f"  not cross-checked: {self.why_not}", DOUBT)]
         if not self.disagreements:
-            return [Text(f"  cross-checked: solver and native code agree on {where}")]
-        n = report.format_count(len(self.disagreements), "disagreement")
-        out = [
-            Text(""),
-            Text(
-                f"ENGINES DISAGREE: {n} on {where}. This is a bug in spectrace; trust no verdict.",
-                report.BAD,
-            ),
-        ]
-        for text, state in self.disagreements[:MAX_SHOWN]:
-            out += [
-                Text(f"  {text}; in this state:"),
-                *report.format_trace(instance, Trace(state), "")[1:],
-            ]
-        return out
+            return [Text(f"  cross-checked: solver and native code agree on {self._coverage()}")]
+        count = format_count(len(self.disagreements), "disagreement")
+        warning = "This is a bug in spectrace; trust no verdict."
+        lines = [Text(""), Text(f"ENGINES DISAGREE: {count} on {self._coverage()}. {warning}", BAD)]
+        for description, state in self.disagreements[:MAX_SHOWN]:
+            lines.append(Text(f"  {description}; in this state:"))
+            lines += format_state(Display(instance), state)
+        return lines
 
-    def data(self, plain: Any) -> dict[str, Any]:
-        """As JSON."""
-        found = [{"what": what, "state": plain.state(state)} for what, state in self.disagreements]
+    def _coverage(self) -> str:
+        compared = format_count(self.properties, "property", "properties")
+        compared += f" and {format_count(self.actions, 'action')}"
+        if self.left_out:
+            compared += " (the others take too long to encode)"
+        states = format_count(self.chosen, "reachable state")
+        if self.states != self.chosen:
+            states = f"{self.states:,} of {states} (time limit reached)"
+        return f"{compared} in {states}, {format_seconds(self.seconds)}"
+
+    def data(self, encoder: JsonEncoder) -> dict[str, Any]:
         return {
-            "agrees": None if self.why_not else not found,
+            "agrees": None if self.why_not else not self.disagreements,
             "states": self.states,
             "chosen": self.chosen,
             "left_out": self.left_out,
             "properties": self.properties,
             "actions": self.actions,
-            "disagreements": found,
+            "disagreements": [
+                {"what": description, "state": encoder.state(state)}
+                for description, state in self.disagreements
+            ],
             "why_not": self.why_not or None,
             "seconds": self.seconds,
         }
-
-
-__all__ = ["CrossCheck"]

@@ -1,6 +1,4 @@
-"""The answer of the commands that make a text: `export`, `extract`, `fmt`, `new`, `show`, `docs`
-and `guide`.
-"""
+"""The result of the commands that produce a text, such as `export`, `fmt` and `show`."""
 
 from __future__ import annotations
 
@@ -15,15 +13,13 @@ from spectrace.report.output import print_json, print_lines, write_output
 
 @dataclass
 class TextDocument(CommandResult):
-    """A text that a command makes.
-
-    details: what `--json` prints beside the verdict.  message: the lines that the command prints
-    instead of the text, usually because the text went into a file.
-    """
+    """A text that a command has produced."""
 
     text: str = field(repr=False)
     details: dict[str, Any] = field(repr=False)
+    """What `--json` prints beside the verdict."""
     message: Sequence[str] | None = field(default=None, repr=False)
+    """The lines that the command prints instead of the text, as when that went into a file."""
     verdict: str = "done"
 
     def lines(self) -> list[str]:
@@ -36,29 +32,22 @@ class TextDocument(CommandResult):
 
 
 def document_from_lines(lines: Sequence[str], details: dict[str, Any]) -> TextDocument:
-    """A text for people.  The lines keep their colours, and a terminal wraps them."""
+    """Makes a document for people: its lines keep their colours, and a terminal wraps them."""
     return TextDocument("".join(f"{line}\n" for line in lines), details, lines)
 
 
 def file_of(output: str | Path | None) -> Path | None:
-    """The file that `output` names.
-
-    `-` names none: the text stays in the answer, and the command prints it.
-    """
+    """The file that `output` names, or None for `-`, which stands for standard output."""
     return None if output is None or str(output) == "-" else Path(output)
 
 
 def print_document(document: TextDocument, json: bool) -> int:
-    """Prints a document, and returns the exit code.
-
-    Its text is printed with the bytes that a file would have.
-    """
+    """Prints a document with the bytes that a file would have, and returns the exit code."""
     if json:
         print_json(document.data())
     elif document.message is None:
         write_output(None, document.text)
     else:
-        print_lines(
-            [line.styled if isinstance(line, StyledLine) else line for line in document.message]
-        )
+        lines = document.message
+        print_lines([line.styled if isinstance(line, StyledLine) else line for line in lines])
     return int(document.exit)

@@ -1,6 +1,4 @@
-"""`prove --unbounded --show epr`: the quantifier graph of a model and its cycles, as text and as
-JSON.
-"""
+"""`prove --unbounded --show epr`: the quantifier alternation graph of a spec, and its cycles."""
 
 from __future__ import annotations
 
@@ -14,85 +12,79 @@ from spectrace.base.command_result import CommandResult, to_lines
 from spectrace.core.typed.instance import Instance
 from spectrace.engines.smt.unbounded.epr import CHANGES, Edge, cycles, edges
 from spectrace.engines.smt.unbounded.induction import Unbounded
-from spectrace.report import text as report
+from spectrace.report.text import BOLD, DOUBT, GOOD, Lines
 
-MAX_SHOWN = 4  # causes that are printed for one edge
+MAX_CAUSES = 4  # that are printed for one edge
+
+SortPair = tuple[str, str]
 
 
 @dataclass
 class EprReport(CommandResult):
-    """The graph of one model."""
+    """The graph of one spec. Without cycles and arithmetic, its queries are decidable."""
 
     instance: Instance
     edges: list[Edge]
     arithmetic: bool
+    """Whether the spec computes with integers."""
 
     verdict = "done"
     trace = None
 
     def lines(self) -> list[str]:
-        """Every edge; then every cycle, with what makes it and what would break it."""
-        found = cycles(self.edges)
-        out = [
-            Text(
-                f"{self.instance.model.name}, any sizes: which things exist for which", report.BOLD
-            )
-        ]
-        for pair in dict.fromkeys((e.source, e.target) for e in self.edges):
-            out += [Text(f"  {pair[0]} → {pair[1]}"), *self._causes(pair, "      ")]
+        """Every edge with its causes; then every cycle, with the changes that would break it."""
+        lines = [Text(f"{self.instance.model.name}, any sizes: quantifier alternation graph", BOLD)]
+        for pair in dict.fromkeys((edge.source, edge.target) for edge in self.edges):
+            lines += self._format_edge(pair)
         if self.arithmetic:
-            out.append(
-                Text(
-                    "  numbers are whole numbers, with + and -: outside of EPR, whatever the graph"
-                )
-            )
-        if not found:
-            said = "no cycle" + (
-                "" if self.arithmetic else ": the solver decides every query (EPR)"
-            )
-            return to_lines([*out, Text(""), Text(said, report.GOOD)])
-        for cycle in found:
-            out += [Text(""), Text("cycle: " + " → ".join(cycle), report.DOUBT)]
+            lines.append(Text("  integer arithmetic (+ and -) is outside EPR, whatever the graph"))
+
+        all_cycles = cycles(self.edges)
+        for cycle in all_cycles:
+            lines += [Text(""), Text("cycle: " + " → ".join(cycle), DOUBT)]
             for pair in pairwise(cycle):
-                out += [Text(f"  {pair[0]} → {pair[1]}"), *self._causes(pair, "      ")]
-                out += [Text(f"      to break it here: {x}") for x in self._changes([pair])]
-        end = (
-            "on a cycle the solver may make new things for ever; it need not: "
-            "`spectrace prove` tries"
-        )
-        return to_lines([*out, Text(""), Text(end)])
+                lines += self._format_edge(pair)
+                lines += [Text(f"      to break it here: {fix}") for fix in self._fixes([pair])]
+        if all_cycles:
+            end = Text("with a cycle the solver may not terminate; `spectrace prove` tries anyway")
+        elif self.arithmetic:
+            end = Text("no cycle", GOOD)
+        else:
+            end = Text("no cycle: the solver decides every query (EPR)", GOOD)
+        return to_lines([*lines, Text(""), end])
 
     def data(self) -> dict[str, Any]:
-        """The graph as data."""
-        found = [
-            {"sorts": c, "changes": self._changes(list(pairwise(c)))} for c in cycles(self.edges)
-        ]
         return {
             "verdict": self.verdict,
             "spec": self.instance.model.name,
             "file": self.instance.model.source.name,
-            "edges": [asdict(e) for e in self.edges],
+            "edges": [asdict(edge) for edge in self.edges],
             "arithmetic": self.arithmetic,
-            "cycles": found,
+            "cycles": [
+                {"sorts": cycle, "changes": self._fixes(list(pairwise(cycle)))}
+                for cycle in cycles(self.edges)
+            ],
             "seconds": {"total": self.total},
         }
 
-    def _changes(self, pairs: list[tuple[str, str]]) -> list[str]:
-        """The changes to the spec that would remove these edges."""
-        return list(
-            dict.fromkeys(CHANGES[e.kind] for e in self.edges if (e.source, e.target) in pairs)
-        )
+    def _edges_between(self, pairs: list[SortPair]) -> list[Edge]:
+        return [edge for edge in self.edges if (edge.source, edge.target) in pairs]
 
-    def _causes(self, pair: tuple[str, str], pad: str) -> report.Lines:
-        mine = [e for e in self.edges if (e.source, e.target) == pair]
-        out = [
-            Text(f"{pad}{e.why}" + (f" ({e.place})" if e.place else "")) for e in mine[:MAX_SHOWN]
-        ]
-        return out + (
-            [Text(f"{pad}and {len(mine) - MAX_SHOWN} more")] if len(mine) > MAX_SHOWN else []
-        )
+    def _fixes(self, pairs: list[SortPair]) -> list[str]:
+        """The changes to the spec that would remove these edges."""
+        return list(dict.fromkeys(CHANGES[edge.kind] for edge in self._edges_between(pairs)))
+
+    def _format_edge(self, pair: SortPair) -> Lines:
+        causes = self._edges_between([pair])
+        lines = [Text("  " + " → ".join(pair))]
+        for cause in causes[:MAX_CAUSES]:
+            location = f" ({cause.place})" if cause.place else ""
+            lines.append(Text(f"      {cause.why}{location}"))
+        if len(causes) > MAX_CAUSES:
+            lines.append(Text(f"      and {len(causes) - MAX_CAUSES} more"))
+        return lines
 
 
 def build_epr_report(instance: Instance, encoded: Unbounded) -> EprReport:
-    """The graph of a model that has been encoded."""
+    """Builds the report for a spec that has been encoded for the solver."""
     return EprReport(instance, edges(encoded), encoded.numbers)

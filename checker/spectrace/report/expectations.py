@@ -1,61 +1,67 @@
 """Compares a result with the `expect` of its instance.
 
-`states` and `transitions` apply to a run without symmetry, `orbits` to one with symmetry,
+`states` and `transitions` apply to a run without symmetry, `orbits` to one with symmetry, and
 everything else to both.
 """
 
 from __future__ import annotations
 
-from spectrace.core.typed.model import Count, Expect
+from typing import Any
+
+from spectrace.core.typed.model import Expect
 from spectrace.engines.results import Result, Verdict
 
-VERDICT_BY_WORD = {
-    "holds": Verdict.HOLDS,
-    "violates": Verdict.VIOLATED,
-    "deadlock": Verdict.DEADLOCK,
-    "fault": Verdict.SPEC_FAULT,
+KEYWORDS = {  # as `expect` writes the verdicts
+    Verdict.HOLDS: "holds",
+    Verdict.VIOLATED: "violates",
+    Verdict.DEADLOCK: "deadlock",
+    Verdict.SPEC_FAULT: "fault",
 }
 
 
-def find_mismatches(e: Expect, r: Result) -> list[str]:
-    """The differences between a result and what is expected.
-
-    Counts that this run does not have are ignored.
-    """
-    found = verdict_of(r)
-    wanted = f"{e.verdict} {e.property}" if e.property else e.verdict
-    out = [f"it expects `{wanted}`, and this is `{found}`"] if found != wanted else []
-    if r.verdict is not Verdict.UNKNOWN:
-        out += [t for n, c in e.counts.items() for t in _differs(n, c, get_count(n, r))]
-    return out
-
-
-def _differs(name: str, c: Count, got: int | None) -> list[str]:
-    if got is None or got == c.number:
-        return []
-    by = f" (by {c.witness})" if c.witness else ""
-    return [f"it expects {name} {c.number:,}{by}, and this is {got:,}"]
+def find_mismatches(expect: Expect, result: Result) -> list[str]:
+    """Describes how a result differs from `expect`. Counts that the run lacks are ignored."""
+    mismatches = []
+    expected = f"{expect.verdict} {expect.property}" if expect.property else expect.verdict
+    if verdict_of(result) != expected:
+        mismatches.append(f"expected `{expected}`, got `{verdict_of(result)}`")
+    if result.verdict is Verdict.UNKNOWN:
+        return mismatches
+    for name, count in expect.counts.items():
+        actual = _get_count(name, result)
+        if actual is not None and actual != count.number:
+            witness = f" (by {count.witness})" if count.witness else ""
+            mismatches.append(f"expected {name} {count.number:,}{witness}, got {actual:,}")
+    return mismatches
 
 
-def verdict_of(r: Result) -> str:
+def verdict_of(result: Result) -> str:
     """A verdict as `expect` writes it."""
-    name = {v: k for k, v in VERDICT_BY_WORD.items()}.get(r.verdict, r.verdict.value)
-    return f"{name} {r.property}" if r.verdict is Verdict.VIOLATED else name
+    keyword = KEYWORDS.get(result.verdict, result.verdict.value)
+    return f"{keyword} {result.property}" if result.verdict is Verdict.VIOLATED else keyword
 
 
-def get_count(name: str, r: Result) -> int | None:
-    """The value of a count in `expect`, None if this run does not have it."""
+def expectation_data(expect: Expect | None) -> dict[str, Any] | None:
+    """The `expect` of an instance as JSON."""
+    if expect is None:
+        return None
+    counts = {name: count.number for name, count in expect.counts.items()}
+    return {"verdict": expect.verdict, "property": expect.property, **counts}
+
+
+def _get_count(name: str, result: Result) -> int | None:
+    """The value of a count that `expect` names, or None if this run does not have it."""
     if name == "length":
-        return len(r.trace) if r.trace is not None else None
-    if r.reduced:
+        return None if result.trace is None else len(result.trace)
+    if result.reduced:
         return None
     match name:
-        case "depth" if r.stopped_by is None:
-            return r.depth
-        case "orbits" if r.symmetry:
-            return r.distinct_states
-        case "states" if not r.symmetry:
-            return r.distinct_states
-        case "transitions" if not r.symmetry:
-            return r.transitions
+        case "depth" if result.stopped_by is None:
+            return result.depth
+        case "orbits" if result.symmetry:
+            return result.distinct_states
+        case "states" if not result.symmetry:
+            return result.distinct_states
+        case "transitions" if not result.symmetry:
+            return result.transitions
     return None

@@ -1,12 +1,13 @@
-"""Explains why a property is false: the part of it, the elements and the values.
+"""Explains why a condition is false: which part of it, for which elements, with which values.
 
-Everything is evaluated by `meaning`, in the state that an engine found.  Reasons quote the source,
-and are independent of the layout.
+The reference interpreter evaluates everything again, in the state that an engine found. A `Reason`
+quotes the source, and says nothing about layout.
 """
 
 from __future__ import annotations
 
 import re
+from collections import deque
 from collections.abc import Iterable, Iterator
 from dataclasses import field
 from typing import Any
@@ -21,67 +22,84 @@ from spectrace.core.typed.operators.table import FALSE, TRUE
 from spectrace.core.typed.traversal import free_names, parts, reads
 from spectrace.core.typed.values import Value
 from spectrace.engines.results import Trace
-from spectrace.report.display import Display, natural_sort_key
+from spectrace.report.display import Display
 
-MAX_SNIPPET = 100  # characters of an expression that are quoted
-Pairs = tuple[tuple[str, str], ...]
+MAX_SNIPPET_LENGTH = 100
+ARITHMETIC = ("add", "sub", "mul", "div", "mod", "neg", "union", "diff", "inter", "concat")
+
+Pair = tuple[str, str]  # the text of an expression, and that of its value
+Pairs = tuple[Pair, ...]
 
 
 @dataclass
 class Reason:
-    """Why `text` is true or false: the values in it, or its `parts` with the quantified variables
-    set to `bindings`.
-    """
+    """Why a condition has its truth value. It has either `values` or `parts`."""
 
     text: str
+    """The source text of the condition, or the name of the property."""
     truth: bool
     line: int | None = None
     values: Pairs = ()
-    bindings: list[tuple[str, str]] = field(default_factory=list)
+    """The values of its operands."""
+    bindings: list[Pair] = field(default_factory=list)
+    """The values of the quantified variables for which the `parts` hold."""
     parts: list[Reason] = field(default_factory=list)
+    """The subconditions that decide it."""
+
+    @property
+    def claim(self) -> str:
+        """`x > 0` is false"""
+        return f"`{self.text}` is {'true' if self.truth else 'false'}"
 
     def leaves(self) -> Iterator[Reason]:
-        """The parts without parts of their own."""
+        """Yields the innermost parts, or the reason itself if it has none."""
         if not self.parts:
             yield self
         for part in self.parts:
             yield from part.leaves()
 
+    def leaf_values(self) -> Pairs:
+        """The bindings and values of this reason and of its leaves, each text once."""
+        values: dict[str, str] = {}
+        for reason in (self, *self.leaves()):
+            values.update([*reason.bindings, *reason.values])
+        return tuple(values.items())
+
+
+def format_pairs(pairs: Iterable[Pair]) -> str:
+    """`x = 1, y = 2`"""
+    return ", ".join(f"{text} = {value}" for text, value in pairs)
+
 
 def snippet(source: Source, span: Span | None) -> str:
-    """The source text of a span, on one line."""
+    """The source text of a span, on one line and without comments."""
     if span is None:
         return ""
     lines = [source.line(n) for n in range(span.line, span.end_line + 1)]
     lines[-1] = lines[-1][: span.end_column - 1]
     lines[0] = lines[0][span.column - 1 :]
-    text = " ".join(" ".join(line.split("#", 1)[0] for line in lines).split())
-    return text if len(text) <= MAX_SNIPPET else text[: MAX_SNIPPET - 2] + " …"
+    text = " ".join(word for line in lines for word in line.partition("#")[0].split())
+    return text if len(text) <= MAX_SNIPPET_LENGTH else text[: MAX_SNIPPET_LENGTH - 2] + " …"
 
 
 @dataclass(frozen=True)
 class EvaluationContext:
-    """The context of a condition: the values of names, the state, and the (name, value) pairs that
-    were already shown.
-
-    `whole`: calls and quantifiers are quoted as a whole.  `inside`: this is the inside of one that
-    is, so its bound names mean nothing to the reader.
-    """
+    """What is known at a part of the condition that is being explained."""
 
     env: Env
     world: EvaluationScope
-    shown: frozenset[tuple[str, str]] = frozenset()
-    whole: bool = False
-    inside: bool = False
+    shown: frozenset[Pair] = frozenset()
+    """The bindings that an enclosing reason already shows."""
+    opaque: bool = False
+    """Whether calls and quantifiers are quoted as a whole instead of being taken apart."""
+    hide_bound_names: bool = False
+    """Set inside such a call or quantifier, whose bound names the reader does not see."""
 
-    def value(self, e: ir.Expr) -> Value:
+    def evaluate(self, e: ir.Expr) -> Value:
         return evaluate(e, self.env, self.world)
 
-    def with_name(self, name: str, value: Value) -> EvaluationContext:
+    def bind(self, name: str, value: Value) -> EvaluationContext:
         return replace(self, env={**self.env, name: value})
-
-    def with_shown(self, pair: tuple[str, str]) -> EvaluationContext:
-        return replace(self, shown=self.shown | {pair})
 
 
 class Explainer:
@@ -93,272 +111,279 @@ class Explainer:
         self.display = Display(instance)
 
     def property(self, name: str, trace: Trace) -> Reason | None:
-        """Why a property is false at the end of a behaviour; None for a `reachable` property, which
-        no single state refutes.
+        """Why a property is false at the end of a trace.
+
+        Returns None for a `reachable` property, which no single state refutes.
         """
         prop = next((p for p in self.instance.properties if p.name == name), None)
         if prop is None or prop.kind == "reachable":
             return None
-        states = [trace.initial, *(s.state for s in trace.steps)]
-        before = (
-            EvaluationScope(self.instance, states[-2], states[-1]) if prop.kind == "step" else None
-        )
-        reason = Reason(name, False, prop.span.line if prop.span else None)
-        self.why(
-            prop.expr,
-            EvaluationContext({}, before or EvaluationScope(self.instance, states[-1])),
-            False,
-            reason,
-        )
+        states = trace.states
+        if prop.kind == "step":
+            world = EvaluationScope(self.instance, states[-2], states[-1])
+        else:
+            world = EvaluationScope(self.instance, states[-1])
+        reason = Reason(name, False, _line_of(prop))
+        self._add_parts(reason, prop.expr, False, EvaluationContext({}, world))
         return reason
 
     def condition(self, e: ir.Expr, env: Env, world: EvaluationScope) -> Reason:
-        """Why a condition is false.  Its leaves and their values can be listed side by side: no
-        text
-        stands for two things, as a parameter would in two calls of its definition.
+        """Why a condition is false, in a form whose leaves can be listed side by side.
+
+        No text in the leaves stands for two things, as a parameter would in two calls of its
+        definition. Where that would happen, calls and quantifiers are not taken apart.
         """
         reason = Reason(snippet(self.source, e.span), False)
-        self.why(e, EvaluationContext(env, world), False, reason)
+        self._add_parts(reason, e, False, EvaluationContext(env, world))
         outer = [(ir.base_name(name), self.display.value(value)) for name, value in env.items()]
-        if _is_ambiguous(reason, outer) or _mentions(reason, _rebound(e, env)):
+        if _is_ambiguous(reason, outer) or _mentions(reason, _shadowed_names(e, env)):
             reason = Reason(reason.text, False)
-            self.why(e, EvaluationContext(env, world, whole=True), False, reason)
+            self._add_parts(reason, e, False, EvaluationContext(env, world, opaque=True))
         return reason
 
-    def why(self, e: ir.Expr, scene: EvaluationContext, truth: bool, out: Reason) -> None:
-        """Adds the parts that give `e` the value `truth`."""
+    # ── taking a condition apart ──
+
+    def _add_parts(
+        self, reason: Reason, e: ir.Expr, truth: bool, context: EvaluationContext
+    ) -> None:
+        """Adds to `reason` the parts that give `e` the value `truth`."""
         match e:
-            case ir.Let() | ir.Quant() if scene.whole and e.span:
-                out.parts.append(self._whole(e, scene, truth))
+            case ir.Let() | ir.Quant() if context.opaque and e.span:
+                reason.parts.append(self._explain_opaque(e, truth, context))
             case ir.Let() if e.span:
-                self._definition(e, scene, truth, out)
+                reason.parts.append(self._explain_call(e, truth, context))
             case ir.Let():
-                self.why(e.body, scene.with_name(e.name, scene.value(e.value)), truth, out)
+                inner = context.bind(e.name, context.evaluate(e.value))
+                self._add_parts(reason, e.body, truth, inner)
             case ir.Fit():
-                self.why(e.value, scene, truth, out)
-            case ir.Apply(op="not") if e.args[0].span != e.span:  # otherwise `x not in S`
-                self.why(e.args[0], scene, not truth, out)
-            # see core/instantiate/cuts.py
+                self._add_parts(reason, e.value, truth, context)
+            case ir.Apply(op="not") if e.args[0].span != e.span:  # otherwise it is `x not in S`
+                self._add_parts(reason, e.args[0], not truth, context)
             case ir.If() if e.span is None and any(map(describes_cut, reads(e.cond))):
-                self.why(e.then if scene.value(e.cond) else e.orelse, scene, truth, out)
+                # The binder has added this test of the instance's bound.
+                branch = e.then if context.evaluate(e.cond) else e.orelse
+                self._add_parts(reason, branch, truth, context)
             case ir.If() if not _is_membership(e):
-                for part, value in _deciding(e, bool(scene.value(e.cond)), truth):
-                    self.why(part, scene, value, out)
+                for part, part_truth in _deciding_parts(e, bool(context.evaluate(e.cond)), truth):
+                    self._add_parts(reason, part, part_truth, context)
             case ir.Quant() if truth == (e.kind == "exists"):
-                self._element(e, scene, truth, out)
+                self._add_witness(reason, e, truth, context)
             case _:
-                out.parts.append(self._leaf(e, scene, truth))
+                reason.parts.append(self._explain_leaf(e, truth, context))
 
-    def _definition(self, e: ir.Let, scene: EvaluationContext, truth: bool, out: Reason) -> None:
-        """An inlined definition: nested Lets, one for each argument, with the span of the call."""
-        inner = Reason(snippet(self.source, e.span), truth, e.span.line if e.span else None)
-        body: ir.Expr = e
-        env = dict(scene.env)
-        while isinstance(body, ir.Let) and body.span == e.span:
-            env[body.name] = evaluate(body.value, env, scene.world)
-            body = body.body
-        self.why(body, replace(scene, env=env), truth, inner)
-        out.parts.append(inner)
-
-    def _element(self, e: ir.Quant, scene: EvaluationContext, truth: bool, out: Reason) -> None:
+    def _add_witness(
+        self, reason: Reason, e: ir.Quant, truth: bool, context: EvaluationContext
+    ) -> None:
         """Explains a quantifier by its first witness or counterexample."""
-        elements = sorted(
-            scene.value(e.domain), key=lambda x: natural_sort_key(self.display.value(x))
+        elements = self.display.sort(context.evaluate(e.domain))
+        witness = next(
+            x for x in elements if bool(context.bind(e.name, x).evaluate(e.body)) == truth
         )
-        found = next(x for x in elements if bool(scene.with_name(e.name, x).value(e.body)) == truth)
-        pair = ir.base_name(e.name), self.display.value(found, getattr(e.domain.type, "elem", None))
-        out.bindings.append(pair)
-        self.why(e.body, scene.with_name(e.name, found).with_shown(pair), truth, out)
+        element_type = getattr(e.domain.type, "elem", None)
+        binding = (ir.base_name(e.name), self.display.value(witness, element_type))
+        reason.bindings.append(binding)
+        inner = replace(context.bind(e.name, witness), shown=context.shown | {binding})
+        self._add_parts(reason, e.body, truth, inner)
 
-    def _whole(self, e: ir.Expr, scene: EvaluationContext, truth: bool) -> Reason:
-        """A call or a quantifier as one leaf, with its free names and the state that decides it."""
+    def _explain_call(self, call: ir.Let, truth: bool, context: EvaluationContext) -> Reason:
+        """Explains an inlined call: a `Let` for each argument, all with the span of the call."""
+        body: ir.Expr = call
+        while isinstance(body, ir.Let) and body.span == call.span:
+            context = context.bind(body.name, context.evaluate(body.value))
+            body = body.body
+        reason = Reason(snippet(self.source, call.span), truth, _line_of(call))
+        self._add_parts(reason, body, truth, context)
+        return reason
+
+    def _explain_opaque(self, e: ir.Expr, truth: bool, context: EvaluationContext) -> Reason:
+        """Explains a call or a quantifier as one leaf: by its free names and the deciding state."""
         inner = Reason("", truth)
-        self.why(e, replace(scene, whole=False, inside=True), truth, inner)
-        names = (x for x in _names(e, free_names(e)) if x.name != "self")
-        values = [pair for x in names for pair in self.value(x, scene.env, scene.world)]
-        values += [pair for leaf in inner.leaves() for pair in leaf.values]
-        return Reason(
-            self._quote(e), truth, e.span.line if e.span else None, tuple(dict.fromkeys(values))
-        )
+        self._add_parts(inner, e, truth, replace(context, opaque=False, hide_bound_names=True))
+        values: list[Pair] = []
+        for local in _free_locals(e):
+            if local.name != "self":
+                values += self.value(local, context.env, context.world)
+        for leaf in inner.leaves():
+            values += leaf.values
+        return Reason(self._quote(e), truth, _line_of(e), tuple(dict.fromkeys(values)))
 
-    def _leaf(self, e: ir.Expr, scene: EvaluationContext, truth: bool) -> Reason:
-        pairs = (
-            self._state_values(e, scene) if scene.inside else self.values(e, scene.env, scene.world)
-        )
-        values = tuple(pair for pair in pairs if pair not in scene.shown)
-        return Reason(self._quote(e), truth, e.span.line if e.span else None, values)
+    def _explain_leaf(self, e: ir.Expr, truth: bool, context: EvaluationContext) -> Reason:
+        pairs: Iterable[Pair]
+        if context.hide_bound_names:
+            pairs = self._values_without_bound_names(e, context)
+        else:
+            pairs = self.values(e, context.env, context.world)
+        values = tuple(pair for pair in pairs if pair not in context.shown)
+        return Reason(self._quote(e), truth, _line_of(e), values)
 
-    def _state_values(self, e: ir.Expr, scene: EvaluationContext) -> Iterable[tuple[str, str]]:
-        """The values of those operands that can be written without bound names."""
+    # ── values ──
+
+    def values(self, node: Any, env: Env, world: EvaluationScope) -> Pairs:
+        """The operands of a node with their values, except literals."""
+        values = dict(pair for e in operands(node) for pair in self.value(e, env, world))
+        return tuple(values.items())
+
+    def value(self, e: ir.Expr, env: Env, world: EvaluationScope) -> Iterator[Pair]:
+        """Yields an expression with its value, unless it is a literal or has no value."""
+        text = ir.base_name(e.name) if isinstance(e, ir.Local) else self._quote(e)
+        try:
+            value = evaluate(e, env, world)
+        except (EvaluationError, KeyError):
+            return
+        value_text = self.display.value(value, e.type)
+        is_same_set = isinstance(value, frozenset) and _tokens(text) == _tokens(value_text)
+        if text and text != value_text and not is_same_set:
+            yield text, value_text
+
+    def place(self, e: ir.Expr, env: Env, world: EvaluationScope) -> Iterator[Pair]:
+        """If `e` reads a variable or an entry of one, yields that location with its value."""
+        root = e
+        keys = ""
+        while isinstance(root, ir.Apply) and root.op == "index":
+            root, key = root.args
+            keys = f"[{self.display.value(evaluate(key, env, world), key.type)}]{keys}"
+        if isinstance(root, ir.Read):
+            yield root.var + keys, self.display.value(evaluate(e, env, world), e.type)
+
+    def _values_without_bound_names(self, e: ir.Expr, context: EvaluationContext) -> Iterator[Pair]:
+        """The operands of `e`, with `log[N1]` in place of `log[n]`."""
         for operand in operands(e):
-            for x in leaf_operands(operand) or [operand]:
-                if free_names(x) - {""}:
-                    yield from self.place(x, scene.env, scene.world)
+            for leaf in leaf_operands(operand) or [operand]:
+                if free_names(leaf) - {""}:
+                    yield from self.place(leaf, context.env, context.world)
                 else:
-                    yield from self.value(x, scene.env, scene.world)
+                    yield from self.value(leaf, context.env, context.world)
 
     def _quote(self, e: ir.Expr) -> str:
-        """The text of an expression, with a prime if it stands inside of something that has one."""
+        """The source text of an expression, with a prime if an enclosing expression has one."""
         text = snippet(self.source, e.span)
         if not text or "'" in text or text.endswith("…") or not _is_primed(e):
             return text
         return f"{text}'" if text.isidentifier() else f"({text})'"
 
-    def place(self, e: ir.Expr, env: Env, world: EvaluationScope) -> Iterator[tuple[str, str]]:
-        """A variable, or a cell of one, and its value."""
-        root = e
-        keys = list[str]()
-        while isinstance(root, ir.Apply) and root.op == "index":
-            keys.insert(
-                0, f"[{self.display.value(evaluate(root.args[1], env, world), root.args[1].type)}]"
-            )
-            root = root.args[0]
-        if isinstance(root, ir.Read):
-            yield root.var + "".join(keys), self.display.value(evaluate(e, env, world), e.type)
 
-    def values(self, node: Any, env: Env, world: EvaluationScope) -> Pairs:
-        """The operands of a node as (text, value), without those whose text is already the
-        value.
-        """
-        return tuple(
-            dict(pair for e in operands(node) for pair in self.value(e, env, world)).items()
-        )
-
-    def value(self, e: ir.Expr, env: Env, world: EvaluationScope) -> Iterator[tuple[str, str]]:
-        """An expression and its value, unless the text is already the value."""
-        text = ir.base_name(e.name) if isinstance(e, ir.Local) else self._quote(e)
-        try:
-            found = evaluate(e, env, world)
-        except (EvaluationError, KeyError):
-            return
-        value = self.display.value(found, e.type)
-        if (
-            text
-            and text != value
-            and not (isinstance(found, frozenset) and _words(text) == _words(value))
-        ):
-            yield text, value
+def _line_of(node: ir.Node) -> int | None:
+    return node.span.line if node.span else None
 
 
-def _is_ambiguous(reason: Reason, outer: list[tuple[str, str]]) -> bool:
-    """Does a text stand for two things among the parts of a reason, or for something else than
-    among the names and values `outer` around it?"""
+# ── names that would be ambiguous ──
+
+
+def _is_ambiguous(reason: Reason, outer: list[Pair]) -> bool:
+    """Whether a text stands for two things within a reason and the `outer` names around it."""
     texts = [leaf.text for leaf in reason.leaves()]
     if len(set(texts)) < len(texts):
         return True
-    known = dict(outer)
-    todo = [reason]
-    while todo:
-        part = todo.pop()
-        todo += part.parts
+    value_of = dict(outer)
+    stack = [reason]
+    while stack:
+        part = stack.pop()
+        stack += part.parts
         for text, value in (*part.bindings, *part.values):
-            if known.setdefault(text, value) != value:
+            if value_of.setdefault(text, value) != value:
                 return True
     return False
 
 
-def _rebound(e: ir.Expr, env: Env) -> set[str]:
-    """The names of `env` that a call in `e` has as parameters for other values."""
+def _shadowed_names(e: ir.Expr, env: Env) -> set[str]:
+    """The names of `env` that a call in `e` uses as parameters for other values."""
     outer = {ir.base_name(name) for name in env}
-    names: set[str] = set()
-    todo = [e]
-    while todo:
-        x = todo.pop()
-        todo += parts(x)
-        if isinstance(x, ir.Let) and (name := ir.base_name(x.name)) in outer:
-            given = _without_fit(x.value)
-            if not isinstance(given, ir.Local) or ir.base_name(given.name) != name:
-                names.add(name)
-    return names
+    shadowed = set()
+    stack = [e]
+    while stack:
+        node = stack.pop()
+        stack += parts(node)
+        if isinstance(node, ir.Let) and (name := ir.base_name(node.name)) in outer:
+            argument = _strip_fit(node.value)
+            if not isinstance(argument, ir.Local) or ir.base_name(argument.name) != name:
+                shadowed.add(name)
+    return shadowed
 
 
 def _mentions(reason: Reason, names: set[str]) -> bool:
-    return any(names.intersection(_words(leaf.text)) for leaf in reason.leaves())
+    return any(names.intersection(_tokens(leaf.text)) for leaf in reason.leaves())
+
+
+def _tokens(text: str) -> list[str]:
+    """The tokens of a text, sorted so that the order of a set's elements does not matter."""
+    return sorted(re.findall(r"\w+|[^\w\s]", text))
+
+
+# ── the structure of expressions ──
+
+
+def _deciding_parts(e: ir.If, cond: bool, truth: bool) -> list[tuple[ir.Expr, bool]]:
+    """The parts that give `e` the value `truth`, with their values. `cond` is that of `e.cond`.
+
+    The IR writes `and`, `or` and `implies` as conditionals with a constant branch.
+    """
+    branch = e.then if cond else e.orelse
+    if e.orelse == FALSE:  # and
+        if not truth:
+            return [(e.then if cond else e.cond, False)]
+    elif e.then == TRUE:  # or
+        if truth:
+            return [(e.cond if cond else e.orelse, True)]
+    elif e.orelse == TRUE and not cond:  # implies
+        return [(e.cond, False)]
+    return [(e.cond, cond), (branch, truth)]
+
+
+def _is_membership(e: ir.Expr) -> bool:
+    """Whether this is `x in S`, in the form it has if x may be outside the element type."""
+    return isinstance(e, ir.If) and isinstance(e.cond, ir.Apply) and e.cond.op == "fits"
 
 
 def _is_primed(e: ir.Expr) -> bool:
     return getattr(e, "primed", False) or any(map(_is_primed, parts(e)))
 
 
-def _words(text: str) -> list[str]:
-    """The tokens of a set's text, sorted so that the order of elements does not matter."""
-    return sorted(re.findall(r"\w+|[^\w\s]", text))
-
-
-def _deciding(e: ir.If, cond: bool, truth: bool) -> list[tuple[ir.Expr, bool]]:
-    """The parts of a conjunction, disjunction, implication or conditional that give it the value
-    `truth`.
-    """
-    if e.orelse == FALSE:  # and
-        both = [(e.cond, True), (e.then, True)]
-        return both if truth else [(e.then, False)] if cond else [(e.cond, False)]
-    if e.then == TRUE:  # or
-        neither = [(e.cond, False), (e.orelse, False)]
-        return neither if not truth else [(e.cond, True)] if cond else [(e.orelse, True)]
-    if e.orelse == TRUE:  # implies
-        return [(e.cond, True), (e.then, truth)] if cond else [(e.cond, False)]
-    return [(e.cond, cond), (e.then if cond else e.orelse, truth)]
-
-
-def _is_membership(e: ir.Expr) -> bool:
-    """Is this `x in S`, in the form it has if x may be outside the type of the elements?"""
-    return isinstance(e, ir.If) and isinstance(e.cond, ir.Apply) and e.cond.op == "fits"
-
-
 def operands(node: Any) -> list[ir.Expr]:
-    """The parts of a condition or of a faulting operation whose values explain it."""
+    """The subexpressions whose values explain a condition or an evaluation error."""
     match node:
         case ir.If() if _is_membership(node):
             return operands(node.then)
         case ir.Apply(op="not"):
             return operands(node.args[0])
         case ir.Apply():
-            return [_without_fit(a) for a in node.args]
+            return [_strip_fit(e) for e in node.args]
         case ir.Fit():
-            return [_without_fit(node.value)]
+            return [_strip_fit(node.value)]
         case ir.Sent():
-            return [_without_fit(a) for a in (*node.args, node.to, node.sender) if a is not None]
+            return [_strip_fit(e) for e in (*node.args, node.to, node.sender) if e is not None]
         case ir.Assign():
-            return [x for x in node.path if isinstance(x, ir.Expr)]
+            return [key for key in node.path if isinstance(key, ir.Expr)]
         case ir.Quant() | ir.SetOf() | ir.Fold():
-            return list(_names(node, free_names(node)))
+            return list(_free_locals(node))
     return []
-
-
-def _names(e: Any, wanted: frozenset[str]) -> Iterator[ir.Local]:
-    """The free names of an expression, each once."""
-    found: dict[str, ir.Local] = {}
-    stack = [e]
-    while stack:
-        x = stack.pop(0)
-        if isinstance(x, ir.Local) and x.name in wanted:
-            found.setdefault(x.name, x)
-        elif isinstance(x, ir.Expr):
-            stack += [getattr(x, f) for f in x.__dataclass_fields__ if f not in ("span", "type")]
-        elif isinstance(x, tuple):
-            stack += x
-    yield from found.values()
 
 
 def leaf_operands(e: ir.Expr) -> list[ir.Expr]:
-    """The innermost operands of nested arithmetic, set or sequence operators; empty for any other
-    expression.
-    """
-    if isinstance(e, ir.Apply) and e.op in (
-        "add",
-        "sub",
-        "mul",
-        "div",
-        "mod",
-        "neg",
-        "union",
-        "diff",
-        "inter",
-        "concat",
-    ):
-        return [x for a in e.args for x in (leaf_operands(_without_fit(a)) or [_without_fit(a)])]
-    return []
+    """The innermost operands of nested ARITHMETIC operators; empty for any other expression."""
+    leaves: list[ir.Expr] = []
+    if isinstance(e, ir.Apply) and e.op in ARITHMETIC:
+        for operand in map(_strip_fit, e.args):
+            leaves += leaf_operands(operand) or [operand]
+    return leaves
 
 
-def _without_fit(e: ir.Expr) -> ir.Expr:
-    return _without_fit(e.value) if isinstance(e, ir.Fit) else e
+def _free_locals(e: ir.Expr) -> list[ir.Local]:
+    """One occurrence of each free name of an expression, the outermost first."""
+    names = free_names(e)
+    occurrences: dict[str, ir.Local] = {}
+    queue: deque[Any] = deque([e])
+    while queue:
+        node = queue.popleft()
+        if isinstance(node, ir.Local) and node.name in names:
+            occurrences.setdefault(node.name, node)
+        elif isinstance(node, ir.Expr):
+            fields = (name for name in node.__dataclass_fields__ if name not in ("span", "type"))
+            queue.extend(getattr(node, name) for name in fields)
+        elif isinstance(node, tuple):
+            queue.extend(node)
+    return list(occurrences.values())
+
+
+def _strip_fit(e: ir.Expr) -> ir.Expr:
+    """An expression without the range checks around it."""
+    return _strip_fit(e.value) if isinstance(e, ir.Fit) else e

@@ -1,4 +1,4 @@
-"""How the command line reports an exception: its text or JSON, and the exit code."""
+"""How the command line reports an exception: as text or JSON, and by its exit code."""
 
 from __future__ import annotations
 
@@ -9,25 +9,32 @@ from dataclasses import dataclass, field
 from textwrap import wrap
 from typing import Any
 
-from spectrace.base.command_result import CommandResult, shorten_lines
+from spectrace.base.command_result import CommandResult, fit_to_page
 from spectrace.base.errors import BindError, Diagnostic, Error, SpecErrors
 from spectrace.base.exits import Exit, system_error
 
-BRIEF_MISTAKES = 10  # the most mistakes that a brief answer lists
-LIMIT_KINDS = ("time", "memory")  # these kinds have the verdict `unknown`
+MAX_BRIEF_DIAGNOSTICS = 10  # in the JSON of `--brief`
+LIMIT_KINDS = ("time", "memory")  # these failures have the verdict `unknown`
+MIN_WRAP_COLUMNS = 40
+QUOTED_SOURCE = re.compile(r" *\d* \|")  # a line of a spec, or the carets below it
 
 
 @dataclass
 class CommandFailure(CommandResult):
-    """Why a command has no answer.  `marked` is the line of the spec with carets below it."""
+    """Why a command has no result."""
 
     code: int
+    """The exit code."""
     kind: str
+    """The kind of error, as the JSON names it."""
     message: str
     hint: str | None = None
     place: str | None = None
+    """The location of the error, as `file:line`."""
     marked: str = ""
+    """The source line at that location, with carets below it."""
     diagnostics: list[Diagnostic] = field(default_factory=list)
+    """The errors in a spec. If there are any, `message` is their summary."""
 
     @property
     def exit(self) -> int:
@@ -37,41 +44,40 @@ class CommandFailure(CommandResult):
     def verdict(self) -> str:  # type: ignore[override]
         return "unknown" if self.kind in LIMIT_KINDS else "error"
 
+    def text(self) -> str:
+        """The text for stderr."""
+        if self.diagnostics:
+            return "\n\n".join([*(d.render() for d in self.diagnostics), self.message]) + "\n"
+        hint = f"  hint: {self.hint}\n" if self.hint else ""
+        return f"{self.verdict}: {self.message}\n{self.marked}{hint}"
+
     def lines(self) -> list[str]:
         return self.text().splitlines()
 
+    def brief(self) -> list[str]:
+        """One line for each diagnostic, without quotes from the source."""
+        if not self.diagnostics:
+            return fit_to_page(self.lines())
+        lines = [
+            f"{d.source.name}:{d.span.line}:{d.span.column}: {d.message}" for d in self.diagnostics
+        ]
+        return fit_to_page([*lines, self.message])
+
     def data(self, brief: bool = False) -> dict[str, Any]:
-        """The object that `--json` prints.  brief: only the first mistakes."""
-        d = {
+        """The object that `--json` prints; with `brief`, only the first diagnostics."""
+        diagnostics = self.diagnostics[:MAX_BRIEF_DIAGNOSTICS] if brief else self.diagnostics
+        data: dict[str, Any] = {}
+        if self.kind in LIMIT_KINDS:
+            data = {"verdict": "unknown", "stopped_by": self.kind, "exhaustive": False}
+        data["error"] = {
             "kind": self.kind,
             "exit": self.exit,
             "message": self.message,
             "hint": self.hint,
             "place": self.place,
+            "diagnostics": _diagnostics_data(diagnostics),
         }
-        verdict = (
-            {"verdict": "unknown", "stopped_by": self.kind, "exhaustive": False}
-            if self.kind in LIMIT_KINDS
-            else {}
-        )
-        return {
-            **verdict,
-            "error": {
-                **d,
-                "diagnostics": _diagnostics(
-                    self.diagnostics[:BRIEF_MISTAKES] if brief else self.diagnostics
-                ),
-            },
-        }
-
-    def brief(self) -> list[str]:
-        """One line for each of the first mistakes."""
-        located = [
-            f"{d.source.name}:{d.span.line}:{d.span.column}: {d.message}" for d in self.diagnostics
-        ]
-        return shorten_lines(
-            [*located, *self.text().splitlines()[-1:]] if located else self.lines()
-        )
+        return data
 
     def draw(self, form: str = "html") -> str:
         from spectrace.report.diagrams.diagram import Diagram
@@ -79,98 +85,88 @@ class CommandFailure(CommandResult):
 
         return render_diagram(Diagram(self.message, self.verdict), form)
 
-    def text(self) -> str:
-        """The text for stderr."""
-        if self.diagnostics:
-            return "\n\n".join([*(d.render() for d in self.diagnostics), self.message]) + "\n"
-        return f"{self.verdict}: {self.message}\n{self.marked}" + (
-            f"  hint: {self.hint}\n" if self.hint else ""
-        )
-
 
 def wrap_for_terminal(text: str, columns: int) -> str:
-    """Wraps a text for a terminal of this width.
-
-    Quoted lines of specs and the carets below them are not wrapped.
-    """
+    """Wraps a text to the width of a terminal, except for quoted source lines."""
     lines = []
     for line in text.split("\n"):
+        if len(line) < columns or columns < MIN_WRAP_COLUMNS or QUOTED_SOURCE.match(line):
+            lines.append(line)
+            continue
         indent = " " * (len(line) - len(line.lstrip()) + 4)
-        short = len(line) < columns or re.match(r" *\d* \|", line) or columns < 40
-        lines += (
-            [line]
-            if short
-            else wrap(
-                line,
-                columns - 1,
-                subsequent_indent=indent,
-                break_long_words=False,
-                break_on_hyphens=False,
-            )
+        lines += wrap(
+            line,
+            columns - 1,
+            subsequent_indent=indent,
+            break_long_words=False,
+            break_on_hyphens=False,
         )
     return "\n".join(lines)
 
 
-def failure_from(why: BaseException) -> CommandFailure:
-    """The Failure that reports an exception."""
-    match why:
+def failure_from(error: BaseException) -> CommandFailure:
+    """Converts any exception to the failure that reports it."""
+    match error:
         case Error():
-            return _error(why)
+            return _from_error(error)
         case KeyboardInterrupt():
             return CommandFailure(Exit.INTERRUPTED, "interrupted", "interrupted")
-        # raised while ctypes converted an argument
-        case ArgumentError() if "KeyboardInterrupt" in str(why):
+        case ArgumentError() if "KeyboardInterrupt" in str(error):
+            # ctypes keeps only the text of an exception raised while it converts an argument.
             return CommandFailure(Exit.INTERRUPTED, "interrupted", "interrupted")
         case MemoryError():
-            return CommandFailure(
-                Exit.UNKNOWN, "memory", "out of memory", "--max-memory ends a check before that"
-            )
+            hint = "--max-memory stops a check before that happens"
+            return CommandFailure(Exit.UNKNOWN, "memory", "out of memory", hint)
         case OSError():
-            return _error(system_error(why))
-    return _bug(why)
+            return _from_error(system_error(error))
+    return _from_bug(error)
 
 
-def _error(why: Error) -> CommandFailure:
-    marked = ""
-    if isinstance(why, BindError) and why.source and why.span:
+def _from_error(error: Error) -> CommandFailure:
+    failure = CommandFailure(error.exit, error.kind, error.text, error.hint, error.place)
+    if isinstance(error, BindError) and error.source and error.span:
         from spectrace.report.text import format_source_span
 
-        marked = "".join(f"{line.plain}\n" for line in format_source_span(why.source, why.span))
-    diagnostics = why.diagnostics if isinstance(why, SpecErrors) else []
-    return CommandFailure(why.exit, why.kind, why.text, why.hint, why.place, marked, diagnostics)
+        quote = format_source_span(error.source, error.span)
+        failure.marked = "".join(f"{line.plain}\n" for line in quote)
+    if isinstance(error, SpecErrors):
+        failure.diagnostics = error.diagnostics
+    return failure
 
 
-def _bug(why: BaseException) -> CommandFailure:
+def _from_bug(error: BaseException) -> CommandFailure:
     if os.environ.get("SPECTRACE_DEBUG"):
         import traceback
 
-        traceback.print_exception(why)
-    text = f"a bug in spectrace: {type(why).__name__}: {why}".split("\n")[0]
-    # by name, as its module is slow to import
-    if any(base.__name__ == "Disagreement" for base in type(why).__mro__):
-        return CommandFailure(
-            Exit.DISAGREE, "disagreement", text, "please report it, with the spec and the command"
-        )
-    return CommandFailure(
-        Exit.BUG,
-        "internal",
-        text,
-        "please report it, with the spec; SPECTRACE_DEBUG=1 shows where it happened",
-    )
+        traceback.print_exception(error)
+    message = f"a bug in spectrace: {type(error).__name__}: {error}".split("\n")[0]
+    # The class is recognised by its name, because its module is slow to import.
+    if any(base.__name__ == "Disagreement" for base in type(error).__mro__):
+        hint = "please report it, with the spec and the command"
+        return CommandFailure(Exit.DISAGREE, "disagreement", message, hint)
+    hint = "please report it, with the spec; SPECTRACE_DEBUG=1 shows where it happened"
+    return CommandFailure(Exit.BUG, "internal", message, hint)
 
 
-def _diagnostics(found: list[Diagnostic]) -> list[dict[str, Any]]:
-    """The diagnostics as data; `fix` is the replacement text that corrects one, if there is any."""
-    if not found:
+def _diagnostics_data(diagnostics: list[Diagnostic]) -> list[dict[str, Any]]:
+    """Diagnostics as JSON. `fix` is the replacement text that corrects one, if there is any."""
+    if not diagnostics:
         return []
-    from spectrace.language.fixes import suggest_fixes  # imported late: other errors do not need it
+    from spectrace.language.fixes import suggest_fixes  # other errors do not need the parser
 
     return [
-        {**_diagnostic(d), "fix": text} for d, text in zip(found, suggest_fixes(found), strict=True)
+        {
+            "file": diagnostic.source.name,
+            "line": diagnostic.span.line,
+            "column": diagnostic.span.column,
+            "end_line": diagnostic.span.end_line,
+            "end_column": diagnostic.span.end_column,
+            "code": diagnostic.code,
+            "severity": diagnostic.severity,
+            "message": diagnostic.message,
+            "expected": diagnostic.expected,
+            "hint": diagnostic.hint,
+            "fix": fix,
+        }
+        for diagnostic, fix in zip(diagnostics, suggest_fixes(diagnostics), strict=True)
     ]
-
-
-def _diagnostic(d: Diagnostic) -> dict[str, Any]:
-    span = {n: getattr(d.span, n) for n in ("line", "column", "end_line", "end_column")}
-    fields = {n: getattr(d, n) for n in ("code", "severity", "message", "expected", "hint")}
-    return {"file": d.source.name, **span, **fields}

@@ -1,9 +1,8 @@
 """The state graph of a small instance: a node for each state, an edge for each step.
 
-The first node shows its whole state, the others their differences from it; nodes also show the
-messages in the network.  States and steps that violate a property and deadlocks are marked, and so
-is a shortest path to one.  With more than MAX_DRAWN states, those that agree in all that the
-properties read are one node.  With more than MAX_STATES, the graph is refused.
+The first node shows its whole state, and the others their differences from it. Violations and
+deadlocks are marked, and so is a shortest path to one. In a large graph, states are merged if they
+agree on all variables that the properties read.
 """
 
 from __future__ import annotations
@@ -38,293 +37,315 @@ from spectrace.sizing.exploring import reporting_unsupported
 from spectrace.sizing.widening import with_unlimited_capacities
 
 MAX_STATES = 20_000
-MAX_DRAWN = 200  # with more states, those that agree on what the properties read are merged
-COUNTED_FROM = 2_000  # at this many states, the native engine checks whether there are too many
-SECONDS = 10.0  # time limit for checking properties
+MAX_UNMERGED_STATES = 200
+NATIVE_COUNT_FROM = 2_000  # at this many states, the faster engine checks if there are too many
+CHECK_SECONDS = 10.0  # the time limit for checking the properties
 RED = ", color=red, fontcolor=red"
 
-
-class InstanceGraph:
-    """All states and steps of an instance.
-
-    Raises UsageError if there are more than `most` states, or at a spec fault.
-    """
-
-    def __init__(self, instance: Instance, most: int = MAX_STATES) -> None:
-        self.original = instance
-        self.most = most
-        self.instance = instance = with_unlimited_capacities(instance)
-        self.display = Display(instance)
-        self.states: dict[Key, State] = {}
-        self.ids: dict[Key, int] = {}
-        self.edges: dict[tuple[int, int], dict[str, None]] = {}
-        self.parents: dict[int, int] = {}
-        self.labels: dict[tuple[object, ...], str] = {}
-        self.stuck: list[int] = []
-        self.wrong: dict[tuple[int, ...], str] = {}  # state (n,) or step (a, b) → its violation
-        self.checked = False
-        try:
-            self._explore()
-            self._check()
-        except EvaluationError as fault:
-            hint = "`spectrace check` shows how it comes about"
-            raise UsageError(
-                f"{instance.model.place(fault.node)}: a spec fault: {fault.text}", hint
-            ) from None
-
-    def _explore(self) -> None:
-        frontier = [s for s in initial_states(self.instance) if self._add(s)]
-        self.initial, compiled = len(frontier), CompiledInstance(self.instance)
-        for state in frontier:
-            n = self.ids[state_key(state)]
-            stuck = True
-            for action in self.instance.actions:
-                for o in compiled.successors(action, state):
-                    if o.fault:
-                        raise o.fault
-                    assert o.state is not None
-                    stuck = False
-                    if self._add(o.state):
-                        frontier.append(o.state)
-                        if len(frontier) == COUNTED_FROM and self._has_more():
-                            raise self._too_many()
-                        self.parents[self.ids[state_key(o.state)]] = n
-                    if (to := self.ids.get(state_key(o.state))) is not None:
-                        self.edges.setdefault((n, to), {})[self._label(action, o, state)] = None
-            self.stuck += [n] if stuck else []
-
-    def _label(self, action: Transition, o: ActionOutcome, before: State) -> str:
-        """The label of a step.  Cached, since most steps occur in many states."""
-        if action.kind in ("loss", "duplication"):
-            return self.display.label(as_step(action, o), before)
-        cache_key = action.name, action.process, action.kind, o.choices, o.received, o.sent
-        if cache_key not in self.labels:
-            self.labels[cache_key] = self.display.label(as_step(action, o), before)
-        return self.labels[cache_key]
-
-    def _check(self) -> None:
-        """Checks all states and steps, within SECONDS."""
-        states = list(self.states.values())
-        with suppress(TimeLimitExceeded), enforce_deadline(time.perf_counter() + SECONDS):
-            for n, state in enumerate(states):
-                world = EvaluationScope(self.instance, state)
-                self._check_properties((n,), world, ("invariant", "lemma"))
-                if n in self.stuck and not evaluate(self.instance.terminal, {}, world):
-                    self.wrong.setdefault((n,), "deadlock")
-            for a, b in self.edges:
-                self._check_properties(
-                    (a, b), EvaluationScope(self.instance, states[a], states[b]), ("step",)
-                )
-            self.checked = True
-
-    def _check_properties(
-        self, place: tuple[int, ...], world: EvaluationScope, kinds: tuple[str, ...]
-    ) -> None:
-        broken = [
-            p.name
-            for p in self.instance.properties
-            if p.kind in kinds and not evaluate(p.expr, {}, world)
-        ]
-        if broken:
-            self.wrong[place] = f"breaks {', '.join(broken)}"
-
-    def _path_to_violation(self) -> set[tuple[int, ...]]:
-        """The steps of a shortest path to a violation."""
-        ways = []
-        for place in self.wrong:
-            way: set[tuple[int, ...]] = {place} if len(place) == 2 else set()
-            n = place[0]
-            while n in self.parents:
-                way.add((self.parents[n], n))
-                n = self.parents[n]
-            ways.append(way)
-        return min(ways, key=len) if ways else set()
-
-    def _add(self, state: State) -> bool:
-        """Adds a state.  True if it is new and within the bound."""
-        k = state_key(state)
-        if k in self.states or not is_within_bound(self.instance, state):
-            return False
-        if len(self.states) == self.most:
-            raise self._too_many()
-        self.ids[k] = len(self.states)
-        self.states[k] = state
-        return True
-
-    def _has_more(self) -> bool:
-        """Does the instance have more than `most` states?"""
-        bare = replace(
-            self.original, properties=(), temporal=(), refinements=(), scenarios=(), terminal=TRUE
-        )
-        with suppress(UnsupportedError), reporting_unsupported():
-            exploration = Exploration(bare, symmetry=False, deadlock=False)
-            try:
-                return exploration.run(Limits(max_states=self.most + 1)).distinct_states > self.most
-            finally:
-                exploration.close()
-        return False
-
-    def _too_many(self) -> UsageError:
-        name = f"{self.instance.model.name} · {self.instance.name}"
-        hint = "take a smaller instance (-i), or smaller sizes (-D)"
-        return UsageError(f"{name} has more than {self.most:,} states, too many to draw", hint)
-
-    def drawing(self, whole: bool = False) -> GraphDrawing:
-        """The graph as it is drawn.  whole: with every state, also if there are many."""
-        states = list(self.states.values())
-        path = self._path_to_violation()
-        merged = not whole and len(states) > MAX_DRAWN and bool(self._read)
-        group = self._groups(states) if merged else list(range(len(states)))
-        members: dict[int, list[int]] = {}
-        for n, g in enumerate(group):
-            members.setdefault(g, []).append(n)
-        nodes = []
-        for ids in members.values():
-            wrong = dict.fromkeys(self.wrong[n,] for n in ids if (n,) in self.wrong)
-            lines = self._lines_of(ids[0], states[0], states[ids[0]], merged)
-            nodes.append(GraphNode(lines, ids[0] < self.initial, ", ".join(wrong), len(ids)))
-        edges: dict[tuple[int, int], GraphEdge] = {}
-        for (a, b), labels in self.edges.items():
-            wrong_step = self.wrong.get((a, b), "")
-            if merged and group[a] == group[b] and not wrong_step:
-                continue  # it changes nothing that is shown
-            e = edges.setdefault((group[a], group[b]), GraphEdge(group[a], group[b]))
-            e.labels |= labels
-            e.wrong, e.marked = e.wrong or wrong_step, e.marked or (a, b) in path
-        name = f"{self.instance.model.name} · {self.instance.name}"
-        return GraphDrawing(
-            name, nodes, list(edges.values()), len(states) if merged else 0, self.checked
-        )
-
-    def _groups(self, states: list[State]) -> list[int]:
-        """For each state the number of its group: the states that agree in what the properties
-        read.
-        """
-        names = sorted(self._read)
-        numbers = dict[tuple[object, ...], int]()
-        return [numbers.setdefault(tuple(s[v] for v in names), len(numbers)) for s in states]
-
-    @cached_property
-    def _read(self) -> set[str]:
-        """The variables that the properties read, including those of the network."""
-        i = self.instance
-        asked = [p.expr for p in i.properties if p.kind != "lemma"]  # lemmas are only for proofs
-        for t in i.temporal:
-            asked += [
-                e for e in (t.first, t.then, *(domain for _, domain in t.binders)) if e is not None
-            ]
-        found = {v for e in asked for v in reads(e)}
-        return found | {i.messages[m].var for e in asked for m in _messages(e)}
-
-    def _lines_of(self, n: int, first: State, state: State, merged: bool) -> tuple[str, ...]:
-        """The lines of a node.  merged: only what the properties read."""
-        shown = [name for name in state if not merged or name in self._read]
-        changes = [
-            c
-            for c in self.display.changes(first, state)
-            if c.path.partition("[")[0].partition(".")[0] in shown
-        ]
-        lines = [f"{c.path} = {c.new}" for c in changes]
-        if n == 0:
-            lines = [
-                f"{name} = {value}"
-                for name, value in self.display.state({name: state[name] for name in shown})
-            ]
-        if merged:
-            kinds = [name for name, m in self.instance.messages.items() if m.var in shown]
-            return *lines, *(
-                [f"in the network: {self.display.network(state, kinds)}"] if kinds else []
-            )
-        before = dict(self.display.hidden(first))
-        return *lines, *(
-            f"{name}: {value}"
-            for name, value in self.display.hidden(state)
-            if value != before[name]
-        )
-
-
-def _messages(e: Expr) -> Iterator[str]:
-    """The kinds of messages that an expression asks for."""
-    if isinstance(e, Sent):
-        yield e.message
-    for p in parts(e):
-        yield from _messages(p)
+EdgeId = tuple[int, int]  # the numbers of the source and the target
 
 
 @dataclass(frozen=True)
 class GraphNode:
-    """A state, or `count` merged states.  wrong: the violation in it, if any."""
+    """A state, or several merged states."""
 
     lines: tuple[str, ...]
     initial: bool = False
     wrong: str = ""
+    """The violation in it, if any."""
     count: int = 1
+    """How many states it stands for."""
 
 
 @dataclass
 class GraphEdge:
-    """The steps from one node to another.  marked: on a shortest path to a violation."""
+    """All steps from one node to another."""
 
     source: int
     target: int
     labels: dict[str, None] = field(default_factory=dict)
     wrong: str = ""
+    """The violation by one of the steps, if any."""
     marked: bool = False
+    """Whether it is on the shortest path to a violation."""
+
+    @property
+    def is_highlighted(self) -> bool:
+        return self.marked or bool(self.wrong)
+
+    @property
+    def lines(self) -> list[str]:
+        """The labels of the steps, followed by the violation."""
+        return [*self.labels, self.wrong] if self.wrong else [*self.labels]
+
+
+def node_lines(node: GraphNode) -> list[str]:
+    """The text of a node: its values, its number of states, and its violation."""
+    lines = list(node.lines)
+    if node.count > 1:
+        lines.append(f"({node.count:,} states)")
+    if node.wrong:
+        lines.append(node.wrong)
+    return lines
 
 
 @dataclass(frozen=True)
 class GraphDrawing:
-    """Nodes and edges.
-
-    merged: the number of states if they were merged, else 0.  checked: checking the properties
-    finished.
-    """
+    """A state graph, ready to be rendered."""
 
     name: str
     nodes: list[GraphNode]
     edges: list[GraphEdge]
     merged: int = 0
+    """The number of states if some were merged, else 0."""
     checked: bool = True
+    """Whether the properties were checked everywhere."""
 
     @property
     def notes(self) -> list[str]:
         """Caveats to show with the graph."""
-        found = [] if self.nodes else ["there is no initial state, or none within the bound"]
+        notes = []
+        if not self.nodes:
+            notes.append("there is no initial state, or none within the bound")
         if self.merged:
-            found.append(
-                f"{self.merged:,} states; those that agree in what the properties read are one node"
+            notes.append(
+                f"{self.merged:,} states, merged where they agree on what the properties read"
             )
-        return (
-            found
-            if self.checked
-            else [*found, "not all properties were looked at: that takes too long"]
-        )
+        if not self.checked:
+            notes.append("checking the properties took too long, so violations may be unmarked")
+        return notes
 
     def dot(self) -> str:
-        """The graph in the language of Graphviz."""
+        """Renders the graph for Graphviz."""
         lines = [
-            f"digraph {_quoted(self.name.partition(' · ')[0])} {{",
+            f"digraph {_quote(self.name.partition(' · ')[0])} {{",
             "  node [shape=box, fontname=monospace];",
             "  edge [fontname=monospace];",
             *(f"  // {note}" for note in self.notes),
         ]
         for n, node in enumerate(self.nodes):
-            style = (", style=bold" if node.initial else "") + (RED if node.wrong else "")
-            lines.append(f"  s{n} [label={_quoted(chr(10).join(node_lines(node)))}{style}];")
-        for e in self.edges:
-            text = "\n".join([*e.labels, *([e.wrong] if e.wrong else [])])
-            lines.append(
-                f"  s{e.source} -> s{e.target} "
-                f"[label={_quoted(text)}{RED if e.wrong or e.marked else ''}];"
-            )
+            label = _quote("\n".join(node_lines(node)))
+            style = ", style=bold" if node.initial else ""
+            colour = RED if node.wrong else ""
+            lines.append(f"  s{n} [label={label}{style}{colour}];")
+        for edge in self.edges:
+            label = _quote("\n".join(edge.lines))
+            colour = RED if edge.is_highlighted else ""
+            lines.append(f"  s{edge.source} -> s{edge.target} [label={label}{colour}];")
         return "\n".join([*lines, "}"]) + "\n"
 
 
-def node_lines(node: GraphNode) -> list[str]:
-    """All lines of a node."""
-    several = [f"({node.count:,} states)"] if node.count > 1 else []
-    return [*node.lines, *several, *([node.wrong] if node.wrong else [])]
+class InstanceGraph:
+    """All states and steps of an instance. States are numbered in breadth-first order.
+
+    Raises UsageError if there are more than `max_states` states, and at an evaluation error.
+    """
+
+    def __init__(self, instance: Instance, max_states: int = MAX_STATES) -> None:
+        self.original = instance
+        self.instance = with_unlimited_capacities(instance)
+        self.name = f"{instance.model.name} · {instance.name}"
+        self.max_states = max_states
+        self.display = Display(self.instance)
+        self.states: dict[Key, State] = {}
+        self.numbers: dict[Key, int] = {}
+        self.initial_count = 0
+        self.edges: dict[EdgeId, dict[str, None]] = {}  # with the labels of their steps
+        self.parents: dict[int, int] = {}
+        self.without_successors: set[int] = set()
+        self.bad_states: dict[int, str] = {}  # with their violations
+        self.bad_edges: dict[EdgeId, str] = {}
+        self.checked = False
+        self._label_cache: dict[tuple[object, ...], str] = {}
+        try:
+            self._explore()
+            self._check_properties()
+        except EvaluationError as error:
+            message = f"{instance.model.place(error.node)}: a spec fault: {error.text}"
+            raise UsageError(message, "`spectrace check` shows a trace that leads to it") from None
+
+    # ── exploration ──
+
+    def _explore(self) -> None:
+        queue = [state for state in initial_states(self.instance) if self._add(state)]
+        self.initial_count = len(queue)
+        compiled = CompiledInstance(self.instance)
+        for source, state in enumerate(queue):
+            self.without_successors.add(source)
+            for action in self.instance.actions:
+                for outcome in compiled.successors(action, state):
+                    if outcome.fault:
+                        raise outcome.fault
+                    assert outcome.state is not None
+                    self.without_successors.discard(source)
+                    if self._add(outcome.state):
+                        self.parents[len(queue)] = source
+                        queue.append(outcome.state)
+                        if len(queue) == NATIVE_COUNT_FROM and self._has_too_many_states():
+                            raise self._size_error()
+                    target = self.numbers.get(state_key(outcome.state))
+                    if target is not None:
+                        labels = self.edges.setdefault((source, target), {})
+                        labels[self._label(action, outcome, state)] = None
+
+    def _add(self, state: State) -> bool:
+        """Adds a state if it is new and within the bound, and returns whether it was."""
+        key = state_key(state)
+        if key in self.states or not is_within_bound(self.instance, state):
+            return False
+        if len(self.states) == self.max_states:
+            raise self._size_error()
+        self.numbers[key] = len(self.states)
+        self.states[key] = state
+        return True
+
+    def _label(self, action: Transition, outcome: ActionOutcome, before: State) -> str:
+        """The label of a step. It is cached, since most steps occur in many states."""
+        if action.kind in ("loss", "duplication"):  # their labels depend on the state
+            return self.display.label(as_step(action, outcome), before)
+        step = (action.name, action.process, action.kind)
+        cache_key = (*step, outcome.choices, outcome.received, outcome.sent)
+        if cache_key not in self._label_cache:
+            self._label_cache[cache_key] = self.display.label(as_step(action, outcome), before)
+        return self._label_cache[cache_key]
+
+    def _has_too_many_states(self) -> bool:
+        """Counts the states with the native engine. False if that cannot run the instance."""
+        without_properties = replace(
+            self.original, properties=(), temporal=(), refinements=(), scenarios=(), terminal=TRUE
+        )
+        with suppress(UnsupportedError), reporting_unsupported():
+            exploration = Exploration(without_properties, symmetry=False, deadlock=False)
+            try:
+                result = exploration.run(Limits(max_states=self.max_states + 1))
+                return result.distinct_states > self.max_states
+            finally:
+                exploration.close()
+        return False
+
+    def _size_error(self) -> UsageError:
+        return UsageError(
+            f"{self.name} has more than {self.max_states:,} states, too many to draw",
+            "use a smaller instance (-i) or smaller sizes (-D)",
+        )
+
+    # ── violations ──
+
+    def _check_properties(self) -> None:
+        """Checks all states and edges, or as many as CHECK_SECONDS allow."""
+        instance = self.instance
+        states = list(self.states.values())
+        with suppress(TimeLimitExceeded), enforce_deadline(time.perf_counter() + CHECK_SECONDS):
+            for n, state in enumerate(states):
+                world = EvaluationScope(instance, state)
+                if violation := self._describe_violation(world, ("invariant", "lemma")):
+                    self.bad_states[n] = violation
+                if n in self.without_successors and not evaluate(instance.terminal, {}, world):
+                    self.bad_states.setdefault(n, "deadlock")
+            for source, target in self.edges:
+                world = EvaluationScope(instance, states[source], states[target])
+                if violation := self._describe_violation(world, ("step",)):
+                    self.bad_edges[source, target] = violation
+            self.checked = True
+
+    def _describe_violation(self, world: EvaluationScope, kinds: tuple[str, ...]) -> str:
+        properties = [p for p in self.instance.properties if p.kind in kinds]
+        violated = [p.name for p in properties if not evaluate(p.expr, {}, world)]
+        return f"violates {', '.join(violated)}" if violated else ""
+
+    def _shortest_path_to_violation(self) -> set[EdgeId]:
+        paths = [self._path_to(n) for n in self.bad_states]
+        paths += [self._path_to(edge[0]) | {edge} for edge in self.bad_edges]
+        return min(paths, key=len, default=set())
+
+    def _path_to(self, n: int) -> set[EdgeId]:
+        path = set()
+        while n in self.parents:
+            path.add((self.parents[n], n))
+            n = self.parents[n]
+        return path
+
+    # ── drawing ──
+
+    def drawing(self, whole: bool = False) -> GraphDrawing:
+        """The nodes and edges to draw. With `whole`, states are never merged."""
+        states = list(self.states.values())
+        merge = not whole and len(states) > MAX_UNMERGED_STATES and bool(self._observed_variables)
+        node_of = self._merge_states(states) if merge else list(range(len(states)))
+
+        members: dict[int, list[int]] = {}
+        for n, node in enumerate(node_of):
+            members.setdefault(node, []).append(n)
+        nodes = []
+        for group in members.values():
+            violations = dict.fromkeys(self.bad_states[n] for n in group if n in self.bad_states)
+            lines = self._describe_state(states[group[0]], states[0], merge)
+            is_initial = group[0] < self.initial_count
+            nodes.append(GraphNode(lines, is_initial, ", ".join(violations), len(group)))
+
+        path = self._shortest_path_to_violation()
+        edges: dict[EdgeId, GraphEdge] = {}
+        for step, labels in self.edges.items():
+            source, target = (node_of[n] for n in step)
+            violation = self.bad_edges.get(step, "")
+            if merge and source == target and not violation:
+                continue  # it changes nothing that is shown
+            edge = edges.setdefault((source, target), GraphEdge(source, target))
+            edge.labels |= labels
+            edge.wrong = edge.wrong or violation
+            edge.marked = edge.marked or step in path
+        merged = len(states) if merge else 0
+        return GraphDrawing(self.name, nodes, list(edges.values()), merged, self.checked)
+
+    def _merge_states(self, states: list[State]) -> list[int]:
+        """For each state, the number of the node that it is merged into."""
+        variables = sorted(self._observed_variables)
+        nodes: dict[tuple[object, ...], int] = {}
+        projections = (tuple(state[name] for name in variables) for state in states)
+        return [nodes.setdefault(projection, len(nodes)) for projection in projections]
+
+    @cached_property
+    def _observed_variables(self) -> set[str]:
+        """The variables that the properties read, including those of the network."""
+        instance = self.instance
+        expressions = [p.expr for p in instance.properties if p.kind != "lemma"]
+        for temporal in instance.temporal:
+            expressions += [e for e in (temporal.first, temporal.then) if e is not None]
+            expressions += [domain for _, domain in temporal.binders if domain is not None]
+        variables: set[str] = set()
+        for e in expressions:
+            variables.update(reads(e))
+            variables.update(instance.messages[name].var for name in _messages_read(e))
+        return variables
+
+    def _describe_state(self, state: State, first: State, merge: bool) -> tuple[str, ...]:
+        """The values in a node. With `merge`, only those that the properties read."""
+        display = self.display
+        shown = {name: state[name] for name in self._observed_variables} if merge else state
+        if state is first:
+            lines = [f"{name} = {value}" for name, value in display.state(shown)]
+        else:
+            lines = [
+                f"{change.path} = {change.new}"
+                for change in display.changes(first, state)
+                if change.path.partition("[")[0].partition(".")[0] in shown
+            ]
+        if not merge:
+            unchanged = display.hidden(first)
+            changed = [row for row in display.hidden(state) if row not in unchanged]
+            lines += [f"{name}: {value}" for name, value in changed]
+        elif kinds := [name for name, m in self.instance.messages.items() if m.var in shown]:
+            lines.append(f"in the network: {display.network(state, kinds)}")
+        return tuple(lines)
 
 
-def _quoted(text: str) -> str:
+def _messages_read(e: Expr) -> Iterator[str]:
+    """The kinds of messages that an expression looks for in the network."""
+    if isinstance(e, Sent):
+        yield e.message
+    for part in parts(e):
+        yield from _messages_read(part)
+
+
+def _quote(text: str) -> str:
     return '"' + text.replace("\\", "\\\\").replace('"', '\\"').replace("\n", "\\n") + '"'

@@ -1,4 +1,4 @@
-"""Describes counterexamples to liveness properties: what repeats for ever, and why that is fair."""
+"""Describes counterexamples to liveness properties: what repeats forever, and why that is fair."""
 
 from __future__ import annotations
 
@@ -12,137 +12,135 @@ from spectrace.core.typed.instance import Instance, Transition
 from spectrace.core.typed.ir import base_name
 from spectrace.core.typed.model import Fairness, InstanceDecl
 from spectrace.core.typed.values import Rec
-from spectrace.engines.results import Result, Trace
+from spectrace.engines.results import Result, State, Trace
 from spectrace.report.display import Display
 from spectrace.report.fairness_hint import ActionName, can_be_fairer, helpful_actions
+from spectrace.report.units import format_count
 
 
 def temporal_property_names(instance: Instance) -> list[str]:
     """The names of the temporal properties that the instance checks."""
-    return [t.name for t in instance.temporal]
+    return [temporal.name for temporal in instance.temporal]
 
 
 def skipped_lines(instance: Instance) -> list[str]:
-    """For commands other than `check` and `test`: lines that list the temporal properties,
-    refinements and scenarios they skip.
-    """
-    m = instance.model
-    here = m.instances.get(instance.name, InstanceDecl(instance.name))
-    names = ", ".join(temporal_property_names(instance))
-    refined = ", ".join(r.name for r in m.refinements if m.checks(r.name, here))
-    lines = (
-        [f"not looked at: {names} (`spectrace check` looks at endless behaviours)"] if names else []
-    )
-    lines += (
-        [f"not looked at: {refined} (`spectrace check` looks at refinements)"] if refined else []
-    )
-    scenarios = ", ".join(s.name for s in instance.scenarios)
-    return lines + (
-        [f"not looked at: {scenarios} (`spectrace check` looks at scenarios)"] if scenarios else []
-    )
+    """Lines that list the properties that only `check` and `test` check."""
+    model = instance.model
+    declaration = model.instances.get(instance.name, InstanceDecl(instance.name))
+    skipped = {
+        "liveness": temporal_property_names(instance),
+        "refinements": [r.name for r in model.refinements if model.checks(r.name, declaration)],
+        "scenarios": [scenario.name for scenario in instance.scenarios],
+    }
+    return [
+        f"not checked: {', '.join(names)} (use `spectrace check` for {kind})"
+        for kind, names in skipped.items()
+        if names
+    ]
 
 
-def describe_lasso(t: Trace) -> str:
-    """The shape of a liveness counterexample in words: a cycle, stuttering, or a state without
-    recovery.
-    """
-    if t.loop is None:
-        return f"there is no way back after {_steps(len(t))}"
-    if t.loop == len(t):
-        return f"after {_steps(len(t))} nothing more happens"
-    again = len(t) - t.loop
-    begin = f"after {_steps(t.loop)}" if t.loop else "from the start"
-    return f"{begin} the same {_steps(again) if again > 1 else 'step'} can go on for ever"
+def describe_lasso(trace: Trace) -> str:
+    """The shape of a liveness counterexample: a cycle, stuttering, or a state without recovery."""
+    if trace.loop is None:
+        return f"no recovery after {format_count(len(trace), 'step')}"
+    stem = format_count(trace.loop, "step")
+    if trace.loop == len(trace):
+        return f"{stem}, then stuttering"
+    cycle = f"a cycle of {format_count(len(trace) - trace.loop, 'step')}"
+    return f"{stem}, then {cycle}" if trace.loop else cycle
 
 
-def _steps(n: int) -> str:
-    return f"{n} step{'s' * (n != 1)}"
+def explain_lasso(instance: Instance, result: Result) -> Iterator[str]:
+    """Yields the lines below a lasso: why it is fair, and which fairness would exclude it."""
+    trace = result.trace
+    if trace is None or trace.loop is None:
+        return
+    conditions = explain_fairness(instance, trace)
+    if conditions:
+        yield "This behaviour is fair:"
+        yield from (f"    {line}" for line in conditions)
+    else:
+        yield "The spec's fairness conditions allow this behaviour."
+    if candidates := _find_excluding_fairness(instance, trace):
+        helpful = helpful_actions(instance, str(result.property), trace, candidates)
+        declarations = [f"`{text}`" for action, text in candidates.items() if action in helpful]
+        if declarations:
+            yield f"{' or '.join(dict.fromkeys(declarations))} would exclude it."
 
 
-def explain_fairness(instance: Instance, t: Trace) -> list[str]:
-    """For each fairness condition, why the behaviour satisfies it."""
-    d = Display(instance)
+def explain_fairness(instance: Instance, trace: Trace) -> list[str]:
+    """For each fairness condition, why a lasso satisfies it."""
+    display = Display(instance)
     lines = []
-    for condition, why, at in t.fair:
-        when = (
-            f"taken in step {at}"
-            if why == "taken"
-            else f"not possible {f'after step {at}' if at else 'initially'}"
-        )
-        lines.append(
-            f"{'strongly ' * condition.strong}fair {condition_text(instance, d, condition)}: {when}"
-        )
+    for condition, how, step in trace.fair:
+        if how == "taken":
+            evidence = f"taken in step {step}"
+        else:
+            evidence = f"disabled after step {step}" if step else "disabled initially"
+        lines.append(f"{format_fairness(display, condition)}: {evidence}")
     return lines
 
 
-def excluding_fairness(instance: Instance, t: Trace) -> dict[ActionName, str]:
-    """The fairness declarations that would exclude this behaviour: of actions that are enabled on
-    the cycle but never taken.
-    """
-    assert t.loop is not None
-    states = [t.initial, *(s.state for s in t.steps)]
-    cycle = list(pairwise(states[t.loop :])) or [(states[-1], states[-1])]
-    found = {}
-    for a in filter(can_be_fairer, instance.actions):
-        weak = replace(a, fair=(Fairness(),))
-        steps = [
-            [
-                (conditions_met(instance, weak, o), o.state)
-                for o in successors(instance, a, s)
-                if o.state not in (None, s)
-            ]
-            for s, _ in cycle
-        ]
-        taken = {
-            p
-            for row, (_, after) in zip(steps, cycle, strict=True)
-            for met, state in row
-            if state == after
-            for p in met
-        }
-        possible = [{p for met, _ in row for p in met} - taken for row in steps]
-        if set.intersection(*possible):
-            found[a.process, a.name] = f"fair {_declared(a)}"
-        elif set.union(*possible):
-            found[a.process, a.name] = f"strongly fair {_declared(a)}"
-    return found
+def format_fairness(display: Display, condition: FairnessCondition) -> str:
+    """`fair Get(Client1)`, `fair RM2: Prepare`, `strongly fair RM1 receives Commit`"""
+    keyword = "strongly fair" if condition.strong else "fair"
+    return f"{keyword} {_format_fair_action(display, condition)}"
 
 
-def _declared(a: Transition) -> str:
-    """An action as its declaration begins."""
-    return a.name.split("#")[0] if a.receive else f"action {a.name}"
-
-
-def condition_text(instance: Instance, d: Display, p: FairnessCondition) -> str:
-    """The action and arguments of a fairness condition: `Get(Client1)`, `RM2: Prepare`,
-    `RM1 receives Commit`.
-    """
-    a = next(a for a in instance.actions if (a.name, a.process) == (p.action, p.process))
-    if p.given is None:
-        return _declared(a)
-    given = dict(zip((n for n, _ in a.params), p.given, strict=False))
-    actor = d.process(a.process, given.pop("self", None))
-    if a.receive:
-        last = p.given[-1]
-        if isinstance(last, Rec):
-            return f"{actor} receives {d.message(last, ends=False)}"
-        return f"{actor} receives {a.receive.message} from {d.value(last)}"
-    rest = [d.value(v) for v in (*given.values(), *p.given[len(a.params) :])]
-    text = base_name(a.name) + (f"({', '.join(rest)})" if rest else "")
+def _format_fair_action(display: Display, condition: FairnessCondition) -> str:
+    wanted = (condition.action, condition.process)
+    action = next(a for a in display.instance.actions if (a.name, a.process) == wanted)
+    if condition.given is None:
+        return _format_declaration(action)
+    values = dict(zip((name for name, _ in action.params), condition.given, strict=False))
+    actor = display.process(action.process, values.pop("self", None))
+    if action.receive:
+        message_or_sender = condition.given[-1]
+        if isinstance(message_or_sender, Rec):
+            return f"{actor} receives {display.message(message_or_sender, ends=False)}"
+        return f"{actor} receives {action.receive.message} from {display.value(message_or_sender)}"
+    text = base_name(action.name)
+    if arguments := [*values.values(), *condition.given[len(action.params) :]]:
+        text += f"({', '.join(map(display.value, arguments))})"
     return f"{actor}: {text}" if actor else text
 
 
-def explain_lasso(instance: Instance, r: Result) -> Iterator[str]:
-    """The lines after a liveness counterexample: why it is fair, and which fairness would exclude
-    it.
-    """
-    t = r.trace
-    if t is None or t.loop is None:
-        return
-    fair = explain_fairness(instance, t)
-    yield "This behaviour is fair:" if fair else "No fairness forbids this behaviour."
-    yield from (f"    {line}" for line in fair)
-    excluding = excluding_fairness(instance, t)
-    helpful = helpful_actions(instance, str(r.property), t, excluding) if excluding else set()
-    if more := dict.fromkeys(text for action, text in excluding.items() if action in helpful):
-        yield f"{' or '.join(f'`{x}`' for x in more)} would exclude it."
+def _format_declaration(action: Transition) -> str:
+    """The start of an action's declaration: `action Prepare`, `on Commit`."""
+    return action.name.split("#")[0] if action.receive else f"action {action.name}"
+
+
+def _find_excluding_fairness(instance: Instance, trace: Trace) -> dict[ActionName, str]:
+    """The declarations that would exclude a lasso, by actions that its cycle enables but omits."""
+    states = trace.states
+    cycle = list(pairwise(states[trace.loop :])) or [(states[-1], states[-1])]
+    declarations = {}
+    for action in filter(can_be_fairer, instance.actions):
+        neglected = _find_neglected_conditions(instance, action, cycle)
+        if set.intersection(*neglected):
+            keyword = "fair"
+        elif set.union(*neglected):
+            keyword = "strongly fair"
+        else:
+            continue
+        declarations[action.process, action.name] = f"{keyword} {_format_declaration(action)}"
+    return declarations
+
+
+def _find_neglected_conditions(
+    instance: Instance, action: Transition, cycle: list[tuple[State, State]]
+) -> list[set[FairnessCondition]]:
+    """For each step of a cycle, the instances of an action that are enabled but never taken."""
+    fair_action = replace(action, fair=(Fairness(),))
+    taken: set[FairnessCondition] = set()
+    enabled: list[set[FairnessCondition]] = []
+    for before, after in cycle:
+        enabled.append(set())
+        for outcome in successors(instance, action, before):
+            if outcome.state in (None, before):  # fairness ignores stuttering steps
+                continue
+            conditions = conditions_met(instance, fair_action, outcome)
+            enabled[-1].update(conditions)
+            if outcome.state == after:
+                taken.update(conditions)
+    return [conditions - taken for conditions in enabled]

@@ -1,8 +1,9 @@
 """Values for users of the library, which can be read and compared by the names that are printed.
 
-Engines know an identity only as the pair of its sort and number.  A named identity is equal to that
-pair too, but it has the hash of its name, so a hash lookup of the pair misses it.  Therefore
-collections of named values fall back to a linear search, and engines get only `strip_names` traces.
+Engines know an identity only as the pair of its sort and number. A named identity is equal to that
+pair too, but it has the hash of its name, so a hash lookup of the pair misses it. Collections of
+named values therefore fall back to a linear search, and a trace must pass through `strip_names`
+before an engine sees it.
 """
 
 from __future__ import annotations
@@ -37,10 +38,7 @@ class NamedId(Id):
 
 
 class NamedRec(Rec):
-    """A record or message whose fields can be read by name: `m.term` or `m["term"]`.
-
-    They are in its `__dict__`.
-    """
+    """A record or message whose fields can be read by name: `m.term` or `m["term"]`."""
 
     def __repr__(self) -> str:
         fields = [f"{field}={value!r}" for field, value in vars(self).items()] or map(
@@ -58,7 +56,7 @@ class NamedSet(frozenset[Value]):
     __slots__ = ()
 
     def __contains__(self, x: object) -> bool:
-        return super().__contains__(x) or any(_is_called(known, x) for known in self)
+        return super().__contains__(x) or any(_is_called(element, x) for element in self)
 
     def __hash__(self) -> int:
         return super().__hash__()
@@ -79,13 +77,13 @@ class NamedMap(Map):
     __slots__ = ()
 
     def __missing__(self, key: object) -> Value:
-        for known, value in self.items():
-            if _is_called(known, key):
+        for own_key, value in self.items():
+            if _is_called(own_key, key):
                 return value
         raise KeyError(key)
 
     def __contains__(self, key: object) -> bool:
-        return super().__contains__(key) or any(_is_called(known, key) for known in self)
+        return super().__contains__(key) or any(_is_called(own_key, key) for own_key in self)
 
     def __hash__(self) -> int:  # type: ignore[override]
         return super().__hash__()
@@ -103,9 +101,9 @@ class NamedBag(Bag):
     __slots__ = ()
 
     def __getitem__(self, x: Value) -> int:
-        return super().__getitem__(x) or next(
-            (self[known] for known in self if _is_called(known, x)), 0
-        )
+        if count := super().__getitem__(x):
+            return count
+        return next((self[element] for element in self if _is_called(element, x)), 0)
 
     def __contains__(self, x: object) -> bool:
         return self[x] > 0
@@ -114,20 +112,14 @@ class NamedBag(Bag):
         return super().__hash__()
 
     def __eq__(self, other: object) -> bool:
-        """It is also equal to a dict of the counts."""
-        bag = (
-            Bag(other)
-            if isinstance(other, dict) and all(isinstance(n, int) for n in other.values())
-            else other
-        )
-        return super().__eq__(bag) or Bag.__eq__(TraceCopier().value(self), bag)
+        """A bag is also equal to a dict of its counts."""
+        if isinstance(other, dict) and all(isinstance(n, int) for n in other.values()):
+            other = Bag(other)
+        return super().__eq__(other) or Bag.__eq__(TraceCopier().value(self), other)
 
 
 def _is_called(value: Value, name: object) -> bool:
-    """Does `name` denote this value?
-
-    An identity with a name of its own also keeps the numbered one: `alice` is `Client1`.
-    """
+    """Whether `name` denotes a value. The identity `alice` is also denoted by `Client1`."""
     if isinstance(value, Id) and isinstance(name, str):
         return name in (repr(value), Id.__repr__(value))
     if type(value) is tuple and isinstance(name, tuple) and len(value) == len(name):
@@ -136,9 +128,9 @@ def _is_called(value: Value, name: object) -> bool:
 
 
 class TraceCopier:
-    """Copies values and traces, without names.
+    """Copies values and traces without their names; `TraceNamer` overrides it to add them.
 
-    Values that several states share are copied once.
+    Values that several states share are copied once, and the variables in `kept` not at all.
     """
 
     set_type: type[frozenset[Value]] = frozenset
@@ -146,19 +138,18 @@ class TraceCopier:
     bag_type = Bag
 
     def __init__(self, kept: frozenset[str] = frozenset()) -> None:
-        """kept: the variables that need no copy."""
         self.kept = kept
-        # by id(); holding the original keeps its id from being reused
+        # Each original and its copy, by id(). Holding the original keeps its id from being reused.
         self.copies: dict[int, tuple[Value, Value]] = {}
 
     def value(self, v: Value) -> Value:
         if isinstance(v, bool | int | str | None):
             return v
         if id(v) not in self.copies:
-            self.copies[id(v)] = v, self.copied(v)
+            self.copies[id(v)] = v, self._copy_value(v)
         return self.copies[id(v)][1]
 
-    def copied(self, v: Value) -> Value:
+    def _copy_value(self, v: Value) -> Value:
         match v:
             case Id():
                 return Id(v.sort, v.index)
@@ -176,28 +167,26 @@ class TraceCopier:
                 return self.set_type(map(self.value, v))
         return v
 
-    def state(self, s: State) -> State:
-        return {n: v if n in self.kept else self.value(v) for n, v in s.items()}
+    def state(self, state: State) -> State:
+        return {name: v if name in self.kept else self.value(v) for name, v in state.items()}
 
-    def step(self, s: Step) -> Step:
-        choices = tuple((n, self.value(v)) for n, v in s.binders)
-        sent = tuple(map(self.value, s.sent))
+    def step(self, step: Step) -> Step:
         return replace(
-            s,
-            choices=choices,
-            received=self.value(s.received),
-            sent=sent,
-            state=self.state(s.state),
+            step,
+            choices=tuple((name, self.value(v)) for name, v in step.binders),
+            received=self.value(step.received),
+            sent=tuple(map(self.value, step.sent)),
+            state=self.state(step.state),
         )
 
-    def copy(self, t: Trace) -> Trace:
-        return replace(t, initial=self.state(t.initial), steps=tuple(map(self.step, t.steps)))
+    def copy(self, trace: Trace) -> Trace:
+        steps = tuple(map(self.step, trace.steps))
+        return replace(trace, initial=self.state(trace.initial), steps=steps)
 
 
-def strip_names(t: Trace) -> Trace:
-    """A trace with the values of the engines.  Only a trace with named values has a drawer."""
-    return (
-        replace(TraceCopier(getattr(t.drawer, "plain", frozenset())).copy(t), drawer=None)
-        if t.drawer
-        else t
-    )
+def strip_names(trace: Trace) -> Trace:
+    """Returns a trace with the values that the engines use."""
+    if not trace.drawer:  # only a trace with named values has one
+        return trace
+    copier = TraceCopier(getattr(trace.drawer, "plain", frozenset()))
+    return replace(copier.copy(trace), drawer=None)

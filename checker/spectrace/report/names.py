@@ -1,6 +1,6 @@
-"""Traces for users of the library, with the names that are printed (named_values.py).
+"""Gives the traces that the library returns the names that are printed (see named_values.py).
 
-trace[-1].state["phase"]["alice"], trace[-1].state["waiting"] == {"alice"}, trace[-1].received.term
+Then `trace[-1].state["phase"]["alice"]` and `trace[-1].received.term` work.
 """
 
 from __future__ import annotations
@@ -26,21 +26,18 @@ from spectrace.report.named_values import (
 
 @dataclass(frozen=True)
 class TraceDrawer:
-    """Draws the traces of one instance.  plain: its variables without identities and records."""
+    """Renders the diagrams of the traces of one instance."""
 
     instance: Instance
     plain: frozenset[str]
+    """The variables that contain neither identities nor records."""
 
-    def __call__(self, t: Trace, form: str) -> str:
+    def __call__(self, trace: Trace, form: str) -> str:
         from spectrace.report.diagrams.diagram import diagram_from_trace
         from spectrace.report.diagrams.formats import render_diagram
 
-        return render_diagram(
-            diagram_from_trace(
-                self.instance, t, title=f"{self.instance.model.name} · {self.instance.name}"
-            ),
-            form,
-        )
+        title = f"{self.instance.model.name} · {self.instance.name}"
+        return render_diagram(diagram_from_trace(self.instance, trace, title=title), form)
 
 
 class TraceNamer(TraceCopier):
@@ -51,30 +48,29 @@ class TraceNamer(TraceCopier):
     bag_type = NamedBag
 
     def __init__(self, instance: Instance) -> None:
-        super().__init__(frozenset(n for n, v in instance.vars.items() if not _has_names(v.type)))
+        plain = frozenset(name for name, var in instance.vars.items() if not _has_names(var.type))
+        super().__init__(plain)
         self.instance = instance
-        self.drawer = TraceDrawer(instance, self.kept)
+        self.drawer = TraceDrawer(instance, plain)
 
     @cached_property
     def display(self) -> Display:
         return Display(self.instance)
 
-    def copied(self, v: Value) -> Value:
+    def _copy_value(self, v: Value) -> Value:
         if isinstance(v, Id):
             identity = NamedId(v.sort, v.index)
             identity.given = self.display.identity(v)
             return identity
         if isinstance(v, Rec):
             record = NamedRec(v.name, tuple(map(self.value, v.values)))
-            declared = self.instance.records.get(v.name)
-            vars(record).update(
-                zip((name for name, _ in declared.fields), record.values) if declared else ()
-            )
+            if declaration := self.instance.records.get(v.name):
+                vars(record).update(zip((name for name, _ in declaration.fields), record.values))
             return record
-        return super().copied(v)
+        return super()._copy_value(v)
 
-    def step(self, s: Step) -> Step:
-        return super().step(replace(s, choices=s.binders, actor=self.display.actor(s)))
+    def step(self, step: Step) -> Step:
+        return super().step(replace(step, choices=step.binders, actor=self.display.actor(step)))
 
     @overload
     def trace(self, t: Trace) -> Trace: ...

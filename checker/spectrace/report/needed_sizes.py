@@ -1,6 +1,4 @@
-"""Reports on the sizes that a spec leaves out: how large they became, and which may be
-unbounded.
-"""
+"""Reports on the sizes that a spec leaves open: how large they became, and which keep growing."""
 
 from __future__ import annotations
 
@@ -11,125 +9,122 @@ from spectrace.core.typed import types
 from spectrace.core.typed.capacities import LOWER_PREFIX, Capacity
 from spectrace.core.typed.instance import Instance, Var
 
-MESSAGES = {"bag": "messages in the network", "fifo": "messages in a channel"}
+MAX_SHOWN = 6
+IN_FLIGHT = "in_flight"  # how a spec writes the number of messages in the network
+NETWORK_NAMES = {"bag": "messages in the network", "fifo": "messages in a channel"}
 
-
-MAX_SHOWN = 6  # sizes that are printed
+Sizes = Mapping[str, int]  # by the name of a capacity
 
 
 @dataclass(frozen=True)
 class SizedValue:
-    """A value with an open size.  ends: the names of its Rooms: two for the range of a number, one
-    for a length.  bound: the start of a condition that would limit it, such as `len(log) <= `;
-    empty if there is no short one.
-    """
+    """A part of the state whose size the spec leaves open."""
 
     name: str
-    ends: tuple[str, ...] = ()
-    bound: str = ""
+    capacities: tuple[str, ...]
+    """The names of its capacities: two for the range of a number, one for a length."""
+    bound: str
+    """The start of a condition that would limit it, such as `len(log) <= `; may be empty."""
 
-    def with_size(self, found: Mapping[str, int]) -> str:
-        """`log 7`, `count 0..12`"""
-        return f"{self.name} {'..'.join(str(found[end]) for end in self.ends if end in found)}"
-
-
-def capacity_owners(instance: Instance) -> dict[str, SizedValue]:
-    """The owner of each Room, by the Room's name."""
-    found: dict[str, SizedValue] = {}
-    for v in instance.vars.values():
-        for owner in _of_variable(instance, v):
-            for end in owner.ends:
-                found.setdefault(end, owner)
-    return found
+    def sizes(self, sizes: Sizes) -> list[int]:
+        """Its length, or the ends of its range."""
+        return [sizes[name] for name in self.capacities if name in sizes]
 
 
-def _of_variable(instance: Instance, v: Var) -> Iterator[SizedValue]:
-    if v.hidden == "network":
-        held = next(m.name for m in instance.messages.values() if m.var == v.name)
-        yield from _sizes(
-            MESSAGES.get(instance.network, f"{held} messages"), "in_flight", v.type, ""
-        )
-        return
-    of = v.type.val if v.keyed and isinstance(v.type, types.MapOf) else v.type
-    around = f"forall p: {v.process}. " if v.keyed else ""
-    yield from _sizes(v.name, v.name + ("[p]" if v.keyed else ""), of, around)
+def describe_needed_sizes(instance: Instance, sizes: Sizes) -> list[str]:
+    """The sizes that were reached: `log 7`, `count 0..12`, `messages in a channel 3`."""
+    values = [value for value in _values_with(instance, sizes) if any(value.sizes(sizes))]
+    values.sort(key=lambda value: not value.bound)  # those nested in another value come last
+    texts = [f"{value.name} {'..'.join(map(str, value.sizes(sizes)))}" for value in values]
+    return texts if len(texts) <= MAX_SHOWN else [*texts[:MAX_SHOWN], "…"]
 
 
-def _sizes(name: str, value: str, t: types.Type, around: str) -> Iterator[SizedValue]:
-    """The owners of the open sizes in type t.  value: the expression for the value; empty inside
-    collections and records.  around: the quantifier that must precede a condition on it.
-    """
-    match t:
-        case types.Int(lo, hi) if isinstance(lo, Capacity) and isinstance(hi, Capacity):
-            yield SizedValue(name, (lo.name, hi.name), f"{around}{value} <= " if value else "")
-            return
-        case types.Set(_, cap) | types.Seq(_, cap) | types.BagOf(_, cap) if isinstance(
-            cap, Capacity
-        ):
-            length = value if value == "in_flight" else f"len({value})"
-            yield SizedValue(name, (cap.name,), f"{around}{length} <= " if value else "")
-        case types.Record(record, fs):
-            for field, f in fs:
-                yield from _sizes(f"{record}.{field}", "", f, "")
-            return
-        case types.MapOf(_, val) if value == "in_flight":
-            yield from _sizes(name, value, val, around)
-            return
-    for part in types.children(t):
-        yield from _sizes(
-            f"{name}[_]"
-            if isinstance(t, types.Set | types.Seq | types.BagOf | types.MapOf)
-            else name,
-            "",
-            part,
-            "",
-        )
+def needed_sizes_data(instance: Instance, sizes: Sizes) -> dict[str, int | list[int]]:
+    """The sizes that were reached, as JSON: a length, or the two ends of a range."""
+    data: dict[str, int | list[int]] = {}
+    for value in _values_with(instance, sizes):
+        numbers = value.sizes(sizes)
+        data[value.name] = numbers if len(numbers) > 1 else numbers[0]
+    return data
 
 
-def describe_needed_sizes(instance: Instance, found: Mapping[str, int]) -> list[str]:
-    """The sizes that were reached, as texts: `log 7`, `count 0..12`, `messages in a channel 3`."""
-    every = capacity_owners(instance)
-    known = list({id(every[name]): every[name] for name in found if name in every}.values())
-    # Omit sizes that stay 0.
-    known = [
-        owner
-        for owner in known
-        if len({0, *(found[end] for end in owner.ends if end in found)}) > 1
-    ]
-    known.sort(key=lambda owner: not owner.bound)  # sizes nested in another value come last
-    return [owner.with_size(found) for owner in known[:MAX_SHOWN]] + ["…"] * (
-        len(known) > MAX_SHOWN
-    )
-
-
-def needed_sizes_data(instance: Instance, found: Mapping[str, int]) -> dict[str, int | list[int]]:
-    """Like `describe_needed_sizes`, as data: a length, or the ends of a range."""
-    every = capacity_owners(instance)
-    ends = {
-        every[name].name: [found[end] for end in every[name].ends if end in found]
-        for name in found
-        if name in every
-    }
-    return {name: n if len(n) > 1 else n[0] for name, n in ends.items()}
-
-
-def unbounded_growth_hint(instance: Instance, growing: Mapping[str, int]) -> str | None:
-    """A hint for a search that did not end while these sizes grew."""
-    every = capacity_owners(instance)
-    names = list(dict.fromkeys(every[name].name for name in growing if name in every))
+def unbounded_growth_hint(instance: Instance, growing: Sizes) -> str | None:
+    """A hint for a search that did not finish while these sizes kept growing."""
+    names = list(dict.fromkeys(value.name for value in _values_with(instance, growing)))
     if not names:
         return None
-    upper = [
-        (every[name], n)
-        for name, n in growing.items()
-        if name in every and not name.startswith(LOWER_PREFIX)
-    ]
-    limits = [f"{owner.bound}{max(1, n // 2)}" for owner, n in upper if owner.bound]
-    how = f"`bound {limits[0]}`" if limits else "`bound EXPR`"
-    what = f"{', '.join(names)} {'grows' if len(names) == 1 else 'grow'}"
+    owners = _find_owners(instance)
+    examples = (
+        f"{owners[capacity].bound}{max(1, size // 2)}"
+        for capacity, size in growing.items()
+        if capacity in owners and owners[capacity].bound and not capacity.startswith(LOWER_PREFIX)
+    )
+    verb = "grows" if len(names) == 1 else "grow"
     return (
-        f"{what} from level to level; if that has no end, the instance needs a limit, such as {how}"
+        f"{', '.join(names)} {verb} from level to level; if that never ends, "
+        f"the instance needs a limit, such as `bound {next(examples, 'EXPR')}`"
     )
 
 
-__all__ = ["describe_needed_sizes", "needed_sizes_data", "unbounded_growth_hint"]
+def _values_with(instance: Instance, sizes: Sizes) -> list[SizedValue]:
+    """The values that own the capacities in `sizes`, each once."""
+    owners = _find_owners(instance)
+    return list(dict.fromkeys(owners[capacity] for capacity in sizes if capacity in owners))
+
+
+def _find_owners(instance: Instance) -> dict[str, SizedValue]:
+    """For the name of each capacity, the first value that has it."""
+    owners: dict[str, SizedValue] = {}
+    for var in instance.vars.values():
+        for value in _sized_values_of(instance, var):
+            for capacity in value.capacities:
+                owners.setdefault(capacity, value)
+    return owners
+
+
+def _sized_values_of(instance: Instance, var: Var) -> Iterator[SizedValue]:
+    if var.hidden == "network":
+        message = next(m.name for m in instance.messages.values() if m.var == var.name)
+        name = NETWORK_NAMES.get(instance.network, f"{message} messages")
+        return _sized_values_in(var.type, name, IN_FLIGHT)
+    if not var.keyed:
+        return _sized_values_in(var.type, var.name, var.name)
+    entry_type = var.type.val if isinstance(var.type, types.MapOf) else var.type
+    return _sized_values_in(entry_type, var.name, f"{var.name}[p]", f"forall p: {var.process}. ")
+
+
+def _sized_values_in(
+    t: types.Type, name: str, expression: str = "", quantifier: str = ""
+) -> Iterator[SizedValue]:
+    """Yields the parts of a type that have open sizes.
+
+    Args:
+        t: The type.
+        name: How a value of it is called in the report.
+        expression: How a spec writes that value; empty inside collections and records.
+        quantifier: What must precede a condition on `expression`.
+    """
+
+    def bound_on(measure: str) -> str:
+        return f"{quantifier}{measure} <= " if expression else ""
+
+    match t:
+        case types.Int(lo, hi) if isinstance(lo, Capacity) and isinstance(hi, Capacity):
+            yield SizedValue(name, (lo.name, hi.name), bound_on(expression))
+            return
+        case types.Set(_, cap) | types.Seq(_, cap) | types.BagOf(_, cap):
+            if isinstance(cap, Capacity):
+                length = expression if expression == IN_FLIGHT else f"len({expression})"
+                yield SizedValue(name, (cap.name,), bound_on(length))
+            name += "[_]"
+        case types.Record(record, fields):
+            for field, field_type in fields:
+                yield from _sized_values_in(field_type, f"{record}.{field}")
+            return
+        case types.MapOf(_, channel) if expression == IN_FLIGHT:
+            yield from _sized_values_in(channel, name, expression, quantifier)
+            return
+        case types.MapOf():
+            name += "[_]"
+    for child in types.children(t):
+        yield from _sized_values_in(child, name)

@@ -7,224 +7,246 @@ from dataclasses import replace
 from typing import Any
 
 from spectrace.core.typed.ir import Expr, Send, base_name
-from spectrace.core.typed.model import (
-    Action,
-    FaultDecl,
-    InstanceDecl,
-    Model,
-    Property,
-    RefinementDecl,
-    Scenario,
-    Temporal,
-    VarDecl,
-)
+from spectrace.core.typed.model import Action, FaultDecl, InstanceDecl, Model, VarDecl
 from spectrace.core.typed.traversal import statements
 from spectrace.core.typed.types import Enum, Int, Record, Type, rebuild, show
-from spectrace.report.check import expectation_data
+from spectrace.report.expectations import expectation_data
 from spectrace.report.explain import snippet
+
+Json = dict[str, Any]
 
 
 class Outline:
-    """The declarations of a spec, as data and as text."""
+    """The declarations of a spec. The text is rendered from the JSON, so both say the same."""
 
     def __init__(self, model: Model) -> None:
         self.model = model
-        self.source = model.source
 
-    # ── data ──
+    def lines(self) -> list[str]:
+        data = self.data()
+        lines = [f"{data['spec']}  ({data['file']})"]
+        lines += [f"    {line}" for line in data["doc"].splitlines()]
+        for heading, rows in _format_sections(data):
+            if rows:
+                lines += ["", heading, *(f"    {row}" for row in rows)]
+        return lines
 
-    def data(self) -> dict[str, Any]:
-        m = self.model
+    def data(self) -> Json:
+        model = self.model
         return {
-            "spec": m.name,
-            "file": m.source.name,
-            "doc": m.doc,
-            "sorts": list(m.sorts),
+            "spec": model.name,
+            "file": model.source.name,
+            "doc": model.doc,
+            "sorts": list(model.sorts),
             "params": {
-                n: {"type": self.type(p.type), "default": self._text(p.default)}
-                for n, p in m.params.items()
+                name: {"type": self._type_text(param.type), "default": self._quote(param.default)}
+                for name, param in model.params.items()
             },
-            "types": {n: self.declared(t) for n, t in m.types.items() if n not in m.sorts},
-            "network": m.network.kind,
+            "types": {
+                name: self._definition_text(t)
+                for name, t in model.types.items()
+                if name not in model.sorts
+            },
+            "network": model.network.kind,
             "messages": {
-                n: {f: self.type(t) for f, t in d.payload.fields} for n, d in m.messages.items()
+                name: {field: self._type_text(t) for field, t in message.payload.fields}
+                for name, message in model.messages.items()
             },
-            "variables": [self._variable(v) for v in m.vars.values() if v.process is None],
-            "processes": [self._process(n) for n in m.processes],
-            "actions": [self._action(a) for a in m.actions if a.process is None],
-            "sends": [{"from": a, "message": b, "to": c} for a, b, c in self.flows()],
-            "properties": [
-                {"kind": kind, "name": p.name, "line": p.span.line if p.span else None}
-                for kind, p in self._properties()
+            "variables": self._variables_of(None),
+            "processes": [
+                {
+                    "name": name,
+                    "single": process.ident is None,
+                    "variables": self._variables_of(name),
+                    "actions": self._actions_of(name),
+                }
+                for name, process in model.processes.items()
             ],
-            "instances": [self._instance(i) for i in m.instances.values()],
-            "warnings": [w.message for w in m.warnings],
+            "actions": self._actions_of(None),
+            "sends": list(self._message_flows()),
+            "properties": [
+                {"kind": kind, "name": prop.name, "line": prop.span.line if prop.span else None}
+                for kind, prop in self._properties()
+            ],
+            "instances": [self._instance_data(i) for i in model.instances.values()],
+            "warnings": [warning.message for warning in model.warnings],
         }
 
-    def _properties(self) -> Iterator[tuple[str, Property | Temporal | RefinementDecl | Scenario]]:
-        yield from ((p.kind, p) for p in self.model.properties)
-        yield from (
-            ("recoverable" if t.kind == "recoverable" else "liveness", t)
-            for t in self.model.temporal
-        )
-        yield from (("refines", r) for r in self.model.refinements)
-        yield from (
-            ("scenario" if s.possible else "impossible scenario", s) for s in self.model.scenarios
-        )
+    def _variables_of(self, process: str | None) -> list[Json]:
+        return [self._variable_data(v) for v in self.model.vars.values() if v.process == process]
 
-    def _text(self, e: Expr | None) -> str | None:
-        return snippet(self.source, e.span) if e else None
+    def _variable_data(self, var: VarDecl) -> Json:
+        kind = "var"
+        if var.ghost:
+            kind = "ghost"
+        elif var.durable:
+            kind = "durable"
+        return {
+            "name": var.name,
+            "type": self._type_text(var.cell),
+            "kind": kind,
+            "initial": self._quote(var.init),
+            "choice": var.choice,
+        }
 
-    def type(self, t: Type) -> str:
-        """A type as it is written in the spec."""
+    def _actions_of(self, process: str | None) -> list[Json]:
+        return [
+            {
+                "name": base_name(action.name),
+                "params": {base_name(name): self._type_text(t) for name, t in action.params},
+                "receives": action.receive.message if action.receive else None,
+                "sends": sorted(_sent_messages(action)),
+                "line": action.span.line if action.span else None,
+            }
+            for action in self.model.actions
+            if action.process == process
+        ]
+
+    def _message_flows(self) -> Iterator[Json]:
+        """For each message and each process that sends it, the processes that handle it."""
+        actions = self.model.actions
+        sent = [(action.process or "anyone", _sent_messages(action)) for action in actions]
+        for message in self.model.messages:
+            handlers = [a.process for a in actions if a.receive and a.receive.message == message]
+            receivers = ", ".join(dict.fromkeys(filter(None, handlers))) or "nobody"
+            for sender in sorted({process for process, messages in sent if message in messages}):
+                yield {"from": sender, "message": message, "to": receivers}
+
+    def _properties(self) -> Iterator[tuple[str, Any]]:
+        """Yields the kind and declaration of everything that can be checked."""
+        for prop in self.model.properties:
+            yield prop.kind, prop
+        for temporal in self.model.temporal:
+            yield ("recoverable" if temporal.kind == "recoverable" else "liveness"), temporal
+        for refinement in self.model.refinements:
+            yield "refines", refinement
+        for scenario in self.model.scenarios:
+            yield ("scenario" if scenario.possible else "impossible scenario"), scenario
+
+    def _instance_data(self, instance: InstanceDecl) -> Json:
+        sizes = {}
+        for name, size in instance.sizes.items():
+            if name in instance.names:
+                sizes[name] = "{" + ", ".join(instance.names[name]) + "}"
+            else:
+                sizes[name] = self._quote(size)  # type: ignore[assignment]
+        return {
+            "name": instance.name,
+            "sizes": sizes,
+            "faults": [self._fault_text(fault) for fault in instance.faults],
+            "volatile": list(instance.volatile),
+            "durable": list(instance.durable),
+            "bound": self._quote(instance.bound),
+            "view": [self._quote(e) for e in instance.view],
+            "slow": instance.slow,
+            "expected": expectation_data(instance.expect),
+        }
+
+    # ── source text ──
+
+    def _quote(self, e: Expr | None) -> str | None:
+        return snippet(self.model.source, e.span) if e else None
+
+    def _fault_text(self, fault: FaultDecl) -> str:
+        target = f"({fault.target})" if fault.target else ""
+        return f"{fault.kind}{target} <= {self._quote(fault.budget)}"
+
+    def _type_text(self, t: Type) -> str:
+        """A type as the spec writes it, with the source text of the bounds of its ranges."""
         if isinstance(t, Int) and t.name is None and show(t) != "int":
-            return f"{self._bound(t.lo)}..{self._bound(t.hi)}"
-        return show(rebuild(t, self._named))
+            return f"{self._bound_text(t.lo)}..{self._bound_text(t.hi)}"
+        return show(rebuild(t, self._name_ranges))
 
-    def _named(self, t: Type) -> Type:
-        return Int(0, 0, self.type(t)) if isinstance(t, Int) else rebuild(t, self._named)
+    def _name_ranges(self, t: Type) -> Type:
+        """Gives each range its source text as its name, which is what `show` prints."""
+        if isinstance(t, Int):
+            return Int(0, 0, self._type_text(t))
+        return rebuild(t, self._name_ranges)
 
-    def _bound(self, b: Any) -> str:
-        return str(b) if isinstance(b, int) else snippet(self.source, b.span) or "…"
+    def _bound_text(self, bound: Any) -> str:
+        return str(bound) if isinstance(bound, int) else self._quote(bound) or "…"
 
-    def declared(self, t: Type) -> str:
-        """The definition of a named type."""
+    def _definition_text(self, t: Type) -> str:
+        """The right-hand side of the declaration of a named type."""
         match t:
             case Enum(_, members):
                 return ", ".join(members)
             case Record(_, fields):
-                return "(" + ", ".join(f"{n}: {self.type(f)}" for n, f in fields) + ")"
+                return "(" + ", ".join(f"{name}: {self._type_text(f)}" for name, f in fields) + ")"
             case Int():
-                return self.type(replace(t, name=None))
-        return self.type(t)
-
-    def _variable(self, v: VarDecl) -> dict[str, Any]:
-        kind = "ghost" if v.ghost else "durable" if v.durable else "var"
-        return {
-            "name": v.name,
-            "type": self.type(v.cell),
-            "kind": kind,
-            "initial": self._text(v.init),
-            "choice": v.choice,
-        }
-
-    def _process(self, name: str) -> dict[str, Any]:
-        p = self.model.processes[name]
-        m = self.model
-        return {
-            "name": name,
-            "single": p.ident is None,
-            "variables": [self._variable(v) for v in m.vars.values() if v.process == name],
-            "actions": [self._action(a) for a in m.actions if a.process == name],
-        }
-
-    def _action(self, a: Action) -> dict[str, Any]:
-        params = {base_name(n): self.type(t) for n, t in a.params}
-        sends = sorted({s.message for s in statements(a.body) if isinstance(s, Send)})
-        return {
-            "name": base_name(a.name),
-            "params": params,
-            "receives": a.receive.message if a.receive else None,
-            "sends": sends,
-            "line": a.span.line if a.span else None,
-        }
-
-    def flows(self) -> list[tuple[str, str, str]]:
-        """(sending process, message, receiving processes)"""
-        handlers: dict[str, list[str]] = {}
-        for a in self.model.actions:
-            if (
-                a.receive
-                and a.process
-                and a.process not in handlers.setdefault(a.receive.message, [])
-            ):
-                handlers[a.receive.message].append(a.process)
-        found = {
-            (a.process or "anyone", s.message)
-            for a in self.model.actions
-            for s in statements(a.body)
-            if isinstance(s, Send)
-        }
-        order = list(self.model.messages)
-        return [
-            (p, m, ", ".join(handlers.get(m, [])) or "nobody")
-            for p, m in sorted(found, key=lambda x: (order.index(x[1]), x[0]))
-        ]
-
-    def _instance(self, i: InstanceDecl) -> dict[str, Any]:
-        return {
-            "name": i.name,
-            "sizes": {
-                n: self._text(e) if n not in i.names else "{" + ", ".join(i.names[n]) + "}"
-                for n, e in i.sizes.items()
-            },
-            "faults": [self._fault(f) for f in i.faults],
-            "volatile": list(i.volatile),
-            "durable": list(i.durable),
-            "bound": self._text(i.bound),
-            "view": [self._text(e) for e in i.view],
-            "slow": i.slow,
-            "expected": expectation_data(i.expect),
-        }
-
-    def _fault(self, f: FaultDecl) -> str:
-        return f.kind + (f"({f.target})" if f.target else "") + f" <= {self._text(f.budget)}"
-
-    # ── lines ──
-
-    def lines(self) -> list[str]:
-        """The page as text."""
-        d = self.data()
-        out = [d["spec"] + f"  ({d['file']})", *(f"    {line}" for line in d["doc"].splitlines())]
-        out += self._part("sorts", [", ".join(d["sorts"])] if d["sorts"] else [])
-        out += self._part(
-            "parameters",
-            [
-                f"{n}: {p['type']}" + (f" = {p['default']}" if p["default"] else "")
-                for n, p in d["params"].items()
-            ],
-        )
-        out += self._part("types", [f"{n} = {t}" for n, t in d["types"].items()])
-        out += self._part("variables", [_variable(v) for v in d["variables"]])
-        for p in d["processes"]:
-            out += self._part(
-                ("single process " if p["single"] else "process ") + p["name"],
-                [*map(_variable, p["variables"]), *map(_action, p["actions"])],
-            )
-        out += self._part("actions", list(map(_action, d["actions"])))
-        out += self._part(f"messages (network {d['network']})", list(self._messages(d)))
-        out += self._part("properties", [f"{p['kind']} {p['name']}" for p in d["properties"]])
-        return out + self._part("instances", [_instance(i) for i in d["instances"]])
-
-    def _part(self, head: str, rows: list[str]) -> list[str]:
-        return ["", head, *(f"    {r}" for r in rows)] if rows else []
-
-    def _messages(self, d: dict[str, Any]) -> Iterator[str]:
-        for name, fields in d["messages"].items():
-            inside = f"({', '.join(f'{n}: {t}' for n, t in fields.items())})" if fields else ""
-            senders = [f["from"] for f in d["sends"] if f["message"] == name] or ["nobody"]
-            to = next((f["to"] for f in d["sends"] if f["message"] == name), "nobody")
-            yield f"{name}{inside}: {', '.join(senders)} → {to}"
+                return self._type_text(replace(t, name=None))
+        return self._type_text(t)
 
 
-def _variable(v: dict[str, Any]) -> str:
-    return f"{v['kind']} {v['name']}: {v['type']}" + (
-        f" {'in' if v['choice'] else '='} {v['initial']}" if v["initial"] else ""
-    )
+def _sent_messages(action: Action) -> set[str]:
+    return {s.message for s in statements(action.body) if isinstance(s, Send)}
 
 
-def _action(a: dict[str, Any]) -> str:
-    inside = f"({', '.join(f'{n}: {t}' for n, t in a['params'].items())})" if a["params"] else ""
-    head = a["name"] if a["receives"] else f"action {a['name']}{inside}"
-    return head + (f"  sends {', '.join(a['sends'])}" if a["sends"] else "")
+# ── the text ──
 
 
-def _instance(i: dict[str, Any]) -> str:
-    items = [f"{n} = {v}" for n, v in i["sizes"].items()] + [f"fault {f}" for f in i["faults"]]
-    items += [f"{kind} {v}" for kind in ("volatile", "durable") for v in i[kind]]
-    items += [f"bound {i['bound']}"] if i["bound"] else []
-    items += ["slow"] if i["slow"] else []
-    items += [f"view {', '.join(i['view'])}"] if i["view"] else []
-    e = i["expected"]
-    end = f"  expect {e['verdict']}" + (f" {e['property']}" if e["property"] else "") if e else ""
-    return f"{i['name']}: {', '.join(items)}{end}".rstrip()
+def _format_sections(data: Json) -> Iterator[tuple[str, list[str]]]:
+    """Yields the heading and rows of each section."""
+    yield "sorts", [", ".join(data["sorts"])] if data["sorts"] else []
+    yield "parameters", [_format_param(name, param) for name, param in data["params"].items()]
+    yield "types", [f"{name} = {definition}" for name, definition in data["types"].items()]
+    yield "variables", [_format_variable(var) for var in data["variables"]]
+    for process in data["processes"]:
+        keyword = "single process" if process["single"] else "process"
+        rows = [_format_variable(var) for var in process["variables"]]
+        rows += [_format_action(action) for action in process["actions"]]
+        yield f"{keyword} {process['name']}", rows
+    yield "actions", [_format_action(action) for action in data["actions"]]
+    messages = [_format_message(name, data) for name in data["messages"]]
+    yield f"messages (network {data['network']})", messages
+    yield "properties", [f"{prop['kind']} {prop['name']}" for prop in data["properties"]]
+    yield "instances", [_format_instance(instance) for instance in data["instances"]]
+
+
+def _format_param(name: str, param: Json) -> str:
+    default = f" = {param['default']}" if param["default"] else ""
+    return f"{name}: {param['type']}{default}"
+
+
+def _format_fields(fields: dict[str, str]) -> str:
+    return f"({', '.join(f'{name}: {t}' for name, t in fields.items())})" if fields else ""
+
+
+def _format_variable(var: Json) -> str:
+    text = f"{var['kind']} {var['name']}: {var['type']}"
+    if var["initial"]:
+        text += f" {'in' if var['choice'] else '='} {var['initial']}"
+    return text
+
+
+def _format_action(action: Json) -> str:
+    text: str = action["name"]
+    if not action["receives"]:
+        text = f"action {text}{_format_fields(action['params'])}"
+    if action["sends"]:
+        text += f"  sends {', '.join(action['sends'])}"
+    return text
+
+
+def _format_message(name: str, data: Json) -> str:
+    flows = [flow for flow in data["sends"] if flow["message"] == name]
+    senders = ", ".join(flow["from"] for flow in flows) or "nobody"
+    receivers = flows[0]["to"] if flows else "nobody"
+    return f"{name}{_format_fields(data['messages'][name])}: {senders} → {receivers}"
+
+
+def _format_instance(instance: Json) -> str:
+    items = [f"{name} = {size}" for name, size in instance["sizes"].items()]
+    items += [f"fault {fault}" for fault in instance["faults"]]
+    items += [f"volatile {name}" for name in instance["volatile"]]
+    items += [f"durable {name}" for name in instance["durable"]]
+    if instance["bound"]:
+        items.append(f"bound {instance['bound']}")
+    if instance["slow"]:
+        items.append("slow")
+    if instance["view"]:
+        items.append(f"view {', '.join(instance['view'])}")
+    text = f"{instance['name']}: {', '.join(items)}"
+    if expected := instance["expected"]:
+        text += f"  expect {expected['verdict']} {expected['property'] or ''}"
+    return text.rstrip()

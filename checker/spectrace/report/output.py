@@ -1,8 +1,7 @@
-"""Writes to the standard streams, coping with closed streams, broken pipes, full disks and limited
-encodings.
+"""Writes to the standard streams, which may be closed, full, or limited in their encoding.
 
-With `--json`, stdout gets exactly one object.  A failure to write ends the command with one line,
-without a traceback.
+With `--json`, stdout gets exactly one object. A failure to write ends the command with one line on
+stderr, without a traceback.
 """
 
 from __future__ import annotations
@@ -19,7 +18,7 @@ from typing import Any
 from spectrace.base.exits import Exit
 
 STARTED = time.time()
-PLAIN = str.maketrans(
+ASCII_FORMS = str.maketrans(
     {
         "→": "->",
         "—": "-",
@@ -37,24 +36,24 @@ PLAIN = str.maketrans(
 
 
 def process_seconds() -> float:
-    """Seconds since this process started, from the system where possible."""
+    """The seconds since this process started, or on systems without /proc since this import."""
     try:
-        with open("/proc/self/stat") as f:
-            ticks = int(f.read().rsplit(")", 1)[1].split()[19])
-        return time.clock_gettime(time.CLOCK_BOOTTIME) - ticks / os.sysconf("SC_CLK_TCK")
+        with open("/proc/self/stat") as file:
+            fields_after_name = file.read().rsplit(")", 1)[1].split()
+        start_time = int(fields_after_name[19]) / os.sysconf("SC_CLK_TCK")
+        return time.clock_gettime(time.CLOCK_BOOTTIME) - start_time
     except (OSError, ValueError, IndexError, AttributeError):
         return time.time() - STARTED
 
 
-# the streams
+# ── the streams ──
 
 
 def prepare_streams() -> None:
-    """Prepares the standard streams.
+    """Replaces closed standard streams, and substitutes characters that an encoding lacks.
 
-    A closed stream is replaced; otherwise the next opened file would get its number and its output.
-    Then reading stdin and writing stdout fail, and output to stderr is dropped.  Characters that an
-    encoding lacks are replaced.
+    Otherwise the next file to be opened would get the descriptor of a closed stream, and with it
+    its output. Writing to a replaced stdout fails, and output to a replaced stderr is dropped.
     """
     if sys.stdin is None:
         sys.stdin = open(os.open(os.devnull, os.O_RDONLY), encoding="utf-8")  # noqa: SIM115
@@ -71,16 +70,16 @@ def prepare_streams() -> None:
 def _ascii_replacement(error: UnicodeError) -> tuple[str, int]:
     """A replacement for characters that an encoding lacks."""
     assert isinstance(error, UnicodeEncodeError)
-    text = error.object[error.start : error.end].translate(PLAIN)
+    text = error.object[error.start : error.end].translate(ASCII_FORMS)
     return text.encode("ascii", "backslashreplace").decode(), error.end
 
 
 class StdoutError(Exception):
-    """Writing to stdout failed.  `closed`: the reader of a pipe has gone."""
+    """Writing to stdout has failed. `closed` says that the reader of a pipe has gone."""
 
-    def __init__(self, why: OSError) -> None:
-        super().__init__((why.strerror or str(why)).lower())
-        self.closed = isinstance(why, BrokenPipeError)
+    def __init__(self, error: OSError) -> None:
+        super().__init__((error.strerror or str(error)).lower())
+        self.closed = isinstance(error, BrokenPipeError)
 
 
 def run_and_flush(command: Callable[[], int]) -> int:
@@ -89,43 +88,42 @@ def run_and_flush(command: Callable[[], int]) -> int:
         code = command()
         try:
             sys.stdout.flush()
-        except OSError as why:
-            raise StdoutError(why) from None
+        except OSError as error:
+            raise StdoutError(error) from None
         return code
-    except StdoutError as why:
+    except StdoutError as error:
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
-        if not why.closed:  # a closed pipe needs no message
-            sys.stderr.write(f"error: cannot write to standard output: {why}\n")
+        if not error.closed:  # a closed pipe needs no message
+            sys.stderr.write(f"error: cannot write to standard output: {error}\n")
         return Exit.USAGE
 
 
-# writing
+# ── writing ──
 
 
 def write_stdout(text: str) -> None:
-    """Text on stdout.  Raises StdoutError."""
+    """Writes text to stdout and flushes it. Raises StdoutError."""
     try:
         sys.stdout.write(text)
         sys.stdout.flush()
-    except OSError as why:
-        raise StdoutError(why) from None
+    except OSError as error:
+        raise StdoutError(error) from None
 
 
 def print_json(data: dict[str, Any]) -> None:
-    """One JSON object on stdout; ASCII only if the encoding is not UTF-8."""
+    """Prints one JSON object. It is escaped to ASCII if the encoding of stdout is not UTF-8."""
     import msgspec
 
     try:
         text = msgspec.json.encode(data).decode()
     except UnicodeEncodeError:  # file names need not be valid text
-        text = _escaped(data)
-    utf_8 = (sys.stdout.encoding or "utf-8").lower().replace("-", "") == "utf8"
-    write_stdout(
-        (text if utf_8 else re.sub(r"[^\x00-\x7f]", lambda c: _escaped(c[0])[1:-1], text)) + "\n"
-    )
+        text = _to_ascii_json(data)
+    if (sys.stdout.encoding or "utf-8").lower().replace("-", "") != "utf8":
+        text = re.sub(r"[^\x00-\x7f]", lambda match: _to_ascii_json(match[0])[1:-1], text)
+    write_stdout(text + "\n")
 
 
-def _escaped(data: Any) -> str:
+def _to_ascii_json(data: Any) -> str:
     import json
 
     import msgspec
@@ -134,25 +132,22 @@ def _escaped(data: Any) -> str:
 
 
 def print_lines(lines: Any, aside: bool = False) -> None:
-    """Prints lines of text on stdout, or with `aside` on stderr, which is for when stdout carries
-    the result.
-    """
+    """Prints lines on stdout, or with `aside` on stderr, for when stdout carries a file."""
     from spectrace.report.text import Printer
 
     try:
         Printer(sys.stderr if aside else None)(lines)
-    except OSError as why:
-        raise StdoutError(why) from None
+    except OSError as error:
+        raise StdoutError(error) from None
 
 
 def is_stdout(output: Path | None, json: bool = False) -> bool:
-    """Does `-o` name standard output?  Raises UsageError if `--json` needs it, too."""
+    """Whether `-o` names standard output. Raises UsageError if `--json` needs that too."""
     if json and str(output) == "-":
         from spectrace.base.errors import UsageError
 
         raise UsageError(
-            "`-` is standard output, and so is where --json writes",
-            "name a file, or leave out --json",
+            "`-` and --json both write to standard output", "name a file, or omit --json"
         )
     return str(output) == "-"
 
@@ -166,8 +161,8 @@ def write_output(output: Path | None, text: str) -> None:
             sys.stdout.flush()
             sys.stdout.buffer.write(text.encode())
             sys.stdout.buffer.flush()
-        except OSError as why:
-            raise StdoutError(why) from None
+        except OSError as error:
+            raise StdoutError(error) from None
     else:
         write(output, text)
 

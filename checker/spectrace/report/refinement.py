@@ -1,6 +1,4 @@
-"""Explains a refinement violation: what each abstract action would do instead, or which of its
-guards is false.
-"""
+"""Explains a refinement violation: why no action of the abstract spec matches a step."""
 
 from __future__ import annotations
 
@@ -10,145 +8,145 @@ from dataclasses import dataclass, replace
 
 from spectrace.base.deadline import TimeLimitExceeded
 from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import EvaluationScope, successors
+from spectrace.core.semantics.interpreter import Env, EvaluationScope, successors
 from spectrace.core.semantics.refinement import find_broken_fairness, map_state
 from spectrace.core.typed import ir
-from spectrace.core.typed.instance import BoundRefinement, Instance, Transition
+from spectrace.core.typed.instance import Instance, Transition
 from spectrace.core.typed.operators.table import TRUE
 from spectrace.engines.results import State, Step, Trace
 from spectrace.report.display import Display, StateChange
-from spectrace.report.explain import Explainer
-from spectrace.report.liveness import condition_text
-from spectrace.report.stuck import run, stopped_at
+from spectrace.report.explain import Explainer, format_pairs
+from spectrace.report.liveness import format_fairness
+from spectrace.report.stuck import obstacle, run
 
-MAX_CHANGES = 3  # differences of one abstract step that are shown
+MAX_DIFFERENCES = 3  # that are shown for one abstract action
 
 
 @dataclass(frozen=True)
 class RefinementMismatch:
-    """The last step of a behaviour, mapped to the abstract protocol.  `before` is None if the
-    initial state is wrong.  `actions`: for each abstract action, why it does not match.
-    """
+    """The last step of a counterexample, mapped to the abstract spec."""
 
     name: str
+    """The name of the refinement."""
     before: State | None
+    """None if it is the initial state that the abstract spec does not allow."""
     after: State
     changes: list[StateChange]
     actions: list[tuple[str, str]]
+    """For each abstract action, the label of its closest step and why that does not match."""
 
 
-def find_refinement_mismatch(instance: Instance, name: str, t: Trace) -> RefinementMismatch | None:
-    """Why the end of a behaviour violates the refinement of this name; None if there is no such
-    refinement, or if the behaviour is endless (see `broken_fairness`).
+@dataclass(frozen=True)
+class _NearMiss:
+    """An abstract step, which may ignore guards, compared with the mapped step."""
+
+    label: str
+    differences: list[StateChange]
+    false_guard: str
+
+    @property
+    def distance(self) -> tuple[int, bool]:
+        return len(self.differences), bool(self.false_guard)
+
+    @property
+    def why(self) -> str:
+        if self.false_guard:
+            return self.false_guard
+        values = format_pairs((c.path, c.old) for c in self.differences[:MAX_DIFFERENCES])
+        more = " …" if len(self.differences) > MAX_DIFFERENCES else ""
+        return f"leads to {values}{more}"
+
+
+def find_refinement_mismatch(
+    instance: Instance, name: str, trace: Trace
+) -> RefinementMismatch | None:
+    """Why the end of a trace violates the refinement `name`.
+
+    Returns None if there is no such refinement, and for a lasso (see `explain_abstract_fairness`).
     """
-    r = next((r for r in instance.refinements if r.name == name), None)
-    if r is None or t.loop is not None:
+    refinement = next((r for r in instance.refinements if r.name == name), None)
+    if refinement is None or trace.loop is not None:
         return None
-    after = map_state(instance, r, t.states[-1])
-    if not t.steps:
-        first = next(iter(initial_states(r.abstract)), after)
-        return RefinementMismatch(name, None, after, Display(r.abstract).changes(first, after), [])
-    before = map_state(instance, r, t.states[-2])
-    return RefinementMismatch(
-        name,
-        before,
-        after,
-        Display(r.abstract).changes(before, after),
-        list(_reasons(r, before, after)),
-    )
-
-
-def broken_fairness(instance: Instance, name: str, t: Trace) -> str:
-    """Which fairness condition of the abstract protocol an endless behaviour breaks."""
-    r = next(r for r in instance.refinements if r.name == name)
-    p = find_broken_fairness(instance, r, t.states[t.loop :])[0]
-    when = "again and again" if p.strong and t.loop != len(t) else "from then on"
-    promised = f"{'strongly ' * p.strong}fair {condition_text(r.abstract, Display(r.abstract), p)}"
-    return f"{name} promises `{promised}`: that is possible {when}, and never happens."
-
-
-def _reasons(r: BoundRefinement, before: State, after: State) -> Iterator[tuple[str, str]]:
-    """For each abstract action, its closest match to this step and why that fails; closest
-    first.
-    """
-    found = []
-    with suppress(TimeLimitExceeded):  # on timeout, the remaining actions are omitted
-        for a in r.abstract.actions:
-            found += [x] if (x := _nearest(r.abstract, a, before, after)) else []
-    for wrong, label, guard in sorted(found, key=lambda x: (len(x[0]), bool(x[2]))):
-        other = ", ".join(f"{c.path} = {c.old}" for c in wrong[:MAX_CHANGES]) + (
-            " …" if len(wrong) > MAX_CHANGES else ""
-        )
-        yield label, guard or f"leads to {other}"
-
-
-def _nearest(
-    abstract: Instance, action: Transition, before: State, after: State
-) -> tuple[list[StateChange], str, str] | None:
-    """The successor by `action`, ignoring guards, that is closest to `after`: its differences from
-    `after`, its label, and its first false guard.  None if there is nothing to choose.
-    """
+    abstract = refinement.abstract
     display = Display(abstract)
+    after = map_state(instance, refinement, trace.states[-1])
+    if not trace.steps:
+        initial = next(iter(initial_states(abstract)), after)
+        return RefinementMismatch(name, None, after, display.changes(initial, after), [])
+
+    before = map_state(instance, refinement, trace.states[-2])
+    closest = []
+    with suppress(TimeLimitExceeded):  # then the remaining actions are omitted
+        for action in abstract.actions:
+            misses = _find_near_misses(abstract, action, before, after)
+            if best := min(misses, key=lambda miss: miss.distance, default=None):
+                closest.append(best)
+    closest.sort(key=lambda miss: miss.distance)
+    actions = [(miss.label, miss.why) for miss in closest]
+    return RefinementMismatch(name, before, after, display.changes(before, after), actions)
+
+
+def explain_abstract_fairness(instance: Instance, name: str, trace: Trace) -> str:
+    """Which fairness condition of the abstract spec a lasso violates."""
+    refinement = next(r for r in instance.refinements if r.name == name)
+    condition = find_broken_fairness(instance, refinement, trace.states[trace.loop :])[0]
+    is_intermittent = condition.strong and trace.loop != len(trace)
+    when = "infinitely often" if is_intermittent else "from then on"
+    fairness = format_fairness(Display(refinement.abstract), condition)
+    return f"{name} requires `{fairness}`: that action is enabled {when}, but never taken."
+
+
+def _find_near_misses(
+    abstract: Instance, action: Transition, before: State, after: State
+) -> Iterator[_NearMiss]:
+    """Yields every step that an action could take from `before` if it had no guards."""
     explainer = Explainer(abstract)
-    free = replace(action, body=tuple(_unguarded(action.body)))
-    best = None
-    for o in successors(abstract, free, before):
-        if o.state is None:
+    display = explainer.display
+    unguarded = replace(action, body=tuple(_remove_guards(action.body)))
+    for outcome in successors(abstract, unguarded, before):
+        if outcome.state is None:
             continue
-        wrong = display.changes(o.state, after)
-        guard = _guard(explainer, abstract, action, before, dict(o.choices))
-        if best is None or (len(wrong), bool(guard)) < (len(best[0]), bool(best[2])):
-            step = Step(action.name, action.kind, action.process, o.choices, None, (), o.state)
-            best = wrong, display.label(step, before), guard
-    return best
+        step = Step(action.name, action.kind, action.process, outcome.choices, None, (), before)
+        guard = _first_false_guard(explainer, action, before, dict(outcome.choices))
+        yield _NearMiss(display.label(step, before), display.changes(outcome.state, after), guard)
 
 
-def _unguarded(body: tuple[ir.Stmt, ...]) -> Iterator[ir.Stmt]:
-    """The statements without their guards."""
-    for s in body:
-        match s:
+def _remove_guards(body: tuple[ir.Stmt, ...]) -> Iterator[ir.Stmt]:
+    for statement in body:
+        match statement:
             case ir.Require():
                 continue
             case ir.Choose():
-                yield replace(s, where=TRUE)
+                yield replace(statement, where=TRUE)
             case ir.IfStmt():
-                yield replace(s, then=tuple(_unguarded(s.then)), orelse=tuple(_unguarded(s.orelse)))
+                then = tuple(_remove_guards(statement.then))
+                orelse = tuple(_remove_guards(statement.orelse))
+                yield replace(statement, then=then, orelse=orelse)
             case _:
-                yield s
+                yield statement
 
 
-def _guard(
-    explainer: Explainer,
-    instance: Instance,
-    action: Transition,
-    state: State,
-    chosen: dict[str, object],
-) -> str:
-    """The first guard that forbids an action with these choices, and the values in it; empty if
-    none does.
-    """
-    body = tuple(_with_choices(action.body, chosen))
-    for stop in run(
-        body, {n: chosen[n] for n, _ in action.params}, EvaluationScope(instance, state)
-    ):
-        if stop.kind == "blocked" and stop.statement is not None:
-            text, values = stopped_at(explainer, stop.statement, stop)
-            return text + (f", as {values}" if values else "")
+def _first_false_guard(explainer: Explainer, action: Transition, state: State, choices: Env) -> str:
+    """Describes the guard that disables an action with these choices; empty if none does."""
+    body = tuple(_fix_choices(action.body, choices))
+    arguments = {name: choices[name] for name, _ in action.params}
+    for end in run(body, arguments, EvaluationScope(explainer.instance, state)):
+        if end.kind == "blocked":
+            return obstacle(explainer, end)
     return ""
 
 
-def _with_choices(body: tuple[ir.Stmt, ...], chosen: dict[str, object]) -> Iterator[ir.Stmt]:
-    """The statements with each `choose` fixed to its value in `chosen`."""
-    for s in body:
-        match s:
-            case ir.Choose() if s.name in chosen:
-                yield ir.LetStmt(s.name, ir.Const(s.type, chosen[s.name]), span=s.span)
-                yield ir.Require(s.where, span=s.span)
+def _fix_choices(body: tuple[ir.Stmt, ...], choices: Env) -> Iterator[ir.Stmt]:
+    """Replaces each `choose` by its value in `choices`."""
+    for statement in body:
+        match statement:
+            case ir.Choose() if statement.name in choices:
+                value = ir.Const(statement.type, choices[statement.name])
+                yield ir.LetStmt(statement.name, value, span=statement.span)
+                yield ir.Require(statement.where, span=statement.span)
             case ir.IfStmt():
-                yield replace(
-                    s,
-                    then=tuple(_with_choices(s.then, chosen)),
-                    orelse=tuple(_with_choices(s.orelse, chosen)),
-                )
+                then = tuple(_fix_choices(statement.then, choices))
+                orelse = tuple(_fix_choices(statement.orelse, choices))
+                yield replace(statement, then=then, orelse=orelse)
             case _:
-                yield s
+                yield statement

@@ -1,67 +1,77 @@
-"""Explains why an action cannot happen, or where it faults: runs it in one state as `meaning` does,
-and reports where each run ends.
+"""Explains why an action is disabled in a state, or where it causes an evaluation error.
+
+The reference interpreter yields only the runs of an action that succeed. This module follows the
+control flow itself, to see where the others end.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
+from itertools import product
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.source import Span, line_name
 from spectrace.core.semantics.interpreter import (
-    ActionOutcome,
     Env,
     EvaluationError,
     EvaluationScope,
-    _assign,
-    _assignments,
-    _for_all,
-    _send,
     consume_message,
     deliverable_messages,
     evaluate,
+    execute,
 )
-from spectrace.core.typed import ir
+from spectrace.core.typed import ir, types
 from spectrace.core.typed.instance import Instance, Transition
-from spectrace.core.typed.types import BOOL, card, show
 from spectrace.core.typed.values import Rec, Value
 from spectrace.engines.results import State, Step
 from spectrace.report.display import Display
-from spectrace.report.explain import Explainer, Pairs, Reason, leaf_operands, operands, snippet
+from spectrace.report.explain import (
+    Explainer,
+    Pairs,
+    format_pairs,
+    leaf_operands,
+    operands,
+    snippet,
+)
 
-MAX_REASONS = 4  # reasons shown for one action
+MAX_REASONS = 4  # for one action
 
 
 @dataclass(frozen=True)
 class BlockedAction:
-    """Why `action` cannot happen for the processes `who` (empty for a global action)."""
+    """Why an action is disabled."""
 
     who: list[str]
+    """The processes to which this applies; empty for a global action."""
     action: str
     why: str
+
+    @property
+    def label(self) -> str:
+        """`RM1, RM2: Prepare`"""
+        return f"{', '.join(self.who)}: {self.action}" if self.who else self.action
 
 
 @dataclass(frozen=True)
 class FaultReport:
-    """A spec fault: the step or property where it occurs, its place, the values involved, and the
-    values that would fit.
-    """
+    """The circumstances of an evaluation error."""
 
     where: str
+    """The step or property in which it occurs."""
     span: Span | None
     values: Pairs
+    """The operands of the operation that fails."""
     fits: str = ""
+    """The type that a value is outside of, if that is the error."""
 
 
 @dataclass(frozen=True)
-class Stop:
-    """The end of one run of an action.
-
-    kind: "done" | "blocked" | "fault" | "nothing to receive".
-    """
+class RunEnd:
+    """Where one run of an action ends."""
 
     kind: str
+    """One of "done", "blocked", "fault" and "nothing to receive"."""
     statement: ir.Stmt | None
     env: Env
     world: EvaluationScope
@@ -69,249 +79,230 @@ class Stop:
     received: Rec | None = None
 
 
-def stops(instance: Instance, action: Transition, state: State) -> Iterator[tuple[Env, Stop]]:
-    """Each way to start an action in a state, with the ends of its runs."""
+# ── running an action ──
+
+
+def run_action(
+    instance: Instance, action: Transition, state: State
+) -> Iterator[tuple[Env, RunEnd]]:
+    """Runs an action with all arguments and messages. Yields the arguments and end of each run."""
     world = EvaluationScope(instance, state)
-    for env in _assignments(action.params):
-        if action.receive is None:
-            yield from ((env, stop) for stop in run(action.body, env, world))
-            continue
-        m = instance.messages[action.receive.message]
-        messages = list(deliverable_messages(world, m, env.get("self")))
-        if not messages:
-            yield env, Stop("nothing to receive", None, env, world)
-        for message in messages:
-            bound = dict(zip(action.receive.fields, message.values, strict=False))
-            if action.receive.sender:
-                bound[action.receive.sender] = message.values[-1]
-            taken = EvaluationScope(instance, consume_message(world, m, message))
-            yield from (
-                (env, replace(s, received=message))
-                for s in run(action.body, {**env, **bound}, taken)
-            )
+    names = [name for name, _ in action.params]
+    for values in product(*(types.values(t) for _, t in action.params)):
+        arguments = dict(zip(names, values, strict=True))
+        for end in _run_with_arguments(instance, action, arguments, world):
+            yield arguments, end
 
 
-def run(body: tuple[ir.Stmt, ...], env: Env, world: EvaluationScope) -> Iterator[Stop]:
-    """Runs statements in order, and yields the end of each run."""
-    for i, s in enumerate(body):
+def _run_with_arguments(
+    instance: Instance, action: Transition, env: Env, world: EvaluationScope
+) -> Iterator[RunEnd]:
+    if action.receive is None:
+        yield from run(action.body, env, world)
+        return
+    declaration = instance.messages[action.receive.message]
+    messages = list(deliverable_messages(world, declaration, env.get("self")))
+    if not messages:
+        yield RunEnd("nothing to receive", None, env, world)
+    for message in messages:
+        fields = dict(zip(action.receive.fields, message.values, strict=False))
+        if action.receive.sender:
+            fields[action.receive.sender] = message.values[-1]
+        after_receiving = EvaluationScope(instance, consume_message(world, declaration, message))
+        for end in run(action.body, {**env, **fields}, after_receiving):
+            yield replace(end, received=message)
+
+
+def run(body: tuple[ir.Stmt, ...], env: Env, world: EvaluationScope) -> Iterator[RunEnd]:
+    """Runs statements, branching at each `choose`, and yields the end of each run."""
+    for i, statement in enumerate(body):
         try:
-            match s:
+            match statement:
                 case ir.Require():
-                    if not evaluate(s.cond, env, world):
-                        yield Stop("blocked", s, env, world)
+                    if not evaluate(statement.cond, env, world):
+                        yield RunEnd("blocked", statement, env, world)
                         return
                 case ir.LetStmt():
-                    env = {**env, s.name: evaluate(s.value, env, world)}
-                case ir.Assign():
-                    world = replace(world, state=_assign(s, env, world))
-                case ir.Send():
-                    world, _ = _send(s, env, world, ActionOutcome(world.state))
-                case ir.ForAll():
-                    world, _ = _for_all(s, env, world, ActionOutcome(world.state))
+                    env = {**env, statement.name: evaluate(statement.value, env, world)}
+                case ir.Assign() | ir.Send() | ir.ForAll():
+                    world = execute(statement, env, world)
                 case ir.IfStmt():
-                    branch = s.then if evaluate(s.cond, env, world) else s.orelse
+                    is_true = evaluate(statement.cond, env, world)
+                    branch = statement.then if is_true else statement.orelse
                     yield from run(branch + body[i + 1 :], env, world)
                     return
                 case ir.Choose():
-                    yield from _choices(s, body[i + 1 :], env, world)
+                    yield from _run_choices(statement, body[i + 1 :], env, world)
                     return
-        except EvaluationError as fault:
-            yield Stop("fault", s, env, world, fault)
+        except EvaluationError as error:
+            yield RunEnd("fault", statement, env, world, error)
             return
-    yield Stop("done", None, env, world)
+    yield RunEnd("done", None, env, world)
 
 
-def _choices(
-    s: ir.Choose, rest: tuple[ir.Stmt, ...], env: Env, world: EvaluationScope
-) -> Iterator[Stop]:
-    envs = [{**env, s.name: x} for x in evaluate(s.domain, env, world)]
-    kept = [inner for inner in envs if evaluate(s.where, inner, world)]
-    if not kept:
-        yield Stop("blocked", s, env, world)
-    for inner in kept:
-        yield from run(rest, inner, world)
+def _run_choices(
+    choose: ir.Choose, rest: tuple[ir.Stmt, ...], env: Env, world: EvaluationScope
+) -> Iterator[RunEnd]:
+    candidates = [{**env, choose.name: value} for value in evaluate(choose.domain, env, world)]
+    allowed = [candidate for candidate in candidates if evaluate(choose.where, candidate, world)]
+    if not allowed:
+        yield RunEnd("blocked", choose, env, world)
+    for candidate in allowed:
+        yield from run(rest, candidate, world)
 
 
-def stopped_at(explainer: Explainer, s: ir.Stmt, stop: Stop) -> tuple[str, str]:
-    """The `require` or `choose` at which a run stopped, and the values in it."""
-    assert s.span
-    if isinstance(s, ir.Choose):
-        return (
-            f"line {line_name(s.span.line)}: nothing to choose in "
-            f"`{snippet(explainer.source, s.span)}`",
-            "",
-        )
-    assert isinstance(s, ir.Require)
-    if s.span.empty:  # a guard generated by `steps`
-        places = [
-            pair
-            for e in operands(s.cond)
-            if not isinstance(e, ir.Const)
-            for pair in explainer.place(e, stop.env, stop.world)
-        ]
-        return f"line {line_name(s.span.line)}: it is not the next step", ", ".join(
-            f"{n} = {v}" for n, v in places
-        )
-    reason = explainer.condition(s.cond, stop.env, stop.world)
-    parts = list(reason.leaves())
-    text = ", and ".join(f"`{p.text}` is {'true' if p.truth else 'false'}" for p in parts)
-    pairs = dict(pair for r in (reason, *parts) for pair in (*r.bindings, *r.values))
-    return f"line {line_name(s.span.line)}: {text}", ", ".join(
-        f"{n} = {v}" for n, v in pairs.items()
-    )
+# ── describing where a run ends ──
 
 
-def obstacle(explainer: Explainer, stop: Stop) -> str:
-    """Why a run of an action stopped, in one line."""
-    if stop.statement is None or stop.statement.span is None:
-        return (
-            "it has stopped, or the budget of the fault is used up, "
-            "or there is nothing that it could befall"
-        )
-    text, values = stopped_at(explainer, stop.statement, stop)
-    return text + (f", as {values}" if values else "")
+def obstacle(explainer: Explainer, end: RunEnd) -> str:
+    """Why a run is blocked, in one line."""
+    if end.statement is None or end.statement.span is None:  # a guard from the fault model
+        return "the process has stopped, the fault's budget is used up, or the fault has no target"
+    return _join_guard(*_describe_guard(explainer, end))
+
+
+def _describe_guard(explainer: Explainer, end: RunEnd) -> tuple[str, str]:
+    """The `require` or `choose` that blocks a run, and the values in it."""
+    guard = end.statement
+    assert guard is not None and guard.span
+    line = f"line {line_name(guard.span.line)}"
+    if isinstance(guard, ir.Choose):
+        return f"{line}: nothing to choose in `{snippet(explainer.source, guard.span)}`", ""
+    assert isinstance(guard, ir.Require)
+    if guard.span.empty:  # generated by `steps`
+        counters = [e for e in operands(guard.cond) if not isinstance(e, ir.Const)]
+        values = [pair for e in counters for pair in explainer.place(e, end.env, end.world)]
+        return f"{line}: it is not the next step", format_pairs(values)
+    reason = explainer.condition(guard.cond, end.env, end.world)
+    claims = ", and ".join(leaf.claim for leaf in reason.leaves())
+    return f"{line}: {claims}", format_pairs(reason.leaf_values())
+
+
+def _join_guard(guard: str, values: str) -> str:
+    return f"{guard}, as {values}" if values else guard
+
+
+@dataclass(frozen=True)
+class _ErrorSite:
+    """An evaluation error, the step or property in which it occurs, and its context."""
+
+    where: str
+    error: EvaluationError
+    env: Env
+    world: EvaluationScope
 
 
 class StuckStateExplainer:
-    """Explains a state in which no action can happen, or in which something faults."""
+    """Explains a state that has a deadlock or an evaluation error."""
 
     def __init__(self, instance: Instance) -> None:
         self.instance = instance
-        self.source = instance.model.source
         self.display = Display(instance)
         self.explainer = Explainer(instance)
 
-    # ── deadlock ──
+    # ── deadlocks ──
 
     def blocked(self, state: State) -> list[BlockedAction]:
-        """For each action, why it cannot happen in a state."""
-        found = [row for action in self.instance.actions for row in self._rows(action, state)]
-        return list({(tuple(b.who), b.action, b.why): b for b in found}.values())
+        """Why each action is disabled in a state."""
+        unique = {}
+        for action in self.instance.actions:
+            for row in self._explain_action(action, state):
+                unique[row.label, row.why] = row
+        return list(unique.values())
 
-    def _rows(self, action: Transition, state: State) -> list[BlockedAction]:
-        """What blocks one action.
+    def _explain_action(self, action: Transition, state: State) -> Iterator[BlockedAction]:
+        """Merges the processes that have the same reason, and limits the rows for each guard."""
+        processes: dict[str, dict[str, list[str]]] = {}  # by guard, then by the values in it
+        for identity, guard, values in self._find_false_guards(action, state):
+            names = processes.setdefault(guard, {}).setdefault(values, [])
+            name = self.display.process(action.process, identity)
+            if name and name not in names:
+                names.append(name)
+        action_name = ir.base_name(action.name)
+        for guard, by_values in processes.items():
+            rows = [
+                BlockedAction(_abbreviate(action, names), action_name, _join_guard(guard, values))
+                for values, names in by_values.items()
+            ]
+            yield from _limit_rows(rows, MAX_REASONS if action.process else 1)
 
-        Equal reasons of several processes are merged, and similar ones counted.
-        """
-        groups: dict[tuple[str, str], list[str]] = {}
-        for itself, why, values in self._obstacles(action, state):
-            who = groups.setdefault((why, values), [])
-            name = self.display.process(action.process, itself)
-            who += [name] if name and name not in who else []
-        rows: dict[str, list[BlockedAction]] = {}
-        for (why, values), who in groups.items():
-            text = why + (f", as {values}" if values else "")
-            rows.setdefault(why, []).append(
-                BlockedAction(self._who(action, who), ir.base_name(action.name), text)
-            )
-        return [
-            b
-            for alike in rows.values()
-            for b in _first_of(alike, MAX_REASONS if action.process else 1)
-        ]
-
-    def _who(self, action: Transition, who: list[str]) -> list[str]:
-        n = next((card(t) for p, t in action.params if p == "self"), 0)
-        return [f"each {action.process}"] if n > MAX_REASONS and len(who) == n else who
-
-    def _obstacles(self, action: Transition, state: State) -> Iterator[tuple[Value, str, str]]:
-        for env, stop in stops(self.instance, action, state):
-            if stop.kind == "nothing to receive":
+    def _find_false_guards(
+        self, action: Transition, state: State
+    ) -> Iterator[tuple[Value, str, str]]:
+        """For each blocked run: the identity of the process, the guard, and the values in it."""
+        for arguments, end in run_action(self.instance, action, state):
+            identity = arguments.get("self")
+            if end.kind == "nothing to receive":
                 assert action.receive
-                yield env.get("self"), f"no {action.receive.message} to receive", ""
-            elif stop.kind == "blocked":
-                yield env.get("self"), *self._obstacle(action, stop)
+                yield identity, f"no {action.receive.message} to receive", ""
+            elif end.kind == "blocked" and end.statement and end.statement.span:
+                yield identity, *_describe_guard(self.explainer, end)
+            elif end.kind == "blocked":
+                yield identity, self._describe_fault_guard(action, end.statement), ""
 
-    def _obstacle(self, action: Transition, stop: Stop) -> tuple[str, str]:
-        """The guard that stopped a run, and the values in it."""
-        s = stop.statement
-        if s is None or s.span is None:
-            return self._fault_reason(action, s), ""
-        return stopped_at(self.explainer, s, stop)
-
-    def _fault_reason(self, action: Transition, s: ir.Stmt | None) -> str:
-        """The reason for a generated guard, which comes from the fault model."""
+    def _describe_fault_guard(self, action: Transition, guard: ir.Stmt | None) -> str:
+        """Describes a guard that the fault model has generated, which has no source text."""
         if action.kind == "byzantine":
-            return (
-                "it is Byzantine, or nobody who sends this is"
-                if self.instance.network != "set"
-                else "it is not Byzantine, or has sent this"
-            )
+            if self.instance.network == "set":
+                return "it is not Byzantine, or has already sent this"
+            return "it is Byzantine, or no sender of this message is"
         if action.kind not in ("action", "handler"):
             return "the budget of this fault is used up"
-        reads = (
-            {x.var for x in operands(s.cond) if isinstance(x, ir.Read)}
-            if isinstance(s, ir.Require)
-            else set()
-        )
-        return "it is Byzantine" if f"byzantine {action.process}" in reads else "it has stopped"
+        conditions = operands(guard.cond) if isinstance(guard, ir.Require) else []
+        variables = {e.var for e in conditions if isinstance(e, ir.Read)}
+        return "it is Byzantine" if f"byzantine {action.process}" in variables else "it has stopped"
 
-    # ── spec faults ──
+    # ── evaluation errors ──
 
     def fault(self, state: State, text: str, place: str | None) -> FaultReport | None:
-        """The spec fault with this text that an action or property has in a state."""
-        found = [*self._faults_of_actions(state), *self._faults_of_properties(state)]
-        exact = [
-            f for f in found if f[1].text == text and self.instance.model.place(f[1].node) == place
-        ]
-        for where, fault, env, world in exact or [f for f in found if f[1].text in text]:
-            return self._report(where, fault, env, world)
-        return None
+        """Finds again the evaluation error that an engine has reported for a state."""
+        sites = [*self._errors_in_actions(state), *self._errors_in_properties(state)]
+        for site in sites:
+            if site.error.text == text and self.instance.model.place(site.error.node) == place:
+                return self._report(site)
+        return next((self._report(site) for site in sites if site.error.text in text), None)
 
-    def _report(
-        self, where: str, fault: EvaluationError, env: Env, world: EvaluationScope
-    ) -> FaultReport:
-        node = fault.node
-        inner = [x for a in operands(node) for x in (a, *leaf_operands(a))]
-        values = dict(pair for x in inner for pair in self.explainer.value(x, env, world))
-        fits = show(node.type) if isinstance(node, ir.Fit) and node.type != BOOL else ""
-        return FaultReport(where, node.span, tuple(values.items()), fits)
+    def _report(self, site: _ErrorSite) -> FaultReport:
+        node = site.error.node
+        values: dict[str, str] = {}
+        for operand in operands(node):
+            for e in (operand, *leaf_operands(operand)):
+                values.update(self.explainer.value(e, site.env, site.world))
+        is_range_error = isinstance(node, ir.Fit) and node.type != types.BOOL
+        expected_type = types.show(node.type) if is_range_error else ""  # type: ignore[attr-defined]
+        return FaultReport(site.where, node.span, tuple(values.items()), expected_type)
 
-    def _faults_of_actions(
-        self, state: State
-    ) -> Iterator[tuple[str, EvaluationError, Env, EvaluationScope]]:
+    def _errors_in_actions(self, state: State) -> Iterator[_ErrorSite]:
         for action in self.instance.actions:
-            for env, stop in stops(self.instance, action, state):
-                if stop.fault:
-                    chosen = tuple((n, v) for n, v in stop.env.items() if n in env)
+            for arguments, end in run_action(self.instance, action, state):
+                if end.fault:
+                    choices = tuple((name, end.env[name]) for name in arguments)
                     step = Step(
-                        action.name, action.kind, action.process, chosen, stop.received, (), state
+                        action.name, action.kind, action.process, choices, end.received, (), state
                     )
-                    yield self.display.label(step, state), stop.fault, stop.env, stop.world
+                    yield _ErrorSite(self.display.label(step, state), end.fault, end.env, end.world)
 
-    def _faults_of_properties(
-        self, state: State
-    ) -> Iterator[tuple[str, EvaluationError, Env, EvaluationScope]]:
+    def _errors_in_properties(self, state: State) -> Iterator[_ErrorSite]:
         world = EvaluationScope(self.instance, state)
-        for p in self.instance.properties:
+        for prop in self.instance.properties:
+            if prop.kind == "step":
+                continue
             try:
-                if p.kind != "step":
-                    evaluate(p.expr, {}, world)
-            except EvaluationError as fault:
-                yield f"the {p.kind} {p.name}", fault, {}, world
+                evaluate(prop.expr, {}, world)
+            except EvaluationError as error:
+                yield _ErrorSite(f"the {prop.kind} {prop.name}", error, {}, world)
 
 
-def _first_of(rows: list[BlockedAction], most: int) -> list[BlockedAction]:
-    """The first `most` of rows that differ only in values; the last one says how many are
-    omitted.
-    """
-    more = len(rows) - most
-    if more <= 0:
+def _abbreviate(action: Transition, names: list[str]) -> list[str]:
+    """Replaces a long list of all processes of a kind by `each Node`."""
+    total = next((types.card(t) for name, t in action.params if name == "self"), 0)
+    return [f"each {action.process}"] if len(names) == total > MAX_REASONS else names
+
+
+def _limit_rows(rows: list[BlockedAction], limit: int) -> list[BlockedAction]:
+    """Keeps the first rows. The last one says how many were omitted."""
+    omitted = len(rows) - limit
+    if omitted <= 0:
         return rows
-    last = rows[most - 1]
-    return [
-        *rows[: most - 1],
-        BlockedAction(last.who, last.action, f"{last.why}; and {more} more like it"),
-    ]
-
-
-__all__ = [
-    "BlockedAction",
-    "FaultReport",
-    "Reason",
-    "Stop",
-    "StuckStateExplainer",
-    "obstacle",
-    "run",
-    "stops",
-]
+    last = rows[limit - 1]
+    return [*rows[: limit - 1], replace(last, why=f"{last.why}; and {omitted} more like it")]

@@ -1,4 +1,4 @@
-"""Expressions whose values are shown along a behaviour."""
+"""`--watch`: expressions whose values are shown along a trace."""
 
 from __future__ import annotations
 
@@ -22,16 +22,16 @@ class WatchedExpressions:
     expressions: tuple[tuple[str, Expr], ...]
 
     def values(self, state: State) -> list[tuple[str, str]]:
-        """Each text with its value in this state."""
-        show = Display(self.instance).value
+        """Each text with its value in a state."""
+        display = Display(self.instance)
         world = EvaluationScope(self.instance, state)
-        found = []
+        values = []
         for text, e in self.expressions:
             try:
-                found.append((text, show(evaluate(e, {}, world), e.type)))
-            except EvaluationError as why:
-                found.append((text, f"no value ({why.text})"))
-        return found
+                values.append((text, display.value(evaluate(e, {}, world), e.type)))
+            except EvaluationError as error:
+                values.append((text, f"no value ({error.text})"))
+        return values
 
     def changes(self, before: State, after: State) -> list[StateChange]:
         """The expressions whose values changed."""
@@ -40,20 +40,16 @@ class WatchedExpressions:
 
 
 def parse_watched(instance: Instance, texts: Iterable[str]) -> WatchedExpressions | None:
-    """Reads expressions in the scope of a property.  Raises SpecErrors."""
+    """Parses expressions in the scope of a property; None if there are none. Raises SpecErrors."""
     from spectrace.language.load import Phrases
 
-    given = [texts] if isinstance(texts, str) else list(texts)
-    if not given:
+    texts = [texts] if isinstance(texts, str) else list(texts)
+    if not texts:
         return None
     phrases = Phrases(instance.model)
-    found = [(text, phrases.read(text, "property", "--watch")) for text in given]
-    return WatchedExpressions(
-        instance,
-        tuple(
-            (text, bind_expression(with_unlimited_capacities(instance), e, {})) for text, e in found
-        ),
-    )
+    parsed = [phrases.read(text, "property", "--watch") for text in texts]
+    bound = [bind_expression(with_unlimited_capacities(instance), e, {}) for e in parsed]
+    return WatchedExpressions(instance, tuple(zip(texts, bound, strict=True)))
 
 
 __all__ = ["WatchedExpressions", "parse_watched"]

@@ -1,3 +1,1 @@
-"""Behaviours, logs, histories and state graphs as pictures: HTML pages of one file, SVG, Mermaid
-and PlantUML.
-"""
+"""Traces, histories and state graphs as HTML, SVG, Mermaid and PlantUML."""

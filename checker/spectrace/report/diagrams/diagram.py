@@ -1,12 +1,12 @@
-"""A behaviour as a sequence diagram: a lane for each process, and the messages between them.
+"""The content of a sequence diagram: a lane for each actor, the steps, and the messages.
 
-All formats draw this.
+Every output format (HTML, SVG, Mermaid, PlantUML) renders a `Diagram`.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
@@ -14,241 +14,268 @@ import msgspec
 
 from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import Trace
-from spectrace.report.display import Display, StateChange, natural_sort_key
+from spectrace.report.display import REMOVED, STUTTERING, Display, StateChange, natural_sort_key
 from spectrace.report.named_values import strip_names
-from spectrace.report.trace.events import TakenMessage, TraceEvent, trace_events
+from spectrace.report.trace.actors import Actors
+from spectrace.report.trace.events import (
+    NETWORK_FAULTS,
+    TakenMessage,
+    TraceEvent,
+    split_call,
+    trace_events,
+)
 from spectrace.report.trace.frames import Frame, read_frames
 from spectrace.report.trace.states import loop_of
 
-ALL_LANES = 8  # with more processes, only those that take part have lanes
-# labels of steps
-RECEIVES = re.compile(r"([\w .-]+) receives (.+?)(?: from ([\w .-]+))?")
-ACTS = re.compile(r"([\w .-]+): (.+)")
-REMOVED = "(gone)"  # the new value of a location that has disappeared
+MAX_IDLE_LANES = 8  # with more actors than this, only those that take part get a lane
+
+# The labels of steps in ITF files that have no event metadata.
+RECEIVE_LABEL = re.compile(r"([\w .-]+) receives (.+?)(?: from ([\w .-]+))?")
+ACTION_LABEL = re.compile(r"([\w .-]+): (.+)")
 
 
 @dataclass(frozen=True)
 class DrawnStep:
-    """One step.  changes: the new values.
-
-    wrong: this step, or the state after it, is the violation.
-    """
+    """One step of a diagram."""
 
     label: str
     event: TraceEvent
     changes: tuple[StateChange, ...] = ()
     sends: tuple[str, ...] = ()
+    """The messages that it sends, each with its receiver."""
     wrong: bool = False
+    """Whether this step, or the state after it, is the failure."""
+
+    @property
+    def caption(self) -> tuple[str, str]:
+        """The name and the arguments that are written at the step's mark in its lane."""
+        event = self.event
+        if event.kind == "crash":
+            return "crash", ""
+        if event.kind == "stop":
+            return "stop", ""
+        if event.message and not event.arguments:
+            return event.name, split_call(event.message.text)[1]
+        return event.name, event.arguments
 
 
 @dataclass(frozen=True)
 class Arrow:
-    """A message.  start and end: the steps that send and receive it, None if there is none.  fate:
-    "received", "lost", or "open": it is still in the network.
-    """
+    """A message on its way from one lane to another."""
 
     text: str
     sender: str | None
     receiver: str | None
     start: int | None
+    """The step that sends it, if that is in the diagram."""
     end: int | None
+    """The step that receives or loses it, if there is one."""
     fate: str
+    """One of "received", "lost" and "open" (still in the network)."""
 
 
 @dataclass
 class Diagram:
-    """The content of a picture.
-
-    title: the spec or file.  claim: the verdict in one line; facts: further lines about it.
-    owners: the process, or kind of process, of each variable.  first: the initial values.  loop:
-    the step after which the cycle starts.  why: the explanation of the violation.  wrong: the
-    picture shows a violation.  begin: the label of the first state.
-    """
+    """A trace and its verdict, ready to be rendered."""
 
     title: str
+    """The spec or file."""
     claim: str = ""
+    """The verdict in one line."""
     wrong: bool = False
+    """Whether the diagram shows a failure."""
     facts: Sequence[str] = ()
+    """Further lines about the verdict."""
     processes: Sequence[str] = ()
+    """All actors, in declared order."""
     owners: dict[str, str] = field(default_factory=dict)
+    """For each variable that belongs to actors, the name of their process or type."""
     first: Sequence[tuple[str, str]] = ()
+    """Each location of the first state, with its value."""
     steps: Sequence[DrawnStep] = ()
     loop: int | None = None
+    """The step after which the cycle of a lasso starts."""
     why: Sequence[str] = ()
+    """The lines that explain the failure."""
     begin: str = "initially"
+    """The label of the first state."""
     lanes: list[str] = field(init=False)
     arrows: list[Arrow] = field(init=False)
 
     def __post_init__(self) -> None:
-        self.arrows = list(_arrows([s.event for s in self.steps]))
-        taking = {s.event.process for s in self.steps} | {
-            x for a in self.arrows for x in (a.sender, a.receiver)
-        }
-        known = dict.fromkeys(
-            [
-                *self.processes,
-                *(s.event.process for s in self.steps),
-                *(a.sender for a in self.arrows),
-            ]
-        )
-        known |= dict.fromkeys(a.receiver for a in self.arrows)
-        self.lanes = [
-            p for p in known if p is not None and (len(known) <= ALL_LANES or p in taking)
+        self.arrows = list(_find_arrows([step.event for step in self.steps]))
+        active = [
+            *(step.event.process for step in self.steps),
+            *(arrow.sender for arrow in self.arrows),
+            *(arrow.receiver for arrow in self.arrows),
         ]
+        actors = dict.fromkeys([*self.processes, *active])
+        shown = actors.keys() if len(actors) <= MAX_IDLE_LANES else set(active)
+        self.lanes = [actor for actor in actors if actor is not None and actor in shown]
         if not self.processes:  # a trace file that does not list its processes
             self.lanes.sort(key=natural_sort_key)
 
     @property
     def idle(self) -> int:
-        """The number of processes without a lane."""
-        return sum(p not in self.lanes for p in self.processes)
+        """The number of actors without a lane."""
+        return sum(actor not in self.lanes for actor in self.processes)
 
     def owner(self, path: str) -> tuple[str, str]:
-        """The lane of a state location ("" if none), and its name there: `x[RM1].y` is `x.y` of
-        RM1.
+        """The actor that a location belongs to ("" if none), and the location's name there.
+
+        For example, `x[RM1].y` is `x.y` of RM1.
         """
-        name, bracket, rest = path.partition("[")
-        kind = self.owners.get(name, "")
-        known = dict.fromkeys([*self.processes, *self.lanes])
+        variable, bracket, rest = path.partition("[")
+        kind = self.owners.get(variable, "")
+        actors = dict.fromkeys([*self.processes, *self.lanes])
         if not bracket:
-            return (kind, path) if kind in known else ("", path)
-        keys = {lane.removeprefix(f"{kind} ") if kind else lane: lane for lane in known}
-        # a name can contain brackets
-        key = max((k for k in keys if rest.startswith(f"{k}]")), key=len, default=None)
-        return ("", path) if key is None else (keys[key], name + rest[len(key) + 1 :])
+            return (kind if kind in actors else ""), path
+        prefix = f"{kind} " if kind else ""
+        actor_of_key = {actor.removeprefix(prefix): actor for actor in actors}
+        # Take the longest match, since a name can contain brackets.
+        key = max((k for k in actor_of_key if rest.startswith(f"{k}]")), key=len, default=None)
+        # A number may be a term as well as a node, so the variable must be known to have owners.
+        if key is None or (key.isdigit() and self.owners and not kind):
+            return "", path
+        return actor_of_key[key], variable + rest[len(key) + 1 :]
 
     @property
     def ending(self) -> str | None:
-        """How an endless behaviour goes on."""
+        """How a lasso continues after its last step."""
         if self.loop is None:
             return None
-        return (
-            "then nothing more happens"
-            if self.loop == len(self.steps)
-            else f"and again from step {self.loop + 1}, for ever"
-        )
+        if self.loop == len(self.steps):
+            return STUTTERING
+        return f"back to step {self.loop + 1}, forever"
+
+    def first_by_variable(self) -> dict[str, list[tuple[str, str]]]:
+        """The locations and values of the first state, grouped by variable."""
+        groups: dict[str, list[tuple[str, str]]] = {}
+        for path, value in self.first:
+            groups.setdefault(path.partition("[")[0], []).append((path, value))
+        return groups
 
 
-def _arrows(steps: list[TraceEvent]) -> Iterable[Arrow]:
+def _find_arrows(events: list[TraceEvent]) -> Iterator[Arrow]:
+    """Yields the messages that are received or lost, and then those still in the network."""
     taken = set()
-    for n, e in enumerate(steps, 1):
-        if (m := e.message) and e.kind != "duplication":
-            taken.add((m.at, m.text))
-            yield Arrow(
-                m.text, m.sender, m.receiver, m.at, n, "lost" if e.kind == "loss" else "received"
-            )
-    for n, e in enumerate(steps, 1):
-        for text, receiver in e.sent:
-            if receiver and (n, text) not in taken:
-                yield Arrow(text, e.process, receiver, n, None, "open")
+    for number, event in enumerate(events, 1):
+        message = event.message
+        if message and event.kind != "duplication":
+            taken.add((message.at, message.text))
+            fate = "lost" if event.kind == "loss" else "received"
+            yield Arrow(message.text, message.sender, message.receiver, message.at, number, fate)
+    for number, event in enumerate(events, 1):
+        for text, receiver in event.sent:
+            if receiver and (number, text) not in taken:
+                yield Arrow(text, event.process, receiver, number, None, "open")
 
 
-def diagram_from_trace(instance: Instance, t: Trace, **fields: Any) -> Diagram:
-    """The picture of a behaviour.  fields: other fields of the Behaviour."""
-    t = strip_names(t)
+def diagram_from_trace(instance: Instance, trace: Trace, **fields: Any) -> Diagram:
+    """Builds the diagram of a trace. `fields` are further fields of the `Diagram`."""
+    trace = strip_names(trace)
     display = Display(instance)
-    states = t.states
-    steps = [
-        DrawnStep(
-            display.label(s, before),
-            e,
-            tuple(display.changes(before, s.state))
-            if e.kind not in ("loss", "duplication")
-            else (),
-            tuple(display.sent(m) for m in s.sent) if e.sent else (),
-        )
-        for s, before, e in zip(t.steps, states, trace_events(instance, t), strict=False)
-    ]
+    actors = Actors(display)
+    steps = []
+    events = trace_events(instance, trace)
+    for step, before, event in zip(trace.steps, trace.states, events, strict=False):
+        changes = [] if event.kind in NETWORK_FAULTS else display.changes(before, step.state)
+        sends = [display.sent(message) for message in step.sent] if event.sent else []
+        steps.append(DrawnStep(display.label(step, before), event, tuple(changes), tuple(sends)))
     return Diagram(
-        processes=display.processes(),
-        owners=display.owners(),
-        first=display.cells(t.initial),
-        steps=mark_failure(steps, fields),
-        loop=t.loop,
+        processes=actors.names(),
+        owners=actors.owners(),
+        first=display.cells(trace.initial),
+        steps=mark_failure(steps) if fields.get("wrong") else steps,
+        loop=trace.loop,
         **fields,
     )
 
 
-def mark_failure(steps: list[DrawnStep], fields: dict[str, Any]) -> list[DrawnStep]:
-    """The steps, with the last one marked if the picture shows a violation."""
-    return [*steps[:-1], replace(steps[-1], wrong=True)] if steps and fields.get("wrong") else steps
+def mark_failure(steps: list[DrawnStep]) -> list[DrawnStep]:
+    """Returns the steps with the last one marked as the failure."""
+    return [*steps[:-1], replace(steps[-1], wrong=True)] if steps else []
 
 
-# ── files ──
+# ── ITF files ──
 
 
 def diagram_from_itf(data: dict[str, Any], name: str) -> Diagram:
-    """The picture of an ITF object, also of those that other tools write.  Raises Mistake."""
+    """Builds the diagram of an ITF object, which any tool may have written. Raises UsageError."""
     loop = loop_of(data)
-    meta = _dict(data.get("#meta"))
-    hidden = {*_texts(meta.get("hidden"))}
-    states = [{k: v for k, v in s.items() if k not in hidden} for s in data["states"]]
-    if loop is not None and loop < len(states) - 1:  # the step that closes the cycle
-        closing = _dict(meta.get("closing")) or {"label": "back to where the cycle begins"}
+    meta = as_dict(data.get("#meta"))
+    hidden = set(_strings_in(meta.get("hidden")))
+    states = [{k: v for k, v in state.items() if k not in hidden} for state in data["states"]]
+    if loop is not None and loop < len(states) - 1:  # add the step that closes the cycle
+        closing = as_dict(meta.get("closing")) or {"label": "back to the start of the cycle"}
         states.append({**states[loop], "#meta": closing})
-    found = read_frames({**data, "states": states})
+
+    frames = read_frames({**data, "states": states})
     steps = []
-    before = found[0].values if found else {}
-    for n, f in enumerate(found[1:], 1):
-        changes = tuple(_changes(before, f.values))
-        steps.append(DrawnStep(f.label, _event(n, f, changes, states[n]), changes, f.sent))
-        before = f.values
-    why = _texts(meta.get("why"))
-    fields: dict[str, Any] = {
-        "title": str(meta.get("description") or name),
-        "wrong": bool(why),
-        "why": why,
-    }
-    fields |= {
-        "processes": _texts(meta.get("processes")),
-        "loop": loop,
-        "first": list(found[0].values.items()) if found else (),
-    }
-    owners = {k: v for k, v in _dict(meta.get("owners")).items() if isinstance(v, str)}
-    return Diagram(owners=owners, steps=mark_failure(steps, fields), **fields)
+    for number, frame in enumerate(frames[1:], 1):
+        changes = tuple(_diff_values(frames[number - 1].values, frame.values))
+        event = _read_event(number, frame, changes, states[number])
+        steps.append(DrawnStep(frame.label, event, changes, frame.sent))
+
+    why = _strings_in(meta.get("why"))
+    return Diagram(
+        title=str(meta.get("description") or name),
+        wrong=bool(why),
+        processes=_strings_in(meta.get("processes")),
+        owners={k: v for k, v in as_dict(meta.get("owners")).items() if isinstance(v, str)},
+        first=list(frames[0].values.items()) if frames else (),
+        steps=mark_failure(steps) if why else steps,
+        loop=loop,
+        why=why,
+    )
 
 
-def _changes(old: dict[str, str], new: dict[str, str]) -> Iterable[StateChange]:
+def _diff_values(old: dict[str, str], new: dict[str, str]) -> Iterable[StateChange]:
     for path in dict.fromkeys([*old, *new]):
         if old.get(path) != new.get(path):
             yield StateChange(path, old.get(path, ""), new.get(path, REMOVED))
 
 
-def _event(n: int, f: Frame, changes: Sequence[StateChange], state: dict[str, Any]) -> TraceEvent:
-    """The event of step n from the file's metadata.
-
-    Without that, it is guessed from the label or the changed variables.
-    """
+def _read_event(
+    number: int, frame: Frame, changes: Sequence[StateChange], state: dict[str, Any]
+) -> TraceEvent:
+    """Reads the event of a step from the file's metadata, or guesses it if there is none."""
     try:
-        event = msgspec.convert(_dict(state.get("#meta")).get("event"), TraceEvent)
+        event = msgspec.convert(as_dict(state.get("#meta")).get("event"), TraceEvent)
     except msgspec.ValidationError:
-        return _labelled(
-            f.label, {c.path.partition("[")[2].partition("]")[0] for c in changes} - {""}
-        )
-    m = event.message
-    return (
-        event
-        if m is None or m.at is None or 0 < m.at < n
-        else replace(event, message=replace(m, at=None))
-    )
+        keys = {change.path.partition("[")[2].partition("]")[0] for change in changes}
+        return _guess_event(frame.label, keys - {""})
+    message = event.message
+    if message and message.at is not None and not 0 < message.at < number:
+        return replace(event, message=replace(message, at=None))
+    return event
 
 
-def _labelled(label: str, keys: set[str]) -> TraceEvent:
-    """Guesses an event from its label.  keys: the map keys of the locations that it changes."""
-    if found := RECEIVES.fullmatch(label):
-        who, text, sender = found.groups()
-        return TraceEvent(who, "handler", text.partition("(")[0], TakenMessage(text, sender, who))
-    if found := ACTS.fullmatch(label):
-        return TraceEvent(found[1], "action", found[2])
-    return TraceEvent(next(iter(keys)) if len(keys) == 1 else None, "action", label)
+def _guess_event(label: str, changed_keys: set[str]) -> TraceEvent:
+    """Guesses an event from its label, or from the map keys of the locations that it changes."""
+    if match := RECEIVE_LABEL.fullmatch(label):
+        actor, text, sender = match.groups()
+        return TraceEvent(actor, "handler", split_call(text)[0], TakenMessage(text, sender, actor))
+    if match := ACTION_LABEL.fullmatch(label):
+        actor, label = match.groups()
+    else:
+        actor = next(iter(changed_keys)) if len(changed_keys) == 1 else None
+    name, arguments = split_call(label)
+    return TraceEvent(actor, "action", name, arguments=arguments)
 
 
-def _dict(x: Any) -> dict[str, Any]:
-    return x if isinstance(x, dict) else {}
+def as_dict(value: Any) -> dict[str, Any]:
+    """A JSON object from a file, or an empty one if the value has another type."""
+    return value if isinstance(value, dict) else {}
 
 
-def _texts(x: Any) -> list[str]:
-    return [t for t in x if isinstance(t, str)] if isinstance(x, list) else []
+def as_list(value: Any) -> list[Any]:
+    """A JSON array from a file, or an empty one if the value has another type."""
+    return value if isinstance(value, list) else []
+
+
+def _strings_in(value: Any) -> list[str]:
+    return [item for item in as_list(value) if isinstance(item, str)]
 
 
 __all__ = [

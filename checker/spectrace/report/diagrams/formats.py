@@ -1,4 +1,4 @@
-"""The formats of pictures."""
+"""The output formats of sequence diagrams."""
 
 from __future__ import annotations
 
@@ -18,11 +18,9 @@ FORMATS = {
 }
 
 
-def render_diagram(b: Diagram, form: str) -> str:
-    """The text of a picture.  Raises UsageError if there is no such format."""
+def render_diagram(diagram: Diagram, form: str) -> str:
+    """Renders a diagram in one of FORMATS. Raises UsageError for any other format."""
     if not isinstance(form, str) or form not in FORMATS:
-        raise UsageError(
-            f"no picture is called `{form}`",
-            suggest_name(str(form), FORMATS) or f"there are {', '.join(FORMATS)}",
-        )
-    return FORMATS[form](b)
+        hint = suggest_name(str(form), FORMATS) or f"the formats are {', '.join(FORMATS)}"
+        raise UsageError(f"unknown diagram format `{form}`", hint)
+    return FORMATS[form](diagram)

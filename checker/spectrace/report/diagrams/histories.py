@@ -1,15 +1,23 @@
-"""A history that is not linearizable: operations as bars over time, in the order that was found, up
-to where it gets stuck.
+"""A history that is not linearizable, drawn as a timeline.
+
+Operations are bars. A line joins their linearization points in the longest order that was found.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from itertools import pairwise
 
-from spectrace.report.diagrams.layout import CELL, LANE_CELL, LINE
-from spectrace.report.diagrams.page import html_document, print_css, read_asset, render_header
-from spectrace.report.diagrams.svg import svg_document, svg_text
+from spectrace.report.diagrams.document import (
+    html_document,
+    print_css,
+    read_asset,
+    render_header,
+    svg_document,
+    svg_text,
+)
+from spectrace.report.diagrams.layout import CHAR_WIDTH, LINE_HEIGHT, SMALL_CHAR_WIDTH
 from spectrace.report.diagrams.text import (
     display_width,
     escape_invisible,
@@ -17,215 +25,203 @@ from spectrace.report.diagrams.text import (
     truncate_middle,
 )
 
-# the height of a bar and of a row, and the width between two events
-BAR = 20
-ROW = 34
-STEP = 12
-MAX_CHARACTERS = 34  # characters in a bar
-LEFT = 16
+MARGIN = 16
+CHART_TOP = 30  # leaves space for the states above the bars
+BAR_HEIGHT = 20
+ROW_HEIGHT = 34
+EVENT_GAP = 12  # the least distance between two consecutive events
+MAX_BAR_COLUMNS = 34
+MAX_NAME_COLUMNS = 24
+PRINT_WIDTH = 1020  # of a wider chart, only the end is printed
+
+FOOTER = """<footer><nav>
+<button id="back" title="back (←)">‹</button><button id="next" title="next (→)">›</button>
+<span id="now" aria-live="polite"></span><span id="keys">← → in linearization order</span>
+</nav></footer>"""
 
 
 @dataclass(frozen=True)
 class OperationBar:
-    """A bar.  start, end: positions in the sequence of events; end is None without a response.
-    order: its position in the partial linearization, or None.  state: the state after it.  lines:
-    where the history has it, as text.
-    """
+    """One operation of a client."""
 
     process: str
     text: str
     lines: str
+    """Where it is in the history file, as text."""
     start: int
+    """The position of its invocation in the sequence of events."""
     end: int | None
+    """The position of its response, if it has one."""
     order: int | None = None
+    """Its position in the partial linearization, if it is part of that."""
     state: str = ""
+    """The state of the object after it."""
     stuck: bool = False
+    """Whether it is the operation that cannot be linearized."""
+
+    @property
+    def caption(self) -> str:
+        return truncate_middle(self.text, MAX_BAR_COLUMNS)
+
+    @property
+    def min_width(self) -> float:
+        return display_width(self.caption) * SMALL_CHAR_WIDTH + 26
 
 
 @dataclass
 class Timeline:
-    """What the picture shows.  before: the state before the first operation in it."""
+    """A part of a history and its verdict, ready to be rendered."""
 
     title: str
     claim: str
+    """The verdict in one line."""
     facts: Sequence[str]
+    """Further lines about the verdict."""
     operations: Sequence[OperationBar]
     why: Sequence[str]
+    """The lines that explain the failure."""
     before: str = ""
+    """The state of the object before the first operation that is shown."""
 
 
 class Chart:
-    """The layout of the bars.
+    """The layout of a timeline. The x axis shows the order of events, not their times."""
 
-    Each is at least as wide as its text: the x axis shows only the order of events.
-    """
+    def __init__(self, timeline: Timeline) -> None:
+        self.timeline = timeline
+        operations = timeline.operations
+        processes = dict.fromkeys(op.process for op in operations)
+        self.row_tops = {p: CHART_TOP + ROW_HEIGHT * i for i, p in enumerate(processes)}
+        self.height = CHART_TOP + ROW_HEIGHT * len(processes) + 12
+        name_columns = [display_width(truncate_middle(p, MAX_NAME_COLUMNS)) for p in processes]
+        self.left = MARGIN + max([6, *name_columns]) * SMALL_CHAR_WIDTH + 14
 
-    def __init__(self, t: Timeline) -> None:
-        self.timeline = t
-        self.rows = {p: i for i, p in enumerate(dict.fromkeys(o.process for o in t.operations))}
-        self.left = (
-            LEFT
-            + max([40, *(display_width(truncate_middle(p, 24)) * LANE_CELL for p in self.rows)])
-            + 14
-        )
-        ends = {o.end: o for o in t.operations if o.end is not None}
-        self.x: dict[int, float] = {}
-        last = float(self.left)
-        for e in sorted({*ends, *(o.start for o in t.operations)}):
-            last += STEP
-            if e in ends:
-                last = max(last, self.x[ends[e].start] + self._min_width(ends[e]))
-            self.x[e] = last
-        self.right = (
-            max(
-                [
-                    last,
-                    *(self.x[o.start] + self._min_width(o) for o in t.operations if o.end is None),
-                ]
-            )
-            + 20
-        )
-        self.top = 30
-        self.height = self.top + ROW * len(self.rows) + 12
+        ending_at = {op.end: op for op in operations if op.end is not None}
+        self.x: dict[int, float] = {}  # by the position of an event
+        x = self.left
+        for event in sorted({*ending_at, *(op.start for op in operations)}):
+            x += EVENT_GAP
+            if op := ending_at.get(event):
+                x = max(x, self.x[op.start] + op.min_width)
+            self.x[event] = x
+        open_ends = [self.x[op.start] + op.min_width for op in operations if op.end is None]
+        self.right = max([x, *open_ends]) + 20
 
-    def _min_width(self, o: OperationBar) -> float:
-        return display_width(truncate_middle(o.text, MAX_CHARACTERS)) * LANE_CELL + 26
+    def linearization_points(self) -> Iterator[tuple[OperationBar, float]]:
+        """Yields the linearized operations in order, each with an x position inside its bar."""
+        linearized = [op for op in self.timeline.operations if op.order is not None]
+        x = 0.0
+        for op in sorted(linearized, key=lambda op: op.order or 0):
+            x = max(x + 2, self.x[op.start] + 5)
+            yield op, min(x, self.right if op.end is None else self.x[op.end] - 3)
 
-    def effects(self) -> Iterator[tuple[OperationBar, float]]:
-        """The x positions of the linearization points: inside the bars, in linearization order."""
-        at = 0.0
-        for o in sorted(
-            (o for o in self.timeline.operations if o.order is not None), key=lambda o: o.order or 0
-        ):
-            at = max(at + 2, self.x[o.start] + 5)
-            yield o, min(at, self.right if o.end is None else self.x[o.end] - 3)
+    def draw_names(self) -> Iterator[str]:
+        """Draws the name of each process to the left of its bars."""
+        for process, top in self.row_tops.items():
+            name = escape_markup(truncate_middle(process, MAX_NAME_COLUMNS))
+            position = f'x="{self.left - 14:g}" y="{top + 14}" style="text-anchor: end"'
+            yield f'<text class="who" {position}>{name}</text>'
 
-    def names(self) -> Iterator[str]:
-        """The processes, left of their bars."""
-        for process, i in self.rows.items():
-            name = escape_markup(truncate_middle(process, 24))
-            y = self.top + ROW * i + 14
-            yield f'<text class="who" x="{self.left - 14:g}" y="{y}" style="text-anchor: end">{name}</text>'
+    def draw_operations(self) -> Iterator[str]:
+        """Draws the bars, the linearization and the states."""
+        for top in self.row_tops.values():
+            path = f"M{self.left:g} {top + BAR_HEIGHT / 2:g}H{self.right:g}"
+            yield f'<path class="lane" d="{path}"/>'
+        yield from map(self._draw_bar, self.timeline.operations)
+        yield from self._draw_linearization()
+        yield from self._draw_states()
 
-    def elements(self) -> Iterator[str]:
-        """The chart as SVG."""
-        for i in self.rows.values():
-            yield f'<path class="lane" d="M{self.left:g} {self.top + ROW * i + BAR / 2:g}H{self.right:g}"/>'
-        yield from map(self._bar, self.timeline.operations)
-        yield from self._order()
-
-    def _bar(self, o: OperationBar) -> str:
-        x = self.x[o.start]
-        y = self.top + ROW * self.rows[o.process]
-        end = self.right if o.end is None else self.x[o.end]
-        look = (
-            "stuck" if o.stuck else "placed" if o.order is not None else "unplaced"
-        ) + " unanswered" * (o.end is None)
-        tooltip = [o.text, f"{o.process}, {o.lines}", *([f"then {o.state}"] if o.state else [])]
-        mark = (
-            "" if o.order is None else f' data-n="{o.order}" data-state="{escape_markup(o.state)}"'
-        )
+    def _draw_bar(self, op: OperationBar) -> str:
+        x = self.x[op.start]
+        y = self.row_tops[op.process]
+        right = self.right if op.end is None else self.x[op.end]
+        if op.stuck:
+            css_class = "stuck"
+        else:
+            css_class = "unplaced" if op.order is None else "placed"
+        if op.end is None:
+            css_class += " unanswered"
+        attributes = f'class="op {css_class}"'
+        if op.order is not None:
+            attributes += f' data-n="{op.order}" data-state="{escape_markup(op.state)}"'
+        tooltip = [op.text, f"{op.process}, {op.lines}"]
+        if op.state:
+            tooltip.append(f"then {op.state}")
         title = "\n".join(map(escape_markup, tooltip))
-        box = f'<rect x="{x:g}" y="{y}" width="{end - x:g}" height="{BAR}" rx="4"/>'
-        shown = f'<text x="{x + 13:g}" y="{y + 14}">{escape_markup(truncate_middle(o.text, MAX_CHARACTERS))}</text>'
-        return f'<g class="op {look}"{mark}><title>{title}</title>{box}{shown}</g>'
+        box = f'<rect x="{x:g}" y="{y}" width="{right - x:g}" height="{BAR_HEIGHT}" rx="4"/>'
+        caption = f'<text x="{x + 13:g}" y="{y + 14}">{escape_markup(op.caption)}</text>'
+        return f"<g {attributes}><title>{title}</title>{box}{caption}</g>"
 
-    def _order(self) -> Iterator[str]:
-        """A line through the points where operations take effect, and the state above them."""
+    def _draw_linearization(self) -> Iterator[str]:
         points = [
-            (x, self.top + ROW * self.rows[o.process] + BAR / 2, o) for o, x in self.effects()
+            (x, self.row_tops[op.process] + BAR_HEIGHT / 2) for op, x in self.linearization_points()
         ]
-        if not points:
-            return
-        yield f'<path class="msg" d="M{"L".join(f"{x:g} {y:g}" for x, y, _ in points)}"/>'
-        yield from (f'<circle class="dot" cx="{x:g}" cy="{y:g}" r="3"/>' for x, y, _ in points)
-        states = list[tuple[float, str]]()
-        before = self.timeline.before
-        for x, _, o in points:
-            states += [(x, o.state)] * (o.state not in ("", before))
-            before = o.state or before
-        for (x, state), (after, _) in zip(states, [*states[1:], (self.right, "")], strict=True):
-            if (cells := int((after - x - 8) / LANE_CELL)) >= 5:
-                yield f'<text class="d" x="{x:g}" y="14">{escape_markup(truncate_middle(state, cells))}</text>'
-                yield f'<path class="lane" d="M{x:g} 18V{self.top - 2}"/>'
+        if points:
+            path = "L".join(f"{x:g} {y:g}" for x, y in points)
+            yield f'<path class="msg" d="M{path}"/>'
+        for x, y in points:
+            yield f'<circle class="dot" cx="{x:g}" cy="{y:g}" r="3"/>'
+
+    def _draw_states(self) -> Iterator[str]:
+        """Draws the state above each point at which it changes, if there is enough space."""
+        changes = []
+        previous = self.timeline.before
+        for op, x in self.linearization_points():
+            if op.state and op.state != previous:
+                changes.append((x, op.state))
+                previous = op.state
+        for (x, state), (next_x, _) in pairwise([*changes, (self.right, "")]):
+            columns = int((next_x - x - 8) / SMALL_CHAR_WIDTH)
+            if columns >= 5:
+                text = escape_markup(truncate_middle(state, columns))
+                yield f'<text class="d" x="{x:g}" y="14">{text}</text>'
+                yield f'<path class="lane" d="M{x:g} 18V{CHART_TOP - 2}"/>'
 
 
-STYLE = """
-.chart { display: flex; width: max-content }
-.names { position: sticky; left: 0; background: var(--back); z-index: 1 }
-@media print {
-  .chart { width: 1000px }
-  .bars { flex: 1; min-width: 0; overflow: hidden; display: flex; justify-content: flex-end }
-  .bars svg, .names { flex: none }
-}
-.op rect { fill: var(--soft); stroke: var(--lane) }
-.op.placed rect { stroke: var(--msg) }
-.op.unanswered rect { stroke-dasharray: 4 3 }
-.op.stuck rect { stroke: var(--bad); stroke-width: 2.4 }
-.op.stuck text { fill: var(--bad); font-weight: 600 }
-.op.on rect { fill: var(--pick); stroke-width: 2.4 }
-.msg { opacity: .5 }
-.dot { fill: var(--msg); stroke: none }
-"""
-
-
-def render_timeline_html(t: Timeline) -> str:
-    """The page."""
-    chart = Chart(t)
-    left = chart.left
-    wide = chart.right + LEFT - chart.left
-    size = f'width="{wide:g}" height="{chart.height}" viewBox="{left:g} 0 {wide:g} {chart.height}"'
-    body = [*render_header(t.title, t.claim, True, t.facts), '<main tabindex="0">']
-    body += [
-        f'<div class="chart"><svg class="names" width="{left:g}" height="{chart.height}">',
-        *chart.names(),
-        "</svg>",
+def render_timeline_html(timeline: Timeline) -> str:
+    """Renders a page that opens at the end of the linearization (see history.js)."""
+    chart = Chart(timeline)
+    width = chart.right + MARGIN - chart.left
+    size = f'width="{width:g}" height="{chart.height}"'
+    view = f'viewBox="{chart.left:g} 0 {width:g} {chart.height}"'
+    body = [
+        *render_header(
+            timeline.title,
+            timeline.facts,
+            claim=timeline.claim,
+            is_failure=True,
+            reason=timeline.why,
+        ),
+        '<main tabindex="0"><div class="chart">',
+        f'<svg class="names" width="{chart.left:g}" height="{chart.height}">',
+        *chart.draw_names(),
+        '</svg><div class="bars">',
+        f'<svg id="chart" {size} {view} role="img" aria-label="operations over time">',
+        *chart.draw_operations(),
+        "</svg></div></div></main>",
+        FOOTER,
     ]
-    body += [
-        '<div class="bars">',
-        f'<svg id="chart" {size} role="img" aria-label="operations over time">',
-    ]
-    body += [*chart.elements(), "</svg></div></div>"]
-    body += [f'<div class="why">{chr(10).join(map(escape_markup, t.why))}</div></main>']
-    body += [
-        '<footer><nav><button id="back" title="back (←)">‹</button><button id="next" title="next (→)">›</button>'
-    ]
-    body += [
-        '<span id="now" aria-live="polite"></span><span id="keys">← → in the order that was found</span></nav></footer>'
-    ]
-    sizes = ":root{--foot:44px}" + print_css(1020)  # of a longer chart, the end is printed
-    return html_document(
-        t.title,
-        read_asset("colours.css") + read_asset("page.css") + STYLE + sizes,
-        body,
-        {},
-        read_asset("history.js"),
-    )
+    style = read_asset("history.css") + ":root{--foot:44px}" + print_css(PRINT_WIDTH)
+    return html_document(timeline.title, style, body, {}, read_asset("history.js"))
 
 
-def render_timeline_svg(t: Timeline) -> str:
-    """The image."""
-    chart = Chart(t)
-    head = [
-        [("b", escape_invisible(t.title))],
-        [("x", escape_invisible(t.claim))],
-        *([("d", escape_invisible(f))] for f in t.facts),
-    ]
-    top = LINE * len(head) + 30
-    why = [[("", escape_invisible(w))] for w in t.why]
-    inside = [
-        *svg_text(LEFT, 28, head),
-        f'<g transform="translate(0 {top})">',
-        *chart.names(),
-        *chart.elements(),
+def render_timeline_svg(timeline: Timeline) -> str:
+    """Renders an image: the heading, the chart, and the reason."""
+    chart = Chart(timeline)
+    pieces = [("b", timeline.title), ("x", timeline.claim), *(("d", f) for f in timeline.facts)]
+    heading = [[(css_class, escape_invisible(text))] for css_class, text in pieces]
+    reason = [[("", escape_invisible(text))] for text in timeline.why]
+    chart_top = LINE_HEIGHT * len(heading) + 30
+    reason_top = chart_top + chart.height + 22
+    elements = [
+        *svg_text(MARGIN, 28, heading),
+        f'<g transform="translate(0 {chart_top})">',
+        *chart.draw_names(),
+        *chart.draw_operations(),
         "</g>",
+        *svg_text(MARGIN, reason_top, reason),
     ]
-    inside += svg_text(LEFT, top + chart.height + 22, why)
-    wide = max(chart.right, *(display_width(line[0][1]) * CELL + LEFT for line in (*head, *why)))
-    return svg_document(
-        round(wide + LEFT),
-        top + chart.height + 22 + LINE * len(why),
-        t.title,
-        "\n".join(inside),
-        STYLE,
-    )
+    columns = max(display_width(text) for ((_, text),) in (*heading, *reason))
+    width = round(max(chart.right, MARGIN + columns * CHAR_WIDTH) + MARGIN)
+    height = reason_top + LINE_HEIGHT * len(reason)
+    return svg_document(width, height, timeline.title, elements, read_asset("history.css"))

@@ -1,32 +1,38 @@
-'use strict';
-const $ = id => document.getElementById(id);
-const ops = [...document.querySelectorAll('[data-n]')].sort((a, b) => a.dataset.n - b.dataset.n);
-const main = document.querySelector('main');
-let now = -1;
+// Steps through the operations of a history in linearization order.
 
-function go(n) {
-  if (!ops.length) return;
-  n = Math.max(0, Math.min(ops.length - 1, n));
-  ops[now]?.classList.remove('on');
-  now = n;
-  ops[n].classList.add('on');
-  const { x, width } = ops[n].getBBox(), left = main.scrollLeft, room = main.clientWidth;
-  if (x - ops[0].ownerSVGElement.viewBox.baseVal.x < left + 40 || x + width > left + room) main.scrollLeft = x - room / 2;
-  $('now').textContent = `${n + 1} of ${ops.length}: ${ops[n].querySelector('text').textContent}, then ${ops[n].dataset.state}`;
-  $('back').disabled = n === 0;
-  $('next').disabled = n === ops.length - 1;
+const operations = [...document.querySelectorAll('[data-n]')].sort((a, b) => a.dataset.n - b.dataset.n);
+const last = operations.length - 1;
+let current = -1;
+
+function select(n) {
+  if (!operations.length) return;
+  operations[current]?.classList.remove('on');
+  current = Math.max(0, Math.min(last, n));
+  const operation = operations[current];
+  operation.classList.add('on');
+  scrollToOperation(operation);
+  const caption = operation.querySelector('text').textContent;
+  $('now').textContent = `${current + 1} of ${last + 1}: ${caption}, then ${operation.dataset.state}`;
+  $('back').disabled = current === 0;
+  $('next').disabled = current === last;
 }
 
-$('back').onclick = () => go(now - 1);
-$('next').onclick = () => go(now + 1);
+function scrollToOperation(operation) {
+  const { x, width } = operation.getBBox();
+  const isUnderNames = x - $('chart').viewBox.baseVal.x < main.scrollLeft + 40;
+  if (isUnderNames || x + width > main.scrollLeft + main.clientWidth) {
+    main.scrollLeft = x - main.clientWidth / 2;
+  }
+}
+
+const back = () => select(current - 1);
+const next = () => select(current + 1);
+
+$('back').onclick = back;
+$('next').onclick = next;
 $('chart').addEventListener('click', event => {
-  const op = event.target.closest('[data-n]');
-  if (op) go(ops.indexOf(op));
+  const operation = event.target.closest('[data-n]');
+  if (operation) select(operations.indexOf(operation));
 });
-addEventListener('keydown', event => {
-  const to = { ArrowLeft: now - 1, ArrowRight: now + 1, Home: 0, End: ops.length - 1 }[event.key];
-  if (to === undefined || event.ctrlKey || event.altKey || event.metaKey) return;
-  event.preventDefault();
-  go(to);
-});
-go(ops.length - 1);
+bindKeys({ ArrowLeft: back, ArrowRight: next, Home: () => select(0), End: () => select(last) });
+select(last);

@@ -1,5 +1,7 @@
-"""The lanes of a behaviour as SVG elements.  Each element has its vertical extent, so that rows can
-be drawn separately and printed pages break between steps.
+"""The lanes of a sequence diagram as SVG elements.
+
+Each element knows its vertical extent. So a page can draw each row as an image of its own, and
+breaks between steps when it is printed.
 """
 
 from __future__ import annotations
@@ -9,151 +11,160 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from spectrace.report.diagrams.diagram import Arrow, DrawnStep
-from spectrace.report.diagrams.layout import DiagramLayout
-from spectrace.report.diagrams.text import escape_markup, truncate_middle
+from spectrace.report.diagrams.layout import (
+    LEFT,
+    NAME_LINE_HEIGHT,
+    SMALL_LINE_HEIGHT,
+    DiagramLayout,
+    is_long,
+)
+from spectrace.report.diagrams.text import escape_markup, render_line
+from spectrace.report.trace.events import NETWORK_FAULTS
 
-DOT = 5.5
+DOT_RADIUS = 5.5
+MARK_CLASSES = {"crash": "crash", "stop": "crash", "byzantine": "byz"}  # by kind of step
+
+Point = tuple[float, float]
 
 
 @dataclass(frozen=True)
 class SvgElement:
-    """An SVG element between two heights."""
+    """Markup, and the heights between which it is drawn."""
 
     top: float
     bottom: float
-    text: str
+    markup: str
 
 
-def coord(x: float) -> str:
-    """A coordinate with at most one decimal."""
-    return f"{x:.1f}".removesuffix(".0")
+def coord(*numbers: float) -> str:
+    """Formats coordinates with at most one decimal, separated by spaces."""
+    return " ".join(f"{number:.1f}".removesuffix(".0") for number in numbers)
 
 
 def draw_lifelines(layout: DiagramLayout, top: float, bottom: float) -> str:
-    """The lines of all lanes.  Those of stopped processes end."""
+    """Draws the vertical lines of all lanes. That of a process ends where it stops."""
     path = ""
-    for lane in layout.behaviour.lanes:
-        end = min(bottom, layout.rows[layout.stops[lane]].y) if lane in layout.stops else bottom
+    for lane in layout.diagram.lanes:
+        end = bottom
+        if lane in layout.stopped_at:
+            end = min(end, layout.rows[layout.stopped_at[lane]].y)
         if end > top:
-            path += f"M{coord(layout.x(lane) or 0)} {coord(top)}V{coord(end)}"
+            path += f"M{coord(layout.x(lane) or 0, top)}V{coord(end)}"
     return f'<path class="lane" d="{path}"/>' if path else ""
 
 
-def draw_lane_names(layout: DiagramLayout, bottom: float) -> Iterator[str]:
-    """The names above the lanes."""
-    for lane, lines in zip(layout.behaviour.lanes, layout.names, strict=True):
+def draw_lane_names(layout: DiagramLayout) -> Iterator[str]:
+    """Draws the names above the lanes."""
+    for lane, lines in zip(layout.diagram.lanes, layout.names, strict=True):
         x = coord(layout.x(lane) or 0)
-        first = bottom - 15 * (len(lines) - 1)
-        rows = "".join(
-            f'<tspan x="{x}" y="{coord(first + 15 * i)}">{escape_markup(t)}</tspan>'
-            for i, t in enumerate(lines)
+        y = layout.header_height - 4 - NAME_LINE_HEIGHT * (len(lines) - 1)
+        spans = "".join(
+            f'<tspan x="{x}" y="{y + NAME_LINE_HEIGHT * i}">{escape_markup(line)}</tspan>'
+            for i, line in enumerate(lines)
         )
-        yield f'<text class="who"><title>{escape_markup(lane)}</title>{rows}</text>'
+        yield f'<text class="who"><title>{escape_markup(lane)}</title>{spans}</text>'
 
 
-def draw_shapes(layout: DiagramLayout) -> list[SvgElement]:
-    """Messages, and over them the marks of the steps."""
-    b = layout.behaviour
-    found = [s for i, a in enumerate(b.arrows) for s in _arrow(layout, i, a)]
-    return found + [s for i, step in enumerate(b.steps, 1) for s in _mark(layout, i, step)]
+def draw_shapes(layout: DiagramLayout) -> Iterator[SvgElement]:
+    """Draws the messages, and on top of them the marks of the steps."""
+    for index, arrow in enumerate(layout.diagram.arrows):
+        yield from _draw_arrow(layout, index, arrow)
+    for number, step in enumerate(layout.diagram.steps, 1):
+        yield from _draw_mark(layout, number, step)
 
 
-def _mark(layout: DiagramLayout, i: int, s: DrawnStep) -> Iterator[SvgElement]:
-    row = layout.rows[i]
-    kind = s.event.kind
-    x = layout.x(s.event.process)
+def _draw_mark(layout: DiagramLayout, number: int, step: DrawnStep) -> Iterator[SvgElement]:
+    """Draws the dot or cross of a step with its caption, or a bar if it has no actor."""
+    row = layout.rows[number]
+    x = layout.x(step.event.process)
     y = row.y
-    side = layout.side(i)
     if x is None:
-        # a step without a process
-        if kind not in ("loss", "duplication") and layout.behaviour.lanes:
-            yield SvgElement(
-                y,
-                y,
-                f'<path class="all" d="M{coord(layout.left - 12)} {coord(y)}H{coord(layout.width - layout.right + 12)}"/>',
-            )
+        if step.event.kind not in NETWORK_FAULTS and layout.diagram.lanes:
+            path = f"M{coord(layout.left - 12, y)}H{coord(layout.width - layout.right + 12)}"
+            yield SvgElement(y, y, f'<path class="all" d="{path}"/>')
         return
-    look = {"crash": "crash", "stop": "crash", "byzantine": "byz"}.get(kind, "")
-    if look == "crash":
-        mark = f'<path class="cross" d="M{coord(x - 5)} {coord(y - 5)}l10 10m0 -10l-10 10"/>'
+
+    css_class = MARK_CLASSES.get(step.event.kind, "")
+    side = layout.side(number)
+    anchor = "end" if side == LEFT else "start"
+    for i, line in enumerate(row.caption):
+        baseline = y + 4 + i * SMALL_LINE_HEIGHT
+        position = f'x="{coord(x + side * 11)}" y="{coord(baseline)}" text-anchor="{anchor}"'
+        text = f'<text class="did {css_class}" {position}>{render_line(line, "tspan")}</text>'
+        yield SvgElement(y, y, text)
+
+    if css_class == "crash":
+        yield _draw_cross(x, y)
+        return
+    if step.wrong:
+        css_class += " bad"
+    circle = f'<circle class="dot {css_class}" cx="{coord(x)}" cy="{coord(y)}" r="{DOT_RADIUS}"/>'
+    yield SvgElement(y - 6, y + 6, circle)
+
+
+def _draw_cross(x: float, y: float) -> SvgElement:
+    path = f"M{coord(x - 5, y - 5)}l10 10m0 -10l-10 10"
+    return SvgElement(y - 6, y + 6, f'<path class="cross" d="{path}"/>')
+
+
+def _draw_arrow(layout: DiagramLayout, index: int, arrow: Arrow) -> Iterator[SvgElement]:
+    """Draws a message from the step that sends it to the one that receives or loses it."""
+    from_x = layout.x(arrow.sender)
+    to_x = layout.x(arrow.receiver)
+    from_y = None if arrow.start is None else layout.rows[arrow.start].y
+
+    def draw_stub(css_class: str) -> Iterator[SvgElement]:
+        """Draws only the start of the arrow."""
+        if from_x is not None and from_y is not None and to_x is not None and from_x != to_x:
+            x = from_x + math.copysign(layout.gap * 0.36, to_x - from_x)
+            yield _draw_line(index, css_class, (from_x, from_y), (x, from_y + 13))
+
+    if arrow.end is None:  # still in the network
+        yield from draw_stub("open")
+        return
+
+    to_y = layout.rows[arrow.end].y
+    start_y = None if is_long(arrow) else from_y  # None: the arrow is not drawn from its start
+    if arrow.fate == "lost":
+        if from_x is not None:
+            x = from_x + layout.gap * 0.4 if to_x is None or to_x == from_x else (from_x + to_x) / 2
+            yield _draw_line(index, "lost", (from_x, start_y or to_y - 12), (x, to_y))
+            yield _draw_cross(x, to_y)
+    elif to_x is None:
+        return
+    elif from_x is None:
+        yield _draw_line_with_head(index, "msg", (to_x - 26, to_y - 12), (to_x, to_y))
+    elif from_x == to_x:
+        yield _draw_self_arrow(index, to_x, start_y or to_y, to_y)
+    elif start_y is None:
+        yield from draw_stub("msg far")
+        yield _draw_line_with_head(index, "msg far", (from_x, to_y), (to_x, to_y))
     else:
-        mark = f'<circle class="dot {look}{" bad" if s.wrong else ""}" cx="{coord(x)}" cy="{coord(y)}" r="{DOT}"/>'
-    word = {"crash": "crash", "stop": "stops"}.get(kind, s.event.name)
-    if (cells := layout.cells * (1 + (len(layout.behaviour.lanes) == 1))) >= 4:
-        anchor = ' text-anchor="end"' if side < 0 else ""
-        text = f'<text class="did {look}" x="{coord(x + side * 11)}" y="{coord(y + 4)}"{anchor}>{escape_markup(truncate_middle(word, cells))}</text>'
-        yield SvgElement(y - 8, y + 8, text)
-    yield SvgElement(y - 6, y + 6, mark)
+        yield _draw_line_with_head(index, "msg", (from_x, start_y), (to_x, to_y))
 
 
-def _arrow(layout: DiagramLayout, i: int, a: Arrow) -> Iterator[SvgElement]:
-    """A message: from the step that sends it to the one that receives or loses it."""
-    rows = layout.rows
-    there = layout.x(a.sender)
-    to = layout.x(a.receiver)
-    start = None if a.start is None else rows[a.start].y
-    end = None if a.end is None else rows[a.end].y
-    if end is None:  # still in the network
-        if there is not None and to is not None and start is not None and there != to:
-            x = there + math.copysign(layout.gap * 0.36, to - there)
-            yield _line(i, "open", (there, start), (x, start + 13), False)
-        return
-    if a.fate == "lost":
-        if there is not None:
-            x = (there + to) / 2 if to is not None and to != there else there + layout.gap * 0.4
-            first = (there, start) if start is not None and not layout.far(a) else (there, end - 12)
-            yield _line(i, "lost", first, (x, end), False)
-            yield SvgElement(
-                end - 6,
-                end + 6,
-                f'<path class="cross" d="M{coord(x - 5)} {coord(end - 5)}l10 10m0 -10l-10 10"/>',
-            )
-        return
-    if to is None:
-        return
-    if there is None:
-        yield _line(i, "msg", (to - 26, end - 12), (to, end), True)
-    elif there == to:
-        yield _self_arrow(i, to, end if start is None or layout.far(a) else start, end)
-    elif start is None or layout.far(a):  # a long arrow: draw only its two ends
-        if start is not None:
-            yield _line(
-                i,
-                "msg far",
-                (there, start),
-                (there + math.copysign(layout.gap * 0.36, to - there), start + 13),
-                False,
-            )
-        yield _line(i, "msg far", (there, end), (to, end), True)
-    else:
-        yield _line(i, "msg", (there, start), (to, end), True)
+def _draw_self_arrow(index: int, x: float, top: float, bottom: float) -> SvgElement:
+    """Draws a message from a process to itself."""
+    top = min(top, bottom - 14)
+    curve = coord(x + 30, top + 4, x + 30, bottom - 4, x + DOT_RADIUS + 1, bottom)
+    return SvgElement(top, bottom, f'<path class="msg a{index}" d="M{coord(x, top)}C{curve}"/>')
 
 
-def _self_arrow(i: int, x: float, start: float, end: float) -> SvgElement:
-    """A message from a process to itself."""
-    start = min(start, end - 14)
-    way = (
-        f"M{coord(x)} {coord(start)}C{coord(x + 30)} {coord(start + 4)} {coord(x + 30)} "
-        f"{coord(end - 4)} {coord(x + DOT + 1)} {coord(end)}"
-    )
-    return SvgElement(start, end, f'<path class="msg a{i}" d="{way}"/>')
+def _draw_line(index: int, css_class: str, start: Point, end: Point) -> SvgElement:
+    """Draws a line. The class `a<index>` lets the script highlight all parts of one arrow."""
+    markup = f'<path class="{css_class} a{index}" d="M{coord(*start)}L{coord(*end)}"/>'
+    return SvgElement(min(start[1], end[1]), max(start[1], end[1]), markup)
 
 
-def _line(
-    i: int, look: str, start: tuple[float, float], end: tuple[float, float], head: bool
-) -> SvgElement:
-    (x0, y0) = start
-    (x1, y1) = end
-    if not head:
-        text = f'<path class="{look} a{i}" d="M{coord(x0)} {coord(y0)}L{coord(x1)} {coord(y1)}"/>'
-        return SvgElement(min(y0, y1), max(y0, y1), text)
-    way = math.hypot(x1 - x0, y1 - y0) or 1
-    dx = (x1 - x0) / way
-    dy = (y1 - y0) / way
-    tip = (x1 - dx * (DOT + 1.5), y1 - dy * (DOT + 1.5))
-    back = (x1 - dx * (DOT + 10), y1 - dy * (DOT + 10))
-    side = -dy * 4, dx * 4
-    corners = [tip, (back[0] + side[0], back[1] + side[1]), (back[0] - side[0], back[1] - side[1])]
-    points = "L".join(f"{coord(x)} {coord(y)}" for x, y in corners) + "Z"
-    text = f'<path class="{look} a{i}" d="M{coord(x0)} {coord(y0)}L{coord(back[0])} {coord(back[1])}"/><path class="tip a{i}" d="M{points}"/>'
-    return SvgElement(min(y0, y1) - 6, max(y0, y1) + 6, text)
+def _draw_line_with_head(index: int, css_class: str, start: Point, end: Point) -> SvgElement:
+    """Draws an arrow whose tip touches the dot at `end`."""
+    length = math.dist(start, end) or 1
+    dx = (end[0] - start[0]) / length
+    dy = (end[1] - start[1]) / length
+    tip = (end[0] - dx * (DOT_RADIUS + 1.5), end[1] - dy * (DOT_RADIUS + 1.5))
+    base = (end[0] - dx * (DOT_RADIUS + 10), end[1] - dy * (DOT_RADIUS + 10))
+    corners = [tip, (base[0] - 4 * dy, base[1] + 4 * dx), (base[0] + 4 * dy, base[1] - 4 * dx)]
+    outline = "L".join(coord(*corner) for corner in corners)
+    markup = _draw_line(index, css_class, start, base).markup
+    markup += f'<path class="tip a{index}" d="M{outline}Z"/>'
+    return SvgElement(min(start[1], end[1]) - 6, max(start[1], end[1]) + 6, markup)

@@ -1,14 +1,13 @@
-"""The layout of a sequence diagram.
+"""The layout of a sequence diagram, in pixels.
 
-All texts have a font of fixed width, so their sizes are known without a browser.  Each step is a
-row, and rows are as high as the text beside them.  Coordinates are pixels.
+Each step is a row: its mark and caption in the lanes, and its details in a column to their right.
+All text is monospaced, so its size is known without a browser.
 """
 
 from __future__ import annotations
 
 import re
 from dataclasses import dataclass
-from itertools import accumulate
 
 from rich.cells import chop_cells
 
@@ -22,31 +21,44 @@ from spectrace.report.diagrams.text import (
     wrap_pieces,
 )
 
-# the width of a character in the text beside the lanes, and in the lanes
-CELL = 7.83
-LANE_CELL = 6.63
-# the height of a line, and the space above and below the lines of a row
-LINE = 18
-PAD = 8
-COLUMNS = (58, 84)  # minimum and maximum columns of the text beside the lanes
-MIN_COLUMNS = 32  # minimum columns if all lines are short
-SCREEN = 1250  # the target width; the text gets fewer columns to stay within it
-MAX_LINES = 12  # lines of text beside one step; the page shows the rest when the step is selected
-GUTTER = 46  # for the numbers of the steps
-MAX_ARROW_ROWS = 16  # rows; a message that takes longer is drawn as two ends
+CHAR_WIDTH = 7.83  # in the details
+SMALL_CHAR_WIDTH = 6.63  # in the lanes
+LINE_HEIGHT = 18  # in the details
+SMALL_LINE_HEIGHT = 14  # in the lanes
+NAME_LINE_HEIGHT = 15  # in the names above the lanes
+ROW_PADDING = 8  # above and below the lines of a row
+GUTTER = 46  # the width of the column of step numbers
+SCREEN_WIDTH = 1250  # the details get fewer columns to stay within this width
+MIN_LANE_GAP = 76
+MAX_LANE_GAP = 220
+
+MIN_WRAP_COLUMNS = 58  # details are never wrapped to fewer columns than this
+MAX_WRAP_COLUMNS = 84
+MIN_COLUMNS = 32  # the width of the details if all their lines are short
+MAX_LINES = 12  # of the details of a step; the page shows the whole state when it is selected
+MAX_CAPTION_LINES = 4
+MAX_NAME_LINES = 3
+MAX_ARROW_ROWS = 16  # of an arrow that spans more rows, only the two ends are drawn
+
+LEFT = -1
+RIGHT = 1
 
 
 @dataclass(frozen=True)
 class StepRow:
-    """One step and the text beside it.  y: of its mark in the lanes."""
+    """The row of one step, or of the first state."""
 
     top: float
     height: float
     lines: list[Line]
+    """The details."""
+    caption: list[Line]
+    """The text at the step's mark."""
 
     @property
     def y(self) -> float:
-        return self.top + PAD + LINE / 2
+        """The vertical position of the step's mark."""
+        return self.top + ROW_PADDING + LINE_HEIGHT / 2
 
     @property
     def bottom(self) -> float:
@@ -54,151 +66,194 @@ class StepRow:
 
 
 class DiagramLayout:
-    """The positions of lanes and rows.  screen: the target width."""
+    """The positions of the lanes and rows of a diagram."""
 
-    def __init__(self, b: Diagram, screen: int = SCREEN) -> None:
-        self.behaviour = b
-        self.stops = {
-            s.event.process: n for n, s in enumerate(b.steps, 1) if s.event.kind == "stop"
+    def __init__(self, diagram: Diagram, screen_width: int = SCREEN_WIDTH) -> None:
+        self.diagram = diagram
+        self.lane_index: dict[str | None, int] = {lane: i for i, lane in enumerate(diagram.lanes)}
+        self.stopped_at = {
+            step.event.process: number
+            for number, step in enumerate(diagram.steps, 1)
+            if step.event.kind == "stop"
         }
-        self.place: dict[str | None, int] = {lane: i for i, lane in enumerate(b.lanes)}
-        n = max(1, len(b.lanes))
-        longest = max(
-            [
-                9,
-                *(display_width(s.event.name) for s in b.steps),
-                *(display_width(p) / 2 for p in b.lanes),
-            ]
-        )
-        room = (screen - GUTTER - COLUMNS[0] * CELL - 30) / (n + 0.6)  # with the margins
-        self.gap = round(min(longest * LANE_CELL + 34, max(room, 76), 168))
-        self.cells = int((self.gap - 22) / LANE_CELL)  # characters that fit between two lanes
-        self.sides = dict(map(self._side, b.arrows))
-        self.names = [_name(p, int((self.gap - 8) / LANE_CELL)) for p in b.lanes]
-        self.left = self._margin(0, -1)
-        self.right = self._margin(-1, 1)
-        self.width = round(self.left + self.right + (n - 1) * self.gap)
-        self.head = max([1, *map(len, self.names)]) * 15 + 14
-        room = int((screen - GUTTER - self.width - 30) / CELL)
-        self.columns = min(max(room, COLUMNS[0]), COLUMNS[1])
-        texts = (
-            [_beginning(b, self.columns), *(step_text(s, self.columns) for s in b.steps)]
-            if b.steps or b.first
-            else []
-        )
-        lines = (sum(display_width(part) for _, part in line) for text in texts for line in text)
-        self.columns = min(self.columns, max([MIN_COLUMNS, *lines]))
-        heights = [max(1, len(t)) * LINE + 2 * PAD for t in texts]
-        tops = [0, *accumulate(heights)]
-        self.rows = [
-            StepRow(top, height, text)
-            for top, height, text in zip(tops, heights, texts, strict=False)
-        ]
-        self.height = tops[-1]
+        self.caption_sides = self._choose_caption_sides()
 
-    def _side(self, a: Arrow) -> tuple[int | None, int]:
-        """The receiving step of an arrow, and the side for its text: opposite to where the arrow
-        comes from.
-        """
-        at = self.place
-        return a.end, -1 if a.sender in at and a.receiver in at and at[a.sender] > at[
-            a.receiver
-        ] else 1
+        self.gap = self._choose_gap(screen_width)
+        name_columns = int((self.gap - 8) / SMALL_CHAR_WIDTH)
+        self.names = [_wrap_name(lane, name_columns) for lane in diagram.lanes]
+        self.header_height = max([1, *map(len, self.names)]) * NAME_LINE_HEIGHT + 14
+        self.captions = [[], *map(self._wrap_caption, diagram.steps)]
+        self.left = self._margin(0, LEFT)
+        self.right = self._margin(-1, RIGHT)
+        self.width = round(self.left + self.right + max(0, len(diagram.lanes) - 1) * self.gap)
 
-    def _margin(self, lane: int, side: int) -> float:
-        """The space beside the first or last lane, for its name and the texts of its steps."""
-        b = self.behaviour
-        if not b.lanes:
-            return 24
-        own = [
-            display_width(s.event.name)
-            for n, s in enumerate(b.steps, 1)
-            if s.event.process == b.lanes[lane] and self.side(n) == side
-        ]
-        name = max(map(display_width, self.names[lane])) * LANE_CELL / 2
-        return max(
-            name + 6,
-            18,
-            min(max(own, default=0), 2 * self.cells if len(b.lanes) == 1 else self.cells)
-            * LANE_CELL
-            + 18,
-        )
+        free_columns = int((screen_width - GUTTER - self.width - 30) / CHAR_WIDTH)
+        columns = min(max(free_columns, MIN_WRAP_COLUMNS), MAX_WRAP_COLUMNS)
+        self.rows = self._stack_rows(columns)
+        self.height = self.rows[-1].bottom if self.rows else 0
+        line_widths = [_line_width(line) for row in self.rows for line in row.lines]
+        self.columns = min(columns, max([MIN_COLUMNS, *line_widths]))
 
-    def side(self, n: int) -> int:
-        """The side for the text of step n: 1 is right, -1 left."""
-        return self.sides.get(n, 1)
+    @property
+    def details_width(self) -> int:
+        """The width of the column of details, with its padding."""
+        return round(self.columns * CHAR_WIDTH) + 28
+
+    @property
+    def total_width(self) -> int:
+        return GUTTER + self.width + self.details_width
+
+    def side(self, number: int) -> int:
+        """The side of its lane on which the caption of a step is written."""
+        return self.caption_sides.get(number, RIGHT)
 
     def x(self, lane: str | None) -> float | None:
-        """The x position of a lane."""
-        return self.left + self.place[lane] * self.gap if lane in self.place else None
+        """The horizontal position of a lane, or None if there is no such lane."""
+        if lane not in self.lane_index:
+            return None
+        return self.left + self.lane_index[lane] * self.gap
 
-    def far(self, a: Arrow) -> bool:
-        return a.start is not None and a.end is not None and a.end - a.start > MAX_ARROW_ROWS
+    def _choose_caption_sides(self) -> dict[int | None, int]:
+        """Keeps each caption clear of its step's incoming arrow, or else of its outgoing ones."""
+        outgoing: dict[int | None, set[int]] = {}
+        incoming: dict[int | None, int] = {}
+        for arrow in self.diagram.arrows:
+            sender = self.lane_index.get(arrow.sender)
+            receiver = self.lane_index.get(arrow.receiver)
+            if sender is not None and receiver is not None and sender != receiver:
+                direction = RIGHT if receiver > sender else LEFT
+                outgoing.setdefault(arrow.start, set()).add(direction)
+                incoming[arrow.end] = direction
+        return {step: LEFT for step, sides in outgoing.items() if sides == {RIGHT}} | incoming
+
+    def _choose_gap(self, screen_width: int) -> int:
+        """The distance between lanes: enough for the longest caption, if the screen allows."""
+        captions = [display_width("".join(step.caption)) for step in self.diagram.steps]
+        half_names = [display_width(lane) / 2 for lane in self.diagram.lanes]
+        wanted = max([9, *captions, *half_names]) * SMALL_CHAR_WIDTH + 34
+        for_lanes = screen_width - GUTTER - MIN_WRAP_COLUMNS * CHAR_WIDTH - 30
+        gaps = max(1, len(self.diagram.lanes)) + 0.6  # with the margins
+        return round(min(wanted, max(for_lanes / gaps, MIN_LANE_GAP), MAX_LANE_GAP))
+
+    def _wrap_caption(self, step: DrawnStep) -> list[Line]:
+        """The name and arguments of a step, in lines that fit between two lanes."""
+        if step.event.process not in self.lane_index:
+            return []
+        columns = int((self.gap - 22) / SMALL_CHAR_WIDTH)
+        if len(self.diagram.lanes) == 1:
+            columns *= 2
+        name, arguments = step.caption
+        name = truncate_middle(name, columns)
+        arguments = escape_invisible(truncate(arguments, MAX_CAPTION_LINES * columns))
+        if display_width(name + arguments) <= columns:
+            return [[("", name), ("d", arguments)]]
+        # Break after a comma where possible, so that a field stays with its value.
+        parts = re.findall(r"[^,]*, ?|[^,]+", arguments.replace(" = ", "="))
+        lines = [line.rstrip() for line in _fill_lines(parts, columns)]
+        if len(lines) >= MAX_CAPTION_LINES:
+            *lines, last = lines[: MAX_CAPTION_LINES - 1]
+            lines.append(chop_cells(last, columns - 1)[0] + "…")
+        return [[("", name)], *([("d", line)] for line in lines)]
+
+    def _margin(self, lane: int, side: int) -> float:
+        """The space outside the first or last lane, for its name and its captions."""
+        if not self.diagram.lanes:
+            return 24
+        widest = 0
+        for number, step in enumerate(self.diagram.steps, 1):
+            if step.event.process == self.diagram.lanes[lane] and self.side(number) == side:
+                widest = max([widest, *map(_line_width, self.captions[number])])
+        half_name = max(map(display_width, self.names[lane])) * SMALL_CHAR_WIDTH / 2
+        return max(half_name + 6, widest * SMALL_CHAR_WIDTH + 18)
+
+    def _stack_rows(self, columns: int) -> list[StepRow]:
+        diagram = self.diagram
+        if not diagram.steps and not diagram.first:
+            return []
+        details = [_first_state_text(diagram, columns)]
+        details += [step_text(step, columns) for step in diagram.steps]
+        rows = []
+        top = 0
+        for lines, caption in zip(details, self.captions, strict=True):
+            text_height = max(max(1, len(lines)) * LINE_HEIGHT, len(caption) * SMALL_LINE_HEIGHT)
+            height = text_height + 2 * ROW_PADDING
+            rows.append(StepRow(top, height, lines, caption))
+            top += height
+        return rows
 
 
-def _name(name: str, cells: int) -> list[str]:
-    """The name of a lane in up to three lines."""
+def is_long(arrow: Arrow) -> bool:
+    """Whether an arrow spans too many rows to be drawn whole."""
+    if arrow.start is None or arrow.end is None:
+        return False
+    return arrow.end - arrow.start > MAX_ARROW_ROWS
+
+
+def _line_width(line: Line) -> int:
+    return sum(display_width(text) for _, text in line)
+
+
+def _wrap_name(name: str, columns: int) -> list[str]:
+    """The name of a lane, broken after spaces and punctuation."""
+    parts = re.findall(r"[^\s_./:-]*[\s_./:-]*", escape_invisible(name))
+    lines = _fill_lines(parts, columns)
+    if len(lines) > MAX_NAME_LINES:
+        last = MAX_NAME_LINES - 1
+        lines[last:] = [truncate_middle("".join(lines[last:]), columns)]
+    return lines
+
+
+def _fill_lines(parts: list[str], columns: int) -> list[str]:
+    """Joins parts into lines, breaking a part only if it is longer than a line."""
     lines = [""]
-    for part in re.findall(r"[^\s_./:-]*[\s_./:-]*", escape_invisible(name)):
-        for word in [part] if display_width(part) <= cells else chop_cells(part, cells):
-            if display_width(lines[-1] + word) > cells:
+    for part in parts:
+        fits = display_width(part.rstrip(" ")) <= columns
+        for word in [part] if fits else chop_cells(part, columns):
+            if display_width(lines[-1] + word.rstrip(" ")) > columns:
                 lines.append("")
             lines[-1] += word
-    return lines if len(lines) <= 3 else [*lines[:2], truncate_middle("".join(lines[2:]), cells)]
+    return lines
 
 
-def _beginning(b: Diagram, columns: int) -> list[Line]:
-    """The initial state.
-
-    If all cells of a variable have the same value, they share a line: `phase[…]: idle`.
-    """
-    groups: dict[str, list[tuple[str, str]]] = {}
-    for path, value in b.first:
-        groups.setdefault(path.partition("[")[0], []).append((path, value))
-    rows: list[tuple[str, str]] = []
-    for name, cells in groups.items():
-        same = len(cells) > 1 and len({v for _, v in cells}) == 1
-        rows += [(f"{name}[…]", cells[0][1])] if same else cells
-    return _limited(
-        [
-            wrap_pieces([("b", b.begin)], columns),
-            *(
-                wrap_pieces(
-                    [("", p), ("d", ": "), ("", truncate(v, MAX_LINES * columns))], columns, 2
-                )
-                for p, v in rows
-            ),
-        ]
-    )
+def _first_state_text(diagram: Diagram, columns: int) -> list[Line]:
+    """The details of the first state. Equal entries of a map share a line: `phase[…]: idle`."""
+    paragraphs = [wrap_pieces([("b", diagram.begin)], columns)]
+    for variable, locations in diagram.first_by_variable().items():
+        if len(locations) > 1 and len({value for _, value in locations}) == 1:
+            locations = [(f"{variable}[…]", locations[0][1])]
+        for path, value in locations:
+            pieces = [("", path), ("d", ": "), ("", truncate(value, MAX_LINES * columns))]
+            paragraphs.append(wrap_pieces(pieces, columns, indent=2))
+    return _limit_lines(paragraphs)
 
 
-def step_text(s: DrawnStep, columns: int) -> list[Line]:
-    """The text beside a step: what happens, what it sends, and what it changes."""
-    most = MAX_LINES * columns  # more of a text is never shown
-    out = [wrap_pieces([("b", truncate(s.label, most))], columns)]
-    out += (
-        [wrap_pieces([("d", "sends "), ("m", truncate(", ".join(s.sends), most))], columns, 2)]
-        if s.sends
-        else []
-    )
-    for c in s.changes:
-        new = [("n", truncate(c.short or c.new, most))]
-        old = [("", truncate(c.old, most)), ("d", " → ")] if c.old and not c.short else []
-        out.append(wrap_pieces([("", c.path), ("d", ": "), *old, *new], columns, 2))
-    return _limited(out)
+def step_text(step: DrawnStep, columns: int) -> list[Line]:
+    """The details of a step: its label, what it sends, and what it changes."""
+    max_length = MAX_LINES * columns  # no more of a text can be shown
+    paragraphs = [wrap_pieces([("b", truncate(step.label, max_length))], columns)]
+    if step.sends:
+        messages = truncate(", ".join(dict.fromkeys(step.sends)), max_length)
+        paragraphs.append(wrap_pieces([("d", "sends "), ("m", messages)], columns, indent=2))
+    for change in step.changes:
+        pieces = [("", change.path), ("d", ": ")]
+        if change.old and not change.short:
+            pieces += [("", truncate(change.old, max_length)), ("d", " → ")]
+        pieces.append(("n", truncate(change.short or change.new, max_length)))
+        paragraphs.append(wrap_pieces(pieces, columns, indent=2))
+    return _limit_lines(paragraphs)
 
 
-def _limited(parts: list[list[Line]]) -> list[Line]:
-    """The lines of all parts, truncated to MAX_LINES with a count of the omitted parts."""
-    lines = [line for part in parts for line in part]
-    if len(lines) <= MAX_LINES:
-        return lines
+def _limit_lines(paragraphs: list[list[Line]]) -> list[Line]:
+    """Joins paragraphs into at most MAX_LINES lines; the last says how many were omitted."""
+    if sum(map(len, paragraphs)) <= MAX_LINES:
+        return [line for paragraph in paragraphs for line in paragraph]
     shown: list[Line] = []
-    for n, part in enumerate(parts):
-        if len(shown) + len(part) >= MAX_LINES:
-            # show at least the start of a long first value
-            rest = part[: MAX_LINES - 1 - len(shown)] if n < 2 else []
-            more = len(parts) - n
-            return [*shown, *rest, [("d", f"  … and {more} more" if not rest else "  …")]]
-        shown += part
+    for i, paragraph in enumerate(paragraphs):
+        free_lines = MAX_LINES - 1 - len(shown)
+        if len(paragraph) <= free_lines:
+            shown += paragraph
+        elif i < 2 and free_lines:  # show at least the start of a long label or first value
+            return [*shown, *paragraph[:free_lines], [("d", "  …")]]
+        else:
+            return [*shown, [("d", f"  … and {len(paragraphs) - i} more")]]
     return shown

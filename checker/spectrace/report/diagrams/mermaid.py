@@ -1,134 +1,94 @@
-"""A behaviour as a sequence diagram of Mermaid, which GitHub and GitLab draw in issues and pull
-requests.
-"""
+"""Sequence diagrams in Mermaid, which GitHub and GitLab render in issues and pull requests."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable, Iterator
 
 from spectrace.report.diagrams.diagram import Diagram, DrawnStep
+from spectrace.report.diagrams.notation import (
+    MAX_LINE_COLUMNS,
+    MAX_NAME_COLUMNS,
+    Participants,
+    format_change,
+    initial_lines,
+)
 from spectrace.report.diagrams.text import escape_invisible, isolate_rtl, truncate_middle
-from spectrace.report.display import StateChange
+from spectrace.report.display import LOOP_HEADING
 
-MAX_DIAGRAM = 50_000  # characters of a diagram that GitHub still draws
-MAX_LINE = 120  # characters of a line in a note
+MAX_DIAGRAM = 50_000  # the most characters that GitHub renders
+KEPT_FIRST_STEPS = 5  # when steps must be omitted
 UNSAFE = re.compile(
-    r"[^\w\s.,:(){}\[\]=→…·—/×*+'|!?-]|(?<=wrap):|^:|\b[eE](?=nd\b)|_(?=_)|s(?=tyle)|c(?=lassDef)|^\s+|\*(?=\*)"
+    r"[^\w\s.,:(){}\[\]=→…·—/×*+'|!?-]"  # anything that is not known to be harmless
+    r"|(?<=wrap):|^:|^\s+"  # directives
+    r"|\b[eE](?=nd\b)|s(?=tyle)|c(?=lassDef)"  # keywords
+    r"|_(?=_)|\*(?=\*)"  # Markdown
 )
 
 
-def escape_mermaid(t: str) -> str:
-    """Escapes text for Mermaid: characters that could be syntax become numeric entities."""
-    return (
-        UNSAFE.sub(
-            lambda found: "".join(f"#{ord(c)};" for c in found[0]), isolate_rtl(escape_invisible(t))
-        )
-        or "#160;"
-    )
+def escape_mermaid(text: str) -> str:
+    """Replaces the characters that could be syntax by numeric entities."""
+    text = isolate_rtl(escape_invisible(text))
+    return UNSAFE.sub(lambda match: "".join(f"#{ord(c)};" for c in match[0]), text) or "#160;"
 
 
-def render_mermaid(b: Diagram) -> str:
-    """The diagram, without the Markdown fences around it.
-
-    Of a long behaviour the middle is left out.
-    """
-    return render_within_limit(b, lambda steps: _diagram(b, steps), MAX_DIAGRAM)
-
-
-def render_within_limit(b: Diagram, draw: Callable[[list[int]], str], limit: int) -> str:
-    """Draws as many steps as fit: the first few, and the last ones."""
-    every = list(range(1, len(b.steps) + 1))
-    found = draw(every)
-    # binary search for the number of steps to omit: `low` is too few
-    low = 0
-    high = len(every)
-    while len(found) > limit and high - low > 1:
-        middle = (low + high) // 2
-        if len(draw(_without(every, middle))) > limit:
-            low = middle
+def render_mermaid(diagram: Diagram) -> str:
+    """Renders a diagram without Markdown fences. Omits steps in the middle if it is too long."""
+    source = _render(diagram, omitted=0)
+    if len(source) <= MAX_DIAGRAM:
+        return source
+    too_few = 0
+    enough = len(diagram.steps)
+    while enough - too_few > 1:
+        middle = (too_few + enough) // 2
+        if len(_render(diagram, middle)) > MAX_DIAGRAM:
+            too_few = middle
         else:
-            high = middle
-    return found if len(found) <= limit else draw(_without(every, high))
+            enough = middle
+    return _render(diagram, enough)
 
 
-def _without(steps: list[int], n: int) -> list[int]:
-    """The steps with n of them omitted after the first few."""
-    first = min(5, len(steps) - n)
-    return steps[:first] + steps[first + n :]
+def _render(diagram: Diagram, omitted: int) -> str:
+    numbers = list(range(1, len(diagram.steps) + 1))
+    kept = min(KEPT_FIRST_STEPS, len(numbers) - omitted)
+    del numbers[kept : kept + omitted]
+
+    participants = Participants(diagram)
+    all_lanes = participants.outermost
+    lines = []
+    for lane, participant in participants.ids.items():
+        name = truncate_middle(lane or diagram.title, MAX_NAME_COLUMNS)
+        lines.append(f"participant {participant} as {escape_mermaid(name)}")
+    lines.append(_note(all_lanes, [diagram.title, *initial_lines(diagram)]))
+    previous = 0
+    for number in numbers:
+        if number != previous + 1:
+            lines.append(_note(all_lanes, [f"steps {previous + 1} to {number - 1} are omitted"]))
+        if diagram.loop is not None and previous <= diagram.loop < number:
+            lines.append(f"loop {LOOP_HEADING}")
+        lines += _render_step(number, diagram.steps[number - 1], participants)
+        previous = number
+    if diagram.loop is not None:
+        has_cycle = diagram.loop < len(diagram.steps) and numbers
+        lines.append("end" if has_cycle else _note(all_lanes, [diagram.ending or ""]))
+    if diagram.why:
+        lines.append(_note(all_lanes, diagram.why))
+    return "sequenceDiagram\n" + "".join(f"    {line}\n" for line in lines)
 
 
-def _diagram(b: Diagram, steps: list[int]) -> str:
-    names: dict[str | None, str] = {lane: f"p{i}" for i, lane in enumerate(b.lanes)} or {None: "p0"}
-    ends = list(names.values())
-    over = ends[0] if len(ends) == 1 else f"{ends[0]},{ends[-1]}"
-    lines = [
-        "sequenceDiagram",
-        *(
-            f"    participant {p} as {escape_mermaid(truncate_middle(lane or b.title, 40))}"
-            for lane, p in names.items()
-        ),
-    ]
-    lines.append(
-        f"    Note over {over}: "
-        f"{note_lines([b.title, *([b.claim] if b.claim else []), *initial_lines(b)])}"
-    )
-    before = 0
-    for n in steps:
-        if n != before + 1:
-            lines.append(
-                f"    Note over {over}: "
-                f"{escape_mermaid(f'steps {before + 1} to {n - 1} are left out')}"
-            )
-        if b.loop is not None and before <= b.loop < n:
-            lines.append("    loop again and again")
-        lines += [f"    {line}" for line in _step(n, b.steps[n - 1], names, over)]
-        before = n
-    if b.loop is not None:
-        lines.append(
-            "    end"
-            if b.loop < len(b.steps) and steps
-            else f"    Note over {over}: {escape_mermaid(b.ending or '')}"
-        )
-    if b.why:
-        lines.append(f"    Note over {over}: {note_lines(b.why)}")
-    return "\n".join(lines) + "\n"
-
-
-def _step(n: int, s: DrawnStep, names: dict[str | None, str], over: str) -> Iterable[str]:
-    """A message that arrives is an arrow; everything else is a note."""
-    who = names.get(s.event.process)
-    m = s.event.message
-    lines = list(map(format_change, s.changes))
-    if m and m.sender in names and m.receiver in names and s.event.kind != "duplication":
-        arrow = "-x" if s.event.kind == "loss" else "->>"
-        yield (
-            f"{names[m.sender]}{arrow}{names[m.receiver]}: "
-            f"{escape_mermaid(truncate_middle(f'{n} {m.text}', MAX_LINE))}"
-        )
+def _render_step(number: int, step: DrawnStep, participants: Participants) -> Iterator[str]:
+    lines = [format_change(change) for change in step.changes]
+    if message := participants.arrow_message(step):
+        arrow = "-x" if step.event.kind == "loss" else "->>"
+        text = escape_mermaid(truncate_middle(f"{number} {message.text}", MAX_LINE_COLUMNS))
+        ids = participants.ids
+        yield f"{ids[message.sender]}{arrow}{ids[message.receiver]}: {text}"
     else:
-        lines = [f"{n} {s.label}", *lines]
+        lines.insert(0, f"{number} {step.label}")
     if lines:
-        yield f"Note over {who or over}: {note_lines(lines)}"
+        yield _note(participants.over(step), lines)
 
 
-def note_lines(lines: Iterable[str]) -> str:
-    """The lines of a note."""
-    return "<br/>".join(escape_mermaid(truncate_middle(line.strip(), MAX_LINE)) for line in lines)
-
-
-def initial_lines(b: Diagram) -> Iterable[str]:
-    """The initial values.  If all cells of a variable have the same value, they share a line."""
-    groups: dict[str, dict[str, str]] = {}
-    for path, value in b.first:
-        groups.setdefault(path.partition("[")[0], {})[path] = value
-    for name, cells in groups.items():
-        if len(cells) > 1 and len(set(cells.values())) == 1:
-            yield f"{name}: {next(iter(cells.values()))} (for each)"
-        else:
-            yield from (f"{path}: {value}" for path, value in cells.items())
-
-
-def format_change(c: StateChange) -> str:
-    """A change in a line."""
-    return f"{c.path}: {c.short or (f'{c.old} → {c.new}' if c.old else c.new)}"
+def _note(over: list[str], lines: Iterable[str]) -> str:
+    escaped = (escape_mermaid(truncate_middle(line.strip(), MAX_LINE_COLUMNS)) for line in lines)
+    return f"Note over {','.join(over)}: {'<br/>'.join(escaped)}"

@@ -1,63 +1,69 @@
-"""A behaviour as a sequence diagram of PlantUML."""
+"""Sequence diagrams in PlantUML."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 
 from spectrace.report.diagrams.diagram import Diagram, DrawnStep
-from spectrace.report.diagrams.mermaid import format_change, initial_lines
+from spectrace.report.diagrams.notation import (
+    MAX_LINE_COLUMNS,
+    MAX_NAME_COLUMNS,
+    Participants,
+    format_change,
+    initial_lines,
+)
 from spectrace.report.diagrams.text import escape_invisible, isolate_rtl, truncate_middle
+from spectrace.report.display import LOOP_HEADING
 
-MAX_LINE = 120  # characters of a line
 UNSAFE = re.compile(
-    r"[^\w\s.,(){}\[\]:=→…·—×+-]|_(?=_)|-(?=-)|=(?==)|\.(?=\.)|^\s+|^[=.:\[({+-]|[\[({](?=[\[({])|[\])}](?=[\])}])"
+    r"[^\w\s.,(){}\[\]:=→…·—×+-]"  # anything that is not known to be harmless
+    r"|_(?=_)|-(?=-)|=(?==)|\.(?=\.)"  # doubled characters are formatting
+    r"|^\s+|^[=.:\[({+-]"  # so are these at the start of a line
+    r"|[\[({](?=[\[({])|[\])}](?=[\])}])"  # links and embedded diagrams
 )
 
 
-def escape_plantuml(t: str) -> str:
-    """Escapes text for PlantUML: characters that could be syntax become code points."""
-    return UNSAFE.sub(
-        lambda found: "".join(f"<U+{ord(c):04X}>" for c in found[0]),
-        isolate_rtl(escape_invisible(t)),
-    )
+def escape_plantuml(text: str) -> str:
+    """Replaces the characters that could be syntax by their code points."""
+    text = isolate_rtl(escape_invisible(text))
+    return UNSAFE.sub(lambda match: "".join(f"<U+{ord(c):04X}>" for c in match[0]), text)
 
 
-def render_plantuml(b: Diagram) -> str:
-    """The whole file."""
-    names: dict[str | None, str] = {lane: f"p{i}" for i, lane in enumerate(b.lanes)} or {None: "p0"}
-    ends = list(names.values())
-    over = ends[0] if len(ends) == 1 else f"{ends[0]}, {ends[-1]}"
-    lines = ["@startuml", "hide footbox", f"title {escape_plantuml(b.title)}"]
-    lines += [
-        f'participant "{escape_plantuml(truncate_middle(lane or b.title, 40))}" as {p}'
-        for lane, p in names.items()
-    ]
-    lines += _note(over, [*([b.claim] if b.claim else []), *initial_lines(b)])
-    for n, s in enumerate(b.steps, 1):
-        lines += ["loop again and again"] if b.loop == n - 1 else []
-        lines += _step(n, s, names, over)
-    if b.loop is not None:
-        lines += ["end"] if b.loop < len(b.steps) else _note(over, [b.ending or ""])
-    return "\n".join([*lines, *_note(over, b.why), "@enduml"]) + "\n"
+def render_plantuml(diagram: Diagram) -> str:
+    """Renders a diagram as a PlantUML file."""
+    participants = Participants(diagram)
+    all_lanes = participants.outermost
+    lines = ["@startuml", "hide footbox", f"title {escape_plantuml(diagram.title)}"]
+    for lane, participant in participants.ids.items():
+        name = truncate_middle(lane or diagram.title, MAX_NAME_COLUMNS)
+        lines.append(f'participant "{escape_plantuml(name)}" as {participant}')
+    lines += _note(all_lanes, initial_lines(diagram))
+    for number, step in enumerate(diagram.steps, 1):
+        if diagram.loop == number - 1:
+            lines.append(f"loop {LOOP_HEADING}")
+        lines += _render_step(number, step, participants)
+    if diagram.loop is not None:
+        has_cycle = diagram.loop < len(diagram.steps)
+        lines += ["end"] if has_cycle else _note(all_lanes, [diagram.ending or ""])
+    lines += _note(all_lanes, diagram.why)
+    return "\n".join([*lines, "@enduml"]) + "\n"
 
 
-def _step(n: int, s: DrawnStep, names: dict[str | None, str], over: str) -> Iterable[str]:
-    who = names.get(s.event.process)
-    m = s.event.message
-    lines = list(map(format_change, s.changes))
-    if m and m.sender in names and m.receiver in names and s.event.kind != "duplication":
-        arrow = "->x" if s.event.kind == "loss" else "->"
-        yield (
-            f"{names[m.sender]} {arrow} {names[m.receiver]} : "
-            f"{escape_plantuml(truncate_middle(f'{n} {m.text}', MAX_LINE))}"
-        )
+def _render_step(number: int, step: DrawnStep, participants: Participants) -> Iterator[str]:
+    lines = [format_change(change) for change in step.changes]
+    if message := participants.arrow_message(step):
+        arrow = "->x" if step.event.kind == "loss" else "->"
+        text = escape_plantuml(truncate_middle(f"{number} {message.text}", MAX_LINE_COLUMNS))
+        ids = participants.ids
+        yield f"{ids[message.sender]} {arrow} {ids[message.receiver]} : {text}"
     else:
-        lines = [f"{n} {s.label}", *lines]
-    yield from _note(who or over, lines)
+        lines.insert(0, f"{number} {step.label}")
+    yield from _note(participants.over(step), lines)
 
 
-def _note(over: str, lines: Iterable[str]) -> Iterable[str]:
-    """A note of some lines."""
-    if escaped := [escape_plantuml(truncate_middle(line.strip(), MAX_LINE)) for line in lines]:
-        yield f"note over {over} : " + "\\n".join(escaped)
+def _note(over: list[str], lines: Iterable[str]) -> Iterator[str]:
+    """Yields a note, unless there are no lines."""
+    escaped = [escape_plantuml(truncate_middle(line.strip(), MAX_LINE_COLUMNS)) for line in lines]
+    if escaped:
+        yield f"note over {', '.join(over)} : " + "\\n".join(escaped)

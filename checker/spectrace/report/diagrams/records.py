@@ -1,6 +1,6 @@
-"""Records of `spectrace run` as behaviours.
+"""Diagrams of the records of `spectrace run`, which can be drawn without their spec.
 
-Their lines contain everything that is drawn, so no spec is needed.
+Records come from files, so any field may have any JSON type.
 """
 
 from __future__ import annotations
@@ -10,185 +10,188 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from typing import Any
 
-from spectrace.report.diagrams.diagram import Diagram, DrawnStep, TakenMessage, TraceEvent
+from spectrace.report.diagrams.diagram import Diagram, DrawnStep, as_dict, as_list, mark_failure
 from spectrace.report.display import StateChange
+from spectrace.report.trace.events import TakenMessage, TraceEvent
 
-MAX_STEPS = 500  # only this many last steps are drawn
-ENVELOPE_FIELDS = ("id", "to", "from", "message")  # fields of a message that are not its content
+MAX_STEPS = 500  # of a longer record, only the end is drawn
+ENVELOPE_FIELDS = ("id", "to", "from", "message")  # the fields of a message that are not payload
+
+RecordLine = dict[str, Any]
 
 
 class RecordDiagramBuilder:
-    """Reads lines of a record, and keeps the last steps and the values before them."""
+    """Reads the lines of a record, and keeps the last steps and the state before them."""
 
-    def __init__(self, most: int = MAX_STEPS) -> None:
-        self.steps: deque[tuple[int, DrawnStep]] = deque()
-        self.most = most
-        self.count = 0
-        self.first: dict[str, str] = {}  # the values before the steps that are kept
-        self.now: dict[str, str] = {}
-        # id → step, text, sender, receiver
-        self.sent: dict[str, tuple[int, str, str | None, str | None]] = {}
-        self.asked: dict[tuple[str, str], int] = {}  # client and number → step
+    def __init__(self) -> None:
         self.nodes: list[str] = []
+        self.step_count = 0
+        self.steps: deque[DrawnStep] = deque()
+        self.first_values: dict[str, str] = {}  # before the steps that are kept
+        self.current_values: dict[str, str] = {}
+        self.messages: dict[str, TakenMessage] = {}  # by id
+        self.request_steps: dict[tuple[str, str], int] = {}  # by client and request number
 
-    def line(self, d: dict[str, Any]) -> None:
-        """Adds the step of a line."""
-        if d.get("event") == "run":
-            self.nodes += [n for n in _dict(d.get("nodes")) if n not in self.nodes]
+    def add_line(self, line: RecordLine) -> None:
+        """Adds the step that a line describes."""
+        if line.get("event") == "run":
+            self.nodes += [node for node in as_dict(line.get("nodes")) if node not in self.nodes]
             return
-        self.count += 1
-        step = self._drawn_step(d, str(d.get("event")), _name(d.get("node")))
-        self.steps.append((self.count, step))
-        if len(self.steps) > self.most:
-            _, gone = self.steps.popleft()
-            self.first |= {c.path: c.new for c in gone.changes}
+        self.step_count += 1
+        self.steps.append(self._read_step(line))
+        if len(self.steps) > MAX_STEPS:
+            dropped = self.steps.popleft()
+            self.first_values |= {change.path: change.new for change in dropped.changes}
 
-    def _drawn_step(self, d: dict[str, Any], what: str, node: str | None) -> DrawnStep:
-        match what:
+    def build(self, **fields: Any) -> Diagram:
+        """Builds the diagram of the steps that were kept, numbered from 1."""
+        dropped = self.step_count - len(self.steps)
+        steps = [replace(step, event=_renumber(step.event, dropped)) for step in self.steps]
+        return Diagram(
+            processes=self.nodes,
+            first=list(self.first_values.items()),
+            steps=mark_failure(steps) if fields.get("wrong") else steps,
+            begin=f"after step {dropped:,}" if dropped else "before the run",
+            **fields,
+        )
+
+    def _read_step(self, line: RecordLine) -> DrawnStep:
+        event = str(line.get("event"))
+        node = _optional_str(line.get("node"))
+        match event:
             case "start" | "restart" | "resume":
-                return DrawnStep(
-                    f"{node} {what}s", TraceEvent(node, "action", what), self._changes(node, d)
-                )
+                changes = self._update_state(node, line)
+                return DrawnStep(f"{node} {event}s", TraceEvent(node, "action", event), changes)
             case "crash":
                 return DrawnStep(f"{node} crashes", TraceEvent(node, "crash", "crash"))
-            case "lost" | "duplicated":
-                m = self._taken_message(_name(d.get("id")), node)
-                kind, verb = ("loss", "loses") if what == "lost" else ("duplication", "duplicates")
-                return DrawnStep(
-                    f"the network {verb} {m.text} to {node}", TraceEvent(None, kind, m.text, m)
-                )
+            case "lost":
+                return self._read_network_fault(line, node, "loss", "loses")
+            case "duplicated":
+                return self._read_network_fault(line, node, "duplication", "duplicates")
             case "partition":
-                sides = " | ".join(
-                    ", ".join(map(str, s)) for s in _list(d.get("sides")) if isinstance(s, list)
-                )
-                return DrawnStep(f"partition: {sides}", TraceEvent(None, "partition", "partition"))
+                sides = [side for side in as_list(line.get("sides")) if isinstance(side, list)]
+                text = " | ".join(", ".join(map(str, side)) for side in sides)
+                return DrawnStep(f"partition: {text}", TraceEvent(None, "partition", "partition"))
             case "invoke" | "return":
-                return self._client(d, what, node)
+                return self._read_client_step(line, node)
             case "step":
-                return self._step(d, node)
-        return DrawnStep(what, TraceEvent(node, "action", what))
+                return self._read_node_step(line, node)
+        return DrawnStep(event, TraceEvent(node, "action", event))
 
-    def _step(self, d: dict[str, Any], node: str | None) -> DrawnStep:
-        received = _dict(d.get("received"))
-        cause = d.get("cause")
-        action = str(d.get("action"))
-        sent = [(_message(m), _name(m.get("to"))) for m in map(_dict, _list(d.get("sent")))]
-        for (text, to), m in zip(sent, map(_dict, _list(d.get("sent"))), strict=True):
-            self.sent[str(m.get("id"))] = self.count, text, node, to
-        given = [*_dict(d.get("params")).values()]
-        label = f"{node}: {action}" + (f"({', '.join(map(format_json, given))})" if given else "")
+    def _read_network_fault(
+        self, line: RecordLine, node: str | None, kind: str, verb: str
+    ) -> DrawnStep:
+        message = self._find_message(line.get("id"), node)
+        label = f"the network {verb} {message.text} to {node}"
+        return DrawnStep(label, TraceEvent(None, kind, message.text, message))
+
+    def _read_node_step(self, line: RecordLine, node: str | None) -> DrawnStep:
+        sent = []
+        for message in map(as_dict, as_list(line.get("sent"))):
+            text = _format_message(message)
+            receiver = _optional_str(message.get("to"))
+            sent.append((text, receiver))
+            message_id = str(message.get("id"))
+            self.messages[message_id] = TakenMessage(text, node, receiver, self.step_count)
+
+        action = str(line.get("action"))
+        arguments = _format_arguments(as_dict(line.get("params")).values())
+        label = f"{node}: {action}{arguments}"
         taken = None
-        if received:
+        cause = line.get("cause")
+        if received := as_dict(line.get("received")):
             taken = replace(
-                self._taken_message(str(received.get("id")), node),
-                text=_message(received),
-                sender=_name(received.get("from")),
+                self._find_message(received.get("id"), node),
+                text=_format_message(received),
+                sender=_optional_str(received.get("from")),
             )
             label = f"{node} receives {taken.text} from {taken.sender}"
+            arguments = ""  # the diagram shows those of the message
         elif isinstance(cause, list) and len(cause) == 2:
             client, number = map(str, cause)
-            taken = TakenMessage(action, client, node, self.asked.get((client, number)))
-        event = TraceEvent(
-            node, "handler" if taken else "action", action.removeprefix("on "), taken, tuple(sent)
-        )
-        return DrawnStep(
-            label, event, self._changes(node, d), tuple(f"{text} to {to}" for text, to in sent)
-        )
+            taken = TakenMessage(action, client, node, self.request_steps.get((client, number)))
 
-    def _taken_message(self, mid: str | None, node: str | None) -> TakenMessage:
-        """The message with this id."""
-        at, text, sender, to = self.sent.get(str(mid), (None, f"message {mid}", None, node))
-        return TakenMessage(text, sender, node or to, at)
+        kind = "handler" if taken else "action"
+        event = TraceEvent(node, kind, action.removeprefix("on "), taken, tuple(sent), arguments)
+        sends = tuple(f"{text} to {receiver}" for text, receiver in sent)
+        return DrawnStep(label, event, self._update_state(node, line), sends)
 
-    def _client(self, d: dict[str, Any], what: str, node: str | None) -> DrawnStep:
-        client = _name(d.get("client")) or node
-        number = str(d.get("number"))
-        if what == "invoke":
-            self.asked[str(client), number] = self.count
-            op = f"{d.get('op')}({', '.join(map(format_json, _list(d.get('args'))))})"
-            return DrawnStep(f"{client} asks {op}", TraceEvent(client, "action", str(d.get("op"))))
-        text = format_json(d.get("result"))
-        taken = TakenMessage(text, node, client) if node != client else None
-        return DrawnStep(f"{client} is answered {text}", TraceEvent(client, "handler", text, taken))
+    def _read_client_step(self, line: RecordLine, node: str | None) -> DrawnStep:
+        client = _optional_str(line.get("client")) or node
+        if line.get("event") == "invoke":
+            self.request_steps[str(client), str(line.get("number"))] = self.step_count
+            operation = str(line.get("op"))
+            arguments = _format_arguments(as_list(line.get("args"))) or "()"
+            event = TraceEvent(client, "action", operation, arguments=arguments)
+            return DrawnStep(f"{client} requests {operation}{arguments}", event)
+        result = format_json(line.get("result"))
+        reply = TakenMessage(result, node, client) if node != client else None
+        event = TraceEvent(client, "handler", "reply", reply, arguments=f"({result})")
+        return DrawnStep(f"{client} gets the reply {result}", event)
 
-    def _changes(self, node: str | None, d: dict[str, Any]) -> tuple[StateChange, ...]:
-        """The variables whose values in this line differ from their previous ones."""
-        values = {f"{name}[{node}]": format_json(v) for name, v in _dict(d.get("state")).items()}
-        found = tuple(
-            StateChange(p, self.now.get(p, ""), v)
-            for p, v in values.items()
-            if self.now.get(p) != v
-        )
-        self.now |= values
-        return found
+    def _find_message(self, message_id: object, receiver: str | None) -> TakenMessage:
+        message = self.messages.get(str(message_id)) or TakenMessage(f"message {message_id}")
+        return replace(message, receiver=receiver or message.receiver)
 
-    def behaviour(self, **fields: Any) -> Diagram:
-        """The picture of the last steps, renumbered from 1."""
-        before = self.count - len(self.steps)
-        steps = [replace(m, event=_shifted(m.event, before)) for _, m in self.steps]
-        if fields.get("wrong") and steps:
-            steps[-1] = replace(steps[-1], wrong=True)
-        begin = f"after {before:,} steps" if before else "before the run"
-        return Diagram(
-            processes=self.nodes, first=list(self.first.items()), steps=steps, begin=begin, **fields
-        )
+    def _update_state(self, node: str | None, line: RecordLine) -> tuple[StateChange, ...]:
+        """Takes over the state that a line gives for a node, and returns what changed."""
+        changes = []
+        for variable, value in as_dict(line.get("state")).items():
+            path = f"{variable}[{node}]"
+            text = format_json(value)
+            if self.current_values.get(path) != text:
+                changes.append(StateChange(path, self.current_values.get(path, ""), text))
+                self.current_values[path] = text
+        return tuple(changes)
 
 
-def _shifted(e: TraceEvent, before: int) -> TraceEvent:
-    """The event with its message's sending step renumbered, since the first `before` steps are not
-    drawn.
-    """
-    if e.message is None or e.message.at is None:
-        return e
-    at = e.message.at - before
-    return replace(e, message=replace(e.message, at=at if at > 0 else None))
+def _renumber(event: TraceEvent, dropped: int) -> TraceEvent:
+    """Adjusts the step that sent an event's message, after the first steps were dropped."""
+    if event.message is None or event.message.at is None:
+        return event
+    sent_at = event.message.at - dropped
+    return replace(event, message=replace(event.message, at=sent_at if sent_at > 0 else None))
 
 
-def diagram_from_record(lines: Iterable[dict[str, Any]], **fields: Any) -> Diagram:
-    """The picture of a record.  fields: other fields of the Behaviour."""
-    found = RecordDiagramBuilder()
-    for d in lines:
-        found.line(d)
-    return found.behaviour(**fields)
+def diagram_from_record(lines: Iterable[RecordLine], **fields: Any) -> Diagram:
+    """Builds the diagram of a record. `fields` are further fields of the `Diagram`."""
+    builder = RecordDiagramBuilder()
+    for line in lines:
+        builder.add_line(line)
+    return builder.build(**fields)
 
 
-def lines_until(lines: Iterable[Any], file: str, number: int) -> Iterator[dict[str, Any]]:
-    """The data of the lines up to and including line `number` of `file`."""
+def lines_until(lines: Iterable[Any], file: str, number: int) -> Iterator[RecordLine]:
+    """Yields the data of log lines, up to and including line `number` of `file`."""
     for line in lines:
         yield line.data
         if (line.file, line.number) == (file, number):
             return
 
 
-def _message(m: dict[str, Any]) -> str:
-    fields = [format_json(v) for k, v in m.items() if k not in ENVELOPE_FIELDS]
-    return str(m.get("message")) + (f"({', '.join(fields)})" if fields else "")
+def _format_message(message: dict[str, Any]) -> str:
+    payload = [value for name, value in message.items() if name not in ENVELOPE_FIELDS]
+    return str(message.get("message")) + _format_arguments(payload)
 
 
-def format_json(x: Any) -> str:
-    """Plain JSON in the notation of specs."""
-    match x:
+def _format_arguments(values: Iterable[Any]) -> str:
+    texts = [format_json(value) for value in values]
+    return f"({', '.join(texts)})" if texts else ""
+
+
+def format_json(value: Any) -> str:
+    """Formats plain JSON in the notation of specs."""
+    match value:
         case None:
             return "none"
         case bool():
-            return str(x).lower()
+            return str(value).lower()
         case list():
-            return "[" + ", ".join(map(format_json, x)) + "]"
+            return "[" + ", ".join(map(format_json, value)) + "]"
         case dict():
-            return "{" + ", ".join(f"{k}: {format_json(v)}" for k, v in x.items()) + "}"
-    return str(x)
+            return "{" + ", ".join(f"{k}: {format_json(v)}" for k, v in value.items()) + "}"
+    return str(value)
 
 
-def _name(x: Any) -> str | None:
-    return None if x is None else str(x)
-
-
-def _dict(x: Any) -> dict[str, Any]:
-    return x if isinstance(x, dict) else {}
-
-
-def _list(x: Any) -> list[Any]:
-    return x if isinstance(x, list) else []
-
-
-__all__ = ["RecordDiagramBuilder", "diagram_from_record", "format_json", "lines_until"]
+def _optional_str(value: Any) -> str | None:
+    return None if value is None else str(value)

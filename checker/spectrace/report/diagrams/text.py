@@ -1,6 +1,6 @@
-"""Text in pictures.
+"""Escapes, measures and wraps the text in diagrams.
 
-Names and values come from specs, logs and traces, and must stay text in every format.
+Names and values come from specs, logs and traces, and must never become markup in any format.
 """
 
 from __future__ import annotations
@@ -12,23 +12,22 @@ from html import escape
 
 from rich.cells import cell_len, chop_cells
 
-# Characters that cannot be seen, that XML does not allow, or that change the order of the text
-# around them.
-UNSEEN = re.compile(
-    "[\x00-\x1f\x7f-\x9f\u00ad\u061c\u200b\u200e\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb\ufffe\uffff\ud800-\udfff"
-    "\U000e0000-\U000e007f]"
+# Characters that cannot be seen, that XML does not allow, or that reorder the text around them.
+INVISIBLE = re.compile(
+    "[\x00-\x1f\x7f-\x9f\u00ad\u061c\u200b\u200e\u200f\u2028-\u202e\u2060-\u206f\ufeff"
+    "\ufff9-\ufffb\ufffe\uffff\ud800-\udfff\U000e0000-\U000e007f]"
 )
 RIGHT_TO_LEFT = re.compile(
     "[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\U00010800-\U00010fff\U0001e800-\U0001efff]"
 )
 
-Piece = tuple[str, str]  # a class of the style sheet, and text
+Piece = tuple[str, str]  # a CSS class (see colours.css) or "", and text
 Line = list[Piece]
 
 
 def escape_invisible(text: str) -> str:
-    """The text with invisible characters escaped: `\\n`, `\\u202e`."""
-    return UNSEEN.sub(lambda c: c[0].encode("unicode_escape").decode("ascii"), text)
+    """Replaces invisible characters by escapes such as `\\n` and `\\u202e`."""
+    return INVISIBLE.sub(lambda match: match[0].encode("unicode_escape").decode("ascii"), text)
 
 
 def isolate_rtl(text: str) -> str:
@@ -37,62 +36,69 @@ def isolate_rtl(text: str) -> str:
 
 
 def escape_markup(text: str) -> str:
-    """Text for HTML and SVG."""
+    """Escapes text for HTML and SVG."""
     return escape(isolate_rtl(escape_invisible(text)))
 
 
+def render_line(line: Line, tag: str) -> str:
+    """Renders a line as markup, with an element `tag` around each piece that has a class."""
+    markup = ""
+    for css_class, text in line:
+        if css_class:
+            markup += f'<{tag} class="{css_class}">{escape_markup(text)}</{tag}>'
+        else:
+            markup += escape_markup(text)
+    return markup
+
+
 def display_width(text: str) -> int:
-    """The number of columns of a text in a font of fixed width."""
+    """The number of columns that a text takes in a monospaced font."""
     return cell_len(text)
 
 
-def truncate(text: str, most: int) -> str:
-    """The text, with its end cut off if it has more than `most` characters."""
-    return text if len(text) <= most else text[: most - 2] + " …"
+def truncate(text: str, max_length: int) -> str:
+    """Cuts off the end of a text that has more than `max_length` characters."""
+    return text if len(text) <= max_length else text[: max_length - 2] + " …"
 
 
-def truncate_middle(text: str, cells: int) -> str:
-    """Shortens a text to at most `cells` columns.
-
-    The middle is cut, because names often differ at their ends.
-    """
-    if len(text) > 20 * cells:  # for speed: only the ends matter
-        text = text[: 10 * cells] + text[-10 * cells :]
+def truncate_middle(text: str, columns: int) -> str:
+    """Shortens a text to `columns`. Its end is kept, because names often differ only there."""
+    if len(text) > 20 * columns:  # for speed: only the ends matter
+        text = text[: 10 * columns] + text[-10 * columns :]
     text = escape_invisible(text)
-    if display_width(text) <= cells:
+    if display_width(text) <= columns:
         return text
-    end = max(0, (cells - 1) // 3)
-    tail = text[-end:] if end else ""
-    while tail and (display_width(tail) > end or unicodedata.combining(tail[0])):
+    tail_columns = max(0, (columns - 1) // 3)
+    tail = text[-tail_columns:] if tail_columns else ""
+    while tail and (display_width(tail) > tail_columns or unicodedata.combining(tail[0])):
         tail = tail[1:]
-    return (
-        (chop_cells(text[: 10 * cells], max(1, cells - 1 - display_width(tail))) or [""])[0]
-        + "…"
-        + tail
-    )
+    head_columns = max(1, columns - 1 - display_width(tail))
+    chunks = chop_cells(text[: 10 * columns], head_columns) or [""]
+    return f"{chunks[0]}…{tail}"
 
 
-def wrap_pieces(pieces: Iterable[Piece], cells: int, indent: int = 0) -> list[Line]:
-    """Breaks pieces of text into lines of at most `cells` columns.
-
-    Later lines are indented further.
-    """
+def wrap_pieces(pieces: Iterable[Piece], columns: int, indent: int = 0) -> list[Line]:
+    """Breaks pieces of text into lines. Continuation lines are indented by two more columns."""
     lines: list[Line] = [[("", " " * indent)]] if indent else [[]]
     used = indent
-    for kind, text in pieces:
-        for word in _words(escape_invisible(text), cells - indent - 4):
-            if used + display_width(word.rstrip()) > cells and used > indent + 2:
-                lines.append([("", " " * (indent + 2))])
+    for css_class, text in pieces:
+        for word in _split_words(escape_invisible(text), columns - indent - 4):
+            if used + display_width(word.rstrip()) > columns and used > indent + 2:
                 used = indent + 2
+                lines.append([("", " " * used)])
                 word = word.lstrip()
-            if lines[-1] and lines[-1][-1][0] == kind:
-                lines[-1][-1] = kind, lines[-1][-1][1] + word
+            line = lines[-1]
+            if line and line[-1][0] == css_class:
+                line[-1] = (css_class, line[-1][1] + word)
             else:
-                lines[-1].append((kind, word))
+                line.append((css_class, word))
             used += display_width(word)
     return lines
 
 
-def _words(text: str, most: int) -> Iterator[str]:
+def _split_words(text: str, max_columns: int) -> Iterator[str]:
     for word in re.findall(r"\s*\S+\s*|\s+", text):
-        yield from [word] if display_width(word) <= most else chop_cells(word, most)
+        if display_width(word) <= max_columns:
+            yield word
+        else:
+            yield from chop_cells(word, max_columns)

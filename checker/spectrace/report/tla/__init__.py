@@ -1,12 +1,14 @@
-"""Exports an instance as a TLA+ module and TLC configuration, ready to run.  TLC finds the same
-distinct states, verdict and counterexample length.
+"""Exports an instance as a TLA+ module with a configuration for TLC.
 
-Each declared variable becomes a TLA+ variable of the same name, and each action one operator.
-Identities become model values, enum members strings, messages pairs of a name and a record, and
-bags functions to counts.  Records and sequences map to those of TLA+, whose sequences start at 1.
-A spec fault is a step that sets `fault`, which the invariant `NoFault` forbids, so TLC's
-counterexample to a fault is one step longer than ours.  `reachable` and scenarios have no
-counterpart and are left out.
+TLC finds the same distinct states, verdict and counterexample length.
+
+Each variable becomes a TLA+ variable of the same name, and each action one operator. Identities
+become model values, enum members strings, messages pairs of a name and a record, and bags functions
+to counts. Records and sequences become those of TLA+, whose sequences start at 1.
+
+An evaluation error is a step that sets `fault`, which the invariant `NoFault` forbids. So TLC's
+counterexample for it is one step longer than ours. `reachable` properties and scenarios have no
+counterpart and are omitted.
 """
 
 from spectrace.core.typed.instance import Instance
@@ -16,10 +18,7 @@ from spectrace.report.tla.numbers import ExportError
 
 
 def export(instance: Instance, symmetry: bool = False, deadlock: bool = True) -> tuple[str, str]:
-    """(module, configuration) as text.
-
-    `symmetry`: with TLC's SYMMETRY over the sorts.  Raises ExportError.
-    """
+    """Returns the module and the configuration; see `Exporter`. Raises ExportError."""
     return Exporter(instance, symmetry, deadlock).text()
 
 

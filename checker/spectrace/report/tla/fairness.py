@@ -1,6 +1,8 @@
-"""Fairness and liveness properties in TLA+."""
+"""Fairness conditions and temporal properties in TLA+."""
 
 from __future__ import annotations
+
+from collections.abc import Iterable
 
 from spectrace.core.typed import ir
 from spectrace.core.typed.instance import Transition
@@ -8,11 +10,17 @@ from spectrace.core.typed.model import Temporal
 from spectrace.core.typed.operators.table import apply
 from spectrace.core.typed.traversal import reads
 from spectrace.core.typed.types import card
-from spectrace.report.tla.expressions import VariableNames
+from spectrace.report.tla.expressions import ExpressionTranslator
 from spectrace.report.tla.numbers import ExportError
-from spectrace.report.tla.steps import ActionTranslator, indent
+from spectrace.report.tla.steps import (
+    ActionTranslator,
+    TranslatedAction,
+    format_call,
+    is_whole_type,
+    qualified_action_name,
+)
 
-MAX_COMBINATIONS = 256  # argument combinations of a fair action: TLC makes a formula for each
+MAX_COMBINATIONS = 256  # of the arguments of a fair action: TLC makes a formula for each
 FORMULAS = {
     "eventually": "<>({})",
     "always eventually": "[]<>({})",
@@ -22,84 +30,77 @@ FORMULAS = {
 }
 
 
-class FairnessTranslator(ActionTranslator):
-    """Translates fairness conditions and temporal properties."""
+def translate_fairness(
+    translator: ActionTranslator, action: Transition, translated: TranslatedAction
+) -> tuple[list[str], list[str]]:
+    """Returns the extra definitions and the fairness formulas of an action.
 
-    def fairness_of(
-        self, a: Transition, plain: tuple[str, str], name: str, own: str
-    ) -> tuple[list[str], list[str]]:
-        """The extra definitions and the fairness formulas of an action.
+    The action is defined a second time if its fairness needs other parameters than `Next` does.
+    """
+    second_name = translator.names.name(f"{qualified_action_name(action)}_way")
+    name = translated.name
+    definitions = []
+    formulas = []
+    for fairness in action.fair:
+        operator = "SF_vars" if fairness.strong else "WF_vars"
+        if fairness.joint:
+            formulas.append(f"{operator}({translated.call})")
+            continue
+        definition, domains = _define_with_fair_params(translator, action, name)
+        if definition != translated.definition:
+            name = second_name
+            definition, domains = _define_with_fair_params(translator, action, name)
+            definitions = [definition]
+        formulas.append(f"{_for_all(domains.items())}{operator}({format_call(name, [*domains])})")
+    return definitions, formulas
 
-        `plain`: the action's definition under `name`, and its call in Next.  `own`: the name for a
-        second definition, used if fairness needs other parameters than the plain one has.
-        """
-        definitions = []
-        formulas = []
-        for f in a.fair:
-            word = "SF_vars" if f.strong else "WF_vars"
-            if f.joint:
-                formulas.append(f"{word}({plain[1]})")
-                continue
-            text, domains = self._with_fair_params(a, name)
-            if text != plain[0]:
-                name = own
-                (text, domains) = self._with_fair_params(a, own)
-                definitions = [text]
-            names = [n for n, _ in domains]
-            of = "".join(f"\\A {n} \\in {domain} : " for n, domain in domains)
-            formulas.append(
-                f"{of}{word}({name}({', '.join(names)}))" if names else f"{word}({name})"
-            )
-        return definitions, formulas
 
-    def _with_fair_params(self, a: Transition, name: str) -> tuple[str, list[tuple[str, str]]]:
-        """An action as a definition with the parameters over which fairness is quantified, and
-        their domains.
-        """
-        lowered = self.low.action(a)
-        chosen = [s for s in lowered.body if isinstance(s, ir.Choose)]
-        mine = {local.name for local in lowered.way}
-        if a.receive and self.instance.network != "fifo":
-            mine.add(chosen[0].name)  # the received message
-        params = []
-        body = list[ir.Stmt]()
-        ways = 1
-        for s in lowered.body:
-            if isinstance(s, ir.Choose) and s.name in mine:
-                ways *= card(s.type)
-                local = self.names.local(s.name)
-                params.append((local, self.expr(apply("all", attr=s.type), self.now())))
-                if not (isinstance(s.domain, ir.Apply) and s.domain.op == "all"):
-                    body.append(ir.Require(apply("member", ir.Local(s.type, s.name), s.domain)))
-            else:
-                body.append(s)
-        if ways > MAX_COMBINATIONS:
-            raise ExportError(
-                f"{self.numbers.place}{a.name} is fair in {ways:,} ways, "
-                f"too many for TLC (at most {MAX_COMBINATIONS})"
-            )
-        head = f"{name}({', '.join(n for n, _ in params)})" if params else name
-        return (
-            f"{head} ==\n"
-            f"{indent(self.block(tuple(body), VariableNames(dict(self.names.vars))), 4)}\n",
-            params,
+def _define_with_fair_params(
+    translator: ActionTranslator, action: Transition, name: str
+) -> tuple[str, dict[str, str]]:
+    """Returns a definition with the parameters that fairness ranges over, and their domains."""
+    expressions = translator.expressions
+    lowered = expressions.lowering.action(action)
+    fair_names = {local.name for local in lowered.way}
+    if action.receive and translator.instance.network != "fifo":
+        received = next(s for s in lowered.body if isinstance(s, ir.Choose))
+        fair_names.add(received.name)
+
+    domains = {}
+    body: list[ir.Stmt] = []
+    combinations = 1
+    for statement in lowered.body:
+        if not isinstance(statement, ir.Choose) or statement.name not in fair_names:
+            body.append(statement)
+            continue
+        combinations *= card(statement.type)
+        param = translator.names.local(statement.name)
+        domains[param] = expressions.translate(apply("all", attr=statement.type))
+        if not is_whole_type(statement.domain):
+            chosen = ir.Local(statement.type, statement.name)
+            body.append(ir.Require(apply("member", chosen, statement.domain)))
+    if combinations > MAX_COMBINATIONS:
+        raise ExportError(
+            f"{translator.numbers.place}{action.name} has {combinations:,} fairness conditions, "
+            f"too many for TLC (at most {MAX_COMBINATIONS})"
         )
-
-    def temporal_formula(self, t: Temporal) -> str:
-        """A property as a formula."""
-        binders = [(self.names.local(n), self.expr(domain, self.now())) for n, domain in t.binders]
-        parts = [self._state_formula(e) for e in (t.first, t.then) if e is not None]
-        return "".join(f"\\A {n} \\in {domain} : " for n, domain in binders) + FORMULAS[
-            t.kind
-        ].format(*parts)
-
-    def _state_formula(self, e: ir.Expr) -> str:
-        """A condition in a temporal formula.
-
-        TLC evaluates `<>TRUE` as false, so a constant one also reads `vars`.
-        """
-        text = self.expr(e, self.now())
-        return text if reads(e) else f"({text}) /\\ vars = vars"
+    return translator.define(format_call(name, list(domains)), tuple(body)), domains
 
 
-__all__ = ["FairnessTranslator"]
+def translate_temporal(expressions: ExpressionTranslator, temporal: Temporal) -> str:
+    """Translates a temporal property."""
+    binders = [
+        (expressions.names.local(name), expressions.translate(domain))
+        for name, domain in temporal.binders
+    ]
+    conditions = []
+    for e in (temporal.first, temporal.then):
+        if e is not None:
+            condition = expressions.translate(e)
+            # TLC evaluates `<>TRUE` as false, so a constant condition must read a variable.
+            conditions.append(condition if reads(e) else f"({condition}) /\\ vars = vars")
+    return _for_all(binders) + FORMULAS[temporal.kind].format(*conditions)
+
+
+def _for_all(binders: Iterable[tuple[str, str]]) -> str:
+    return "".join(f"\\A {name} \\in {domain} : " for name, domain in binders)

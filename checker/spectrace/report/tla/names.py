@@ -16,16 +16,13 @@ from spectrace.report.tla import helpers, words
 
 KEYWORDS = words.SANY | words.BUILT_IN
 RESERVED = KEYWORDS | words.CONFIGURATION | words.OPERATORS | words.OWN | helpers.NAMES
-FILES = frozenset(m.lower() for m in words.MODULES)  # for case-insensitive file systems
-# the prefix of a typed model value, which TLC compares only within its type
-TYPED = re.compile("[A-Za-z]_")
+MODULE_FILES = frozenset(m.lower() for m in words.MODULES)  # for case-insensitive file systems
+# The prefix of a typed model value, which TLC compares only with others of its type.
+TYPE_PREFIX = re.compile("[A-Za-z]_")
 
 
 def identifier(name: str) -> str:
-    """A valid TLA+ identifier for a name.
-
-    Different names stay different, so record fields do not collide.
-    """
+    """A valid TLA+ identifier for a name. Different names of fields stay different."""
     text = re.sub(r"[^A-Za-z0-9_]", "_", name)
     if re.fullmatch("[_0-9]+x*", text):  # an identifier needs a letter
         return text + "x"
@@ -34,41 +31,42 @@ def identifier(name: str) -> str:
     return text + "_" if text.rstrip("_") in KEYWORDS else text
 
 
-def identity_name(instance: Instance, x: Id) -> str:
-    """The name of an identity: the one that the instance declares, or its sort and number."""
-    given = instance.names.get(x.sort, ())
-    return given[x.index] if x.index < len(given) else f"{x.sort}_{x.index + 1}"
+def identity_name(instance: Instance, identity: Id) -> str:
+    """The name that the instance declares for an identity, or else its sort and number."""
+    declared = instance.names.get(identity.sort, ())
+    if identity.index < len(declared):
+        return declared[identity.index]
+    return f"{identity.sort}_{identity.index + 1}"
 
 
 class Naming:
-    """The names in the module of one instance."""
+    """Hands out the names in the module of one instance."""
 
     def __init__(self, instance: Instance) -> None:
         self.used: set[str] = set()
-        self.vars = {n: self.name(n) for n in instance.vars}
-        self.sorts = {s: self.name(s) for s in instance.sorts}
-        ids = [Id(s, k) for s, n in instance.sorts.items() for k in range(n)]
-        self.identities = {x: self.model_value(identity_name(instance, x)) for x in ids}
+        self.vars = {var: self.name(var) for var in instance.vars}
+        self.sorts = {sort: self.name(sort) for sort in instance.sorts}
+        identities = [Id(sort, i) for sort, size in instance.sorts.items() for i in range(size)]
+        self.identities = {x: self.model_value(identity_name(instance, x)) for x in identities}
         self.locals: dict[str, str] = {}
 
     def name(self, name: str) -> str:
-        """The name from the spec, with a suffix if it is reserved or in use."""
-        base = identifier(name)
-        base += "_" if base in RESERVED else ""
-        return self.unused(base if k == 1 else f"{base}_{k}" for k in count(1))
+        """Takes a name from the spec, with a suffix if it is reserved or in use."""
+        base = _avoid_reserved(identifier(name))
+        return self.take_first_unused(base if k == 1 else f"{base}_{k}" for k in count(1))
 
     def fresh(self, stem: str) -> str:
-        """A name for something that the spec does not name."""
-        return self.unused(f"{stem}_{k}" for k in count(1))
+        """Takes a name for something that the spec does not name."""
+        return self.take_first_unused(f"{stem}_{k}" for k in count(1))
 
     def model_value(self, name: str) -> str:
-        """A name for an identity: an untyped model value, which TLC can compare with any other."""
+        """Takes a name for an untyped model value, which TLC can compare with any other value."""
         base = identifier(name)
-        while TYPED.match(base):
+        while TYPE_PREFIX.match(base):
             base = base[0] + base[2:]
-        base += "_" if base in RESERVED else ""
-        between = "_" if len(base) > 1 else ""
-        return self.unused(base if k == 1 else f"{base}{between}{k}" for k in count(1))
+        base = _avoid_reserved(base)
+        stem = f"{base}_" if len(base) > 1 else base  # `a_2` would be typed
+        return self.take_first_unused(base if k == 1 else f"{stem}{k}" for k in count(1))
 
     def local(self, name: str) -> str:
         """The TLA+ name of a bound variable."""
@@ -76,13 +74,17 @@ class Naming:
             self.locals[name] = self.name(base_name(name))
         return self.locals[name]
 
-    def unused(self, names: Iterator[str]) -> str:
-        name = next(x for x in names if x not in self.used and x not in RESERVED)
+    def take_first_unused(self, candidates: Iterator[str]) -> str:
+        name = next(x for x in candidates if x not in self.used and x not in RESERVED)
         self.used.add(name)
         return name
+
+
+def _avoid_reserved(name: str) -> str:
+    return f"{name}_" if name in RESERVED else name
 
 
 def module_name(name: str) -> str:
     """The name of the module and its files."""
     text = identifier(name)
-    return text + "_" if text.lower() in FILES else text
+    return text + "_" if text.lower() in MODULE_FILES else text

@@ -1,7 +1,4 @@
-"""TLC has 32-bit numbers.
-
-Larger constants are refused, and arithmetic that may overflow gets a warning.
-"""
+"""TLC has 32-bit numbers: larger constants are rejected, and possible overflows get a warning."""
 
 from __future__ import annotations
 
@@ -11,6 +8,7 @@ from spectrace.core.typed.ir import Apply, Expr, Fold
 from spectrace.core.typed.types import Int
 
 MAX_INT = 2**31 - 1
+MAX_PRINTED = 10**30  # larger numbers are not written out in messages
 
 
 class ExportError(UsageError):
@@ -18,61 +16,56 @@ class ExportError(UsageError):
 
 
 class NumberChecker:
-    """Checks the numbers of one export."""
+    """Checks the numbers of one export, and knows the location that is being translated."""
 
     def __init__(self, source: Source) -> None:
         self.source = source
-        self.at: Span | None = None  # span of the innermost expression being translated
+        self.span: Span | None = None  # of the innermost expression or statement
         self.warnings: list[str] = []
-
-    def written(self, n: int) -> str:
-        """A number.  Raises ExportError."""
-        if abs(n) > MAX_INT:
-            said = f"{n:,}" if abs(n) < 10**30 else "a number of more than 30 digits"
-            raise ExportError(
-                f"{self.place}TLC has no numbers beyond {MAX_INT:,}, and here is {said}"
-            )
-        return str(n) if n >= 0 else f"(-{-n})"
 
     @property
     def place(self) -> str:
-        if self.at is None:
+        """The current location as the prefix of a message."""
+        if self.span is None:
             return f"{self.source.name}: "
-        source, at = self.source.place(self.at)
-        return f"{source.name}:{at.line}:{at.column}: "
+        source, span = self.source.place(self.span)
+        return f"{source.name}:{span.line}:{span.column}: "
+
+    def literal(self, n: int) -> str:
+        """Translates a number. Raises ExportError."""
+        if abs(n) > MAX_INT:
+            number = f"{n:,}" if abs(n) < MAX_PRINTED else "a number of more than 30 digits"
+            problem = f"TLC has no numbers beyond {MAX_INT:,}, but this needs {number}"
+            raise ExportError(self.place + problem)
+        return str(n) if n >= 0 else f"({n})"
 
     def warn_of_overflow(self, e: Expr) -> None:
         """Warns of an operation that may overflow, unless an operand has that warning already."""
-        if (
-            _computes(e)
-            and _may_overflow(e)
-            and not any(
-                _computes(x) and _may_overflow(x) for x in (e.args if isinstance(e, Apply) else ())
-            )
-        ):
-            assert isinstance(e.type, Int)
-            most = max(
-                (b for b in (e.type.hi, e.type.lo) if isinstance(b, int)), key=abs, default=None
-            )
-            how = f"up to {most:,}" if most is not None and abs(most) < 10**30 else "more"
-            what = f"`{self.source.snippet(self.at)}`" if self.at else "this"
-            warning = (
-                f"{self.place}TLC stops where a number goes beyond {MAX_INT:,}, "
-                f"and {what} may be {how}"
-            )
-            if warning not in self.warnings:
-                self.warnings.append(warning)
+        if not _may_overflow(e) or (isinstance(e, Apply) and any(map(_may_overflow, e.args))):
+            return
+        assert isinstance(e.type, Int)
+        bounds = [bound for bound in (e.type.hi, e.type.lo) if isinstance(bound, int)]
+        extreme = max(bounds, key=abs, default=MAX_PRINTED)
+        extent = f"up to {extreme:,}" if abs(extreme) < MAX_PRINTED else "more"
+        subject = f"`{self.source.snippet(self.span)}`" if self.span else "this"
+        warning = (
+            f"{self.place}TLC stops at numbers beyond {MAX_INT:,}, and {subject} may be {extent}"
+        )
+        if warning not in self.warnings:
+            self.warnings.append(warning)
 
 
-def _computes(e: Expr) -> bool:
-    """Is it arithmetic that can increase the magnitude?"""
-    return (isinstance(e, Apply) and e.op in ("add", "sub", "mul", "neg")) or (
-        isinstance(e, Fold) and e.kind == "sum"
-    )
+def _is_arithmetic(e: Expr) -> bool:
+    """Whether an operation can increase the magnitude of its operands."""
+    if isinstance(e, Apply):
+        return e.op in ("add", "sub", "mul", "neg")
+    return isinstance(e, Fold) and e.kind == "sum"
 
 
 def _may_overflow(e: Expr) -> bool:
     t = e.type
-    return isinstance(t, Int) and not (
-        isinstance(t.lo, int) and isinstance(t.hi, int) and t.lo >= -MAX_INT and t.hi <= MAX_INT
-    )
+    if not _is_arithmetic(e) or not isinstance(t, Int):
+        return False
+    if not isinstance(t.lo, int) or not isinstance(t.hi, int):
+        return True
+    return t.lo < -MAX_INT or t.hi > MAX_INT

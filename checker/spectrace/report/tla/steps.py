@@ -1,7 +1,7 @@
-"""Statements in TLA+: an action as one formula over the state before and after.
+"""Actions in TLA+: each is one formula over the state before and after.
 
-Intermediate values are bound by `\\E x \\in {value}`, which TLC evaluates once; it would evaluate a
-LET at each use. If nothing can fail afterwards, the primed variable is assigned directly.
+An intermediate value is bound by `\\E x \\in {value}`, which TLC evaluates once; it would evaluate
+a LET at each use. If nothing can fail afterwards, the primed variable is assigned directly.
 """
 
 from __future__ import annotations
@@ -11,292 +11,289 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import fields, replace
 from itertools import count
-from typing import Any
+from typing import Any, NamedTuple
 
-from spectrace.core.lower.program import ProgramAction
 from spectrace.core.typed import ir
-from spectrace.core.typed.instance import Instance, Transition
+from spectrace.core.typed.instance import Transition
 from spectrace.core.typed.operators.table import apply, fresh_name
 from spectrace.core.typed.traversal import statements, subst
-from spectrace.core.typed.types import BagOf, Record, Seq, Type, card, values
-from spectrace.report.tla.expressions import ExpressionTranslator, VariableNames
+from spectrace.core.typed.types import Record, Seq, Type, card, values
+from spectrace.report.tla.expressions import ExpressionTranslator, VariableNames, subscript
 from spectrace.report.tla.names import identifier
 from spectrace.report.tla.numbers import ExportError
+from spectrace.report.tla.values import tla_tuple
 
-# iterations of a `for`: they become nested formulas, and TLC's stack is finite
-MAX_ITERATIONS = 256
+MAX_ITERATIONS = 256  # of a `for`: they become nested formulas, and TLC's stack is finite
+
+Body = tuple[ir.Stmt, ...]
 
 
-class ActionTranslator(ExpressionTranslator):
-    """Translates actions and the initial predicate."""
+class TranslatedAction(NamedTuple):
+    """An action in the module."""
 
-    def __init__(self, instance: Instance) -> None:
-        super().__init__(instance)
-        self.bound: list[str] = []  # the names that the enclosing statements bind
-        # then there is the variable `broken`
-        self.has_step_properties = any(p.kind == "step" for p in instance.properties)
+    name: str
+    definition: str
+    call: str
+    """Its disjunct of `Next`, which quantifies over its parameters."""
 
-    def initial(self) -> str:
-        return indent(
-            self.block(
-                self.low.block(self.instance.initial),
-                VariableNames(dict.fromkeys(self.names.vars, "")),
-                start=True,
-            ),
-            4,
-        )
 
-    def action(self, a: Transition, name: str) -> tuple[str, str]:
-        """The definition of an action, and how Next calls it."""
-        self.numbers.at = a.span
-        lowered: ProgramAction = self.low.action(a)
-        body = lowered.body
-        bound: list[tuple[str, ir.Choose]] = []
-        while (
-            body
-            and isinstance(body[0], ir.Choose)
-            and isinstance(body[0].domain, ir.Apply)
-            and body[0].domain.op == "all"
-        ):
-            bound.append((self.names.local(body[0].name), body[0]))
+class ActionTranslator:
+    """Translates actions, or with `is_init` the initial predicate, which has no state before."""
+
+    def __init__(self, expressions: ExpressionTranslator, is_init: bool = False) -> None:
+        self.expressions = expressions
+        self.instance = expressions.instance
+        self.names = expressions.names
+        self.numbers = expressions.numbers
+        self.is_init = is_init
+        self.bound_names: list[str] = []  # by the enclosing statements
+        # With step properties, the module has the variable `broken`.
+        self.has_step_properties = any(p.kind == "step" for p in self.instance.properties)
+
+    def translate_init(self) -> str:
+        """The body of `Init`."""
+        body = self.expressions.lowering.block(self.instance.initial)
+        unassigned = VariableNames(dict.fromkeys(self.names.vars, ""))
+        return indent(self._block(body, unassigned), 4)
+
+    def translate_action(self, action: Transition, name: str) -> TranslatedAction:
+        """Translates an action. Its leading choices over whole types become parameters."""
+        self.numbers.span = action.span
+        body = self.expressions.lowering.action(action).body
+        domains: dict[str, ir.Expr] = {}  # by parameter
+        while body and isinstance(body[0], ir.Choose) and is_whole_type(body[0].domain):
+            domains[self.names.local(body[0].name)] = body[0].domain
             body = body[1:]
-        head = f"{name}({', '.join(n for n, _ in bound)})" if bound else name
-        text = f"{head} ==\n{indent(self.block(body, VariableNames(dict(self.names.vars))), 4)}\n"
-        self.numbers.at = a.span
-        quantified = "".join(f"\\E {n} \\in {self.expr(c.domain, self.now())} : " for n, c in bound)
-        return text, quantified + head
+        head = format_call(name, list(domains))
+        definition = self.define(head, body)
+        self.numbers.span = action.span
+        quantifiers = "".join(
+            f"\\E {param} \\in {self.expressions.translate(domain)} : "
+            for param, domain in domains.items()
+        )
+        return TranslatedAction(name, definition, quantifiers + head)
 
-    def block(self, body: tuple[ir.Stmt, ...], scope: VariableNames, start: bool = False) -> str:
-        """The remaining statements of an action as a formula over the state before and after.
-        `start`: they are those of Init, which has no state before.
-        """
+    def define(self, head: str, body: Body) -> str:
+        """The definition of an operator that takes the step that `body` describes."""
+        formula = self._block(body, VariableNames(dict(self.names.vars)))
+        return f"{head} ==\n{indent(formula, 4)}\n"
+
+    def _block(self, body: Body, scope: VariableNames) -> str:
+        """Translates the remaining statements of an action as a list of conjuncts."""
         if not body:
-            return self._end(scope, start)
-        s = body[0]
+            return self._finish(scope)
+        statement = body[0]
         rest = body[1:]
-        self.numbers.at = s.span or self.numbers.at
-        match s:
+        self.numbers.span = statement.span or self.numbers.span
+        match statement:
             case ir.Require():
-                return f"/\\ {_guard(self.expr(s.cond, scope))}\n{self.block(rest, scope, start)}"
+                guard = _as_guard(self.expressions.translate(statement.cond, scope))
+                return f"/\\ {guard}\n{self._block(rest, scope)}"
             case ir.Check():
-                good = self.block(rest, scope, start)
-                return (
-                    f"/\\ IF {self.expr(s.cond, scope)}\n   THEN\n{indent(good, 6)}\n"
-                    f"   ELSE {self._faulty(start)}"
-                )
-            case ir.LetStmt() if isinstance(s.value, ir.Local | ir.Const):
-                return self.block(_all_substituted(rest, {s.name: s.value}), scope, start)
+                success = indent(self._block(rest, scope), 6)
+                cond = self.expressions.translate(statement.cond, scope)
+                return f"/\\ IF {cond}\n   THEN\n{success}\n   ELSE {self._fail()}"
+            case ir.LetStmt() if isinstance(statement.value, ir.Local | ir.Const):
+                return self._block(_substitute_all(rest, {statement.name: statement.value}), scope)
             case ir.LetStmt():
-                value = self.expr(s.value, scope)
-                with self._binding(s.name) as name:
-                    return self._let(name, value, self.block(rest, scope, start))
+                value = self.expressions.translate(statement.value, scope)
+                with self._bind(statement.name) as name:
+                    return _let(name, value, self._block(rest, scope))
             case ir.Choose():
-                domain = self.expr(s.domain, scope)
-                if isinstance(s.domain.type, BagOf):
-                    domain = f"DOMAIN {domain}"
-                with self._binding(s.name) as name:
-                    return (
-                        f"/\\ \\E {name} \\in {domain} :\n"
-                        f"{indent(self.block(rest, scope, start), 6)}"
-                    )
+                domain = self.expressions.domain(statement.domain, scope)
+                with self._bind(statement.name) as name:
+                    return f"/\\ \\E {name} \\in {domain} :\n{indent(self._block(rest, scope), 6)}"
             case ir.Assign():
-                return self._assign(s, rest, scope, start)
+                name = self._name_for_assignment(statement.var, rest)
+                value = self._assigned_value(statement, scope)
+                return _let(name, value, self._block(rest, scope.assign(statement.var, name)))
             case ir.IfStmt():
-                return self._if(s, rest, scope, start)
+                return self._if(statement, rest, scope)
             case ir.ForAll():
-                return self.block((*self._unrolled(s), *rest), scope, start)
-        raise AssertionError(s)
+                return self._block((*self._unroll(statement), *rest), scope)
+        raise AssertionError(statement)
 
     @contextmanager
-    def _binding(self, name: str) -> Iterator[str]:
-        """The TLA+ name for a name that a statement binds.
-
-        It is fresh in each iteration, since unrolled iterations nest.
-        """
-        outer = self.names.locals.pop(name) if name in self.bound else None
-        self.bound.append(name)
+    def _bind(self, name: str) -> Iterator[str]:
+        """Gives a bound name its TLA+ name, a new one in each iteration, since iterations nest."""
+        outer = self.names.locals.pop(name) if name in self.bound_names else None
+        self.bound_names.append(name)
         yield self.names.local(name)
-        self.bound.pop()
+        self.bound_names.pop()
         if outer is not None:
             self.names.locals[name] = outer
 
-    def _let(self, name: str, value: str, body: str) -> str:
-        if name.endswith("'"):
-            return f"/\\ {name} = {value}\n{body}"
-        return f"/\\ \\E {name} \\in {{{value}}} :\n{indent(body, 6)}"
+    def _finish(self, scope: VariableNames) -> str:
+        """The last conjuncts, which give every remaining variable its value."""
+        if self.is_init:
+            conjuncts = [f"{name} = {scope.vars[var]}" for var, name in self.names.vars.items()]
+            conjuncts.append("fault = FALSE")
+            if self.has_step_properties:
+                conjuncts.append('broken = ""')
+        else:
+            conjuncts = []
+            unchanged = []
+            for var, name in self.names.vars.items():
+                if scope.vars[var] == name:
+                    unchanged.append(name)
+                elif scope.vars[var] != f"{name}'":
+                    conjuncts.append(f"{name}' = {scope.vars[var]}")
+            conjuncts.append(f"UNCHANGED {tla_tuple([*unchanged, 'fault'])}")
+            if self.has_step_properties:  # last, as it reads the other primed variables
+                conjuncts.append("broken' = Broken")
+        return "\n".join(f"/\\ {conjunct}" for conjunct in conjuncts)
 
-    def _end(self, scope: VariableNames, start: bool) -> str:
-        if start:
-            own = ["/\\ fault = FALSE", *(['/\\ broken = ""'] if self.has_step_properties else [])]
-            return "\n".join(
-                [f"/\\ {v} = {scope.vars[n]}" for n, v in self.names.vars.items()] + own
-            )
-        changed = [
-            f"/\\ {v}' = {scope.vars[n]}"
-            for n, v in self.names.vars.items()
-            if scope.vars[n] not in (v, f"{v}'")
-        ]
-        same = [v for n, v in self.names.vars.items() if scope.vars[n] == v] + ["fault"]
-        # last, as it reads the other primed variables
-        last = ["/\\ broken' = Broken"] if self.has_step_properties else []
-        return "\n".join([*changed, f"/\\ UNCHANGED <<{', '.join(same)}>>", *last])
+    def _fail(self) -> str:
+        """The formula for an evaluation error, which sets `fault`."""
+        variables = list(self.names.vars.values())
+        if self.is_init:
+            conjuncts = ["fault = TRUE"]
+            if self.has_step_properties:
+                conjuncts.append('broken = ""')
+            return " /\\ ".join([*conjuncts, *(f"{name} = none" for name in variables)])
+        if self.has_step_properties:
+            variables.append("broken")
+        return f"fault' = TRUE /\\ UNCHANGED {tla_tuple(variables)}"
 
-    def _faulty(self, start: bool) -> str:
-        if start:
-            own = ["fault = TRUE", *(['broken = ""'] if self.has_step_properties else [])]
-            return " /\\ ".join([*own, *(f"{v} = none" for v in self.names.vars.values())])
-        same = [*self.names.vars.values(), *(["broken"] if self.has_step_properties else [])]
-        return f"fault' = TRUE /\\ UNCHANGED <<{', '.join(same)}>>"
-
-    def _assigned_name(self, var: str, rest: tuple[ir.Stmt, ...], start: bool) -> str:
-        """The name for an assigned value: the primed variable, if the step can neither fail nor
-        assign it again.
-        """
-        later = list(statements(rest))
-        if not start and not any(
-            isinstance(s, ir.Check) or (isinstance(s, ir.Assign) and s.var == var) for s in later
-        ):
-            return f"{self.names.vars[var]}'"
-        return self.names.unused(f"{self.names.vars[var]}_{k}" for k in count(1))
-
-    def _assign(
-        self, s: ir.Assign, rest: tuple[ir.Stmt, ...], scope: VariableNames, start: bool
-    ) -> str:
-        if start and s.path:
-            return self._start_cells(s, rest, scope)
-        name = self._assigned_name(s.var, rest, start)
-        value = self.expr(s.value, scope)
-        if s.path:
-            value = f"[{scope.vars[s.var]} EXCEPT {self._path(s, scope)} = {value}]"
-        return self._let(
-            name, value, self.block(rest, VariableNames({**scope.vars, s.var: name}), start)
+    def _name_for_assignment(self, var: str, rest: Body) -> str:
+        """The primed variable if `rest` can neither fail nor assign it again, else a new name."""
+        name = self.names.vars[var]
+        is_final = not any(
+            isinstance(s, ir.Check) or (isinstance(s, ir.Assign) and s.var == var)
+            for s in statements(rest)
         )
+        if is_final and not self.is_init:
+            return f"{name}'"
+        return self.names.take_first_unused(f"{name}_{k}" for k in count(1))
 
-    def _start_cells(self, s: ir.Assign, rest: tuple[ir.Stmt, ...], scope: VariableNames) -> str:
-        """Initial values of a process variable: cell by cell, each a function on one key."""
-        (key,) = s.path
-        assert isinstance(key, ir.Expr)
-        cell = f"({self.expr(key, scope)} :> {self.expr(s.value, scope)})"
-        so_far = scope.vars[s.var]
-        name = self._assigned_name(s.var, rest, start=True)
-        value = f"{so_far} @@ {cell}" if so_far else cell
-        return self._let(
-            name, value, self.block(rest, VariableNames({**scope.vars, s.var: name}), True)
-        )
+    def _assigned_value(self, assign: ir.Assign, scope: VariableNames) -> str:
+        """The value of the whole variable after an assignment."""
+        old = scope.vars[assign.var]
+        if self.is_init and assign.path:
+            # A variable of a process is initialised entry by entry, each a function on one key.
+            (key,) = assign.path
+            assert isinstance(key, ir.Expr)
+            key_text = self.expressions.translate(key, scope)
+            entry = f"({key_text} :> {self.expressions.translate(assign.value, scope)})"
+            return f"{old} @@ {entry}" if old else entry
+        value = self.expressions.translate(assign.value, scope)
+        return f"[{old} EXCEPT {self._path(assign, scope)} = {value}]" if assign.path else value
 
-    def _path(self, s: ir.Assign, scope: VariableNames) -> str:
-        t: Type = self.instance.vars[s.var].type
-        out = "!"
-        for p in s.path:
-            if isinstance(p, str):
+    def _path(self, assign: ir.Assign, scope: VariableNames) -> str:
+        t: Type = self.instance.vars[assign.var].type
+        path = "!"
+        for key in assign.path:
+            if isinstance(key, str):
                 assert isinstance(t, Record)
-                out = out + f".{identifier(p)}"
-                t = dict(t.fields)[p]
+                path += f".{identifier(key)}"
+                t = dict(t.fields)[key]
             else:
-                at = self.expr(p, scope)
-                out += f"[{at} + 1]" if isinstance(t, Seq) else f"[{at}]"
+                path += subscript(self.expressions.translate(key, scope), t)
                 t = t.elem if isinstance(t, Seq) else t.val  # type: ignore[attr-defined]
-        return out
+        return path
 
-    def _if(
-        self, s: ir.IfStmt, rest: tuple[ir.Stmt, ...], scope: VariableNames, start: bool
-    ) -> str:
-        inner = list(statements((s,)))
-        cond = self.expr(s.cond, scope)
-        if any(
-            isinstance(x, ir.Choose | ir.Require | ir.Check | ir.LetStmt | ir.IfStmt | ir.ForAll)
-            for x in inner[1:]
-        ):
-            then, orelse = (
-                indent(self.block((*side, *rest), scope, start), 6) for side in (s.then, s.orelse)
-            )
+    def _if(self, statement: ir.IfStmt, rest: Body, scope: VariableNames) -> str:
+        """Copies `rest` into both branches, or merges their values if they only assign."""
+        cond = self.expressions.translate(statement.cond, scope)
+        inner = (*statement.then, *statement.orelse)
+        assignments = [s for s in inner if isinstance(s, ir.Assign)]
+        if len(assignments) < len(inner):
+            then = indent(self._block((*statement.then, *rest), scope), 6)
+            orelse = indent(self._block((*statement.orelse, *rest), scope), 6)
             return f"/\\ IF {cond}\n   THEN\n{then}\n   ELSE\n{orelse}"
-        merged = dict(scope.vars)
-        lets = []
-        sides = [self._effects(side, scope) for side in (s.then, s.orelse)]
-        for var in dict.fromkeys(x.var for x in inner if isinstance(x, ir.Assign)):
-            name = self._assigned_name(var, rest, start)
-            then, orelse = (side.get(var, scope.vars[var]) for side in sides)
-            lets.append((name, f"IF {cond} THEN {then} ELSE {orelse}"))
-            merged[var] = name
-        out = self.block(rest, VariableNames(merged), start)
-        for name, value in reversed(lets):
-            out = self._let(name, value, out)
-        return out
 
-    def _effects(self, side: tuple[ir.Stmt, ...], scope: VariableNames) -> dict[str, str]:
-        """The values of variables after straight-line assignments, as expressions."""
-        now = VariableNames(dict(scope.vars))
-        out: dict[str, str] = {}
-        for s in side:
-            assert isinstance(s, ir.Assign)
-            value = self.expr(s.value, now)
-            if s.path:
-                value = f"[{now.vars[s.var]} EXCEPT {self._path(s, now)} = {value}]"
-            out[s.var] = now.vars[s.var] = f"({value})"
-        return out
+        after_then = self._apply_assignments(statement.then, scope).vars
+        after_else = self._apply_assignments(statement.orelse, scope).vars
+        merged = {}
+        for var in dict.fromkeys(assign.var for assign in assignments):
+            name = self._name_for_assignment(var, rest)
+            merged[name] = f"IF {cond} THEN {after_then[var]} ELSE {after_else[var]}"
+            scope = scope.assign(var, name)
+        formula = self._block(rest, scope)
+        for name, value in reversed(merged.items()):
+            formula = _let(name, value, formula)
+        return formula
 
-    def _unrolled(self, s: ir.ForAll) -> tuple[ir.Stmt, ...]:
-        """Unrolls a loop over all values of its variable's type, each guarded by membership in the
-        domain.
-        """
-        t: Type = s.domain.type.elem  # type: ignore[attr-defined]
-        if (n := card(t)) > MAX_ITERATIONS:
-            why = (
-                f"a `for` over a type of {n:,} values is too long to be written out for TLA+ (at "
-                f"most {MAX_ITERATIONS})"
+    def _apply_assignments(self, body: Body, scope: VariableNames) -> VariableNames:
+        """The values of the variables after some assignments, as expressions."""
+        for assign in body:
+            assert isinstance(assign, ir.Assign)
+            scope = scope.assign(assign.var, f"({self._assigned_value(assign, scope)})")
+        return scope
+
+    def _unroll(self, loop: ir.ForAll) -> Body:
+        """Unrolls a loop over all values of its type, each guarded by membership in the domain."""
+        t: Type = loop.domain.type.elem  # type: ignore[attr-defined]
+        if card(t) > MAX_ITERATIONS:
+            raise ExportError(
+                f"{self.numbers.place}a `for` over a type of {card(t):,} values is too long "
+                f"to be written out for TLA+ (at most {MAX_ITERATIONS})"
             )
-            raise ExportError(self.numbers.place + why)
-        domain = ir.Local(s.domain.type, fresh_name("domain"))
-        out: list[ir.Stmt] = [ir.LetStmt(domain.name, s.domain)]
-        for v in values(t):
-            here = tuple(_substituted(x, {s.name: ir.Const(t, v)}) for x in s.body)
-            everywhere = isinstance(s.domain, ir.Apply) and s.domain.op == "all"
-            out += (
-                here
-                if everywhere
-                else [ir.IfStmt(apply("in_set", ir.Const(t, v), domain), here, ())]
-            )
-        return tuple(out)
+        domain = ir.Local(loop.domain.type, fresh_name("domain"))
+        unrolled: list[ir.Stmt] = [ir.LetStmt(domain.name, loop.domain)]
+        for value in values(t):
+            element = ir.Const(t, value)
+            iteration = tuple(_substitute(s, {loop.name: element}) for s in loop.body)
+            if is_whole_type(loop.domain):
+                unrolled += iteration
+            else:
+                unrolled.append(ir.IfStmt(apply("in_set", element, domain), iteration, ()))
+        return tuple(unrolled)
 
 
-def qualified_action_name(a: Transition) -> str:
-    """An action's name, prefixed by its process, since two processes may have actions of the same
-    name.
-    """
-    return re.sub(r"\W+|_+", "_", f"{a.process}_{a.name}" if a.process else a.name)
+def qualified_action_name(action: Transition) -> str:
+    """An action's name after that of its process, since two processes may use the same name."""
+    name = f"{action.process}_{action.name}" if action.process else action.name
+    return re.sub(r"\W+|_+", "_", name)
 
 
-def _guard(cond: str) -> str:
-    """Wraps a guard if needed: TLC would treat `\\/` or `\\E` in an action as a choice between
-    steps.
-    """
+def is_whole_type(domain: ir.Expr) -> bool:
+    """Whether a domain is the set of all values of a type."""
+    return isinstance(domain, ir.Apply) and domain.op == "all"
+
+
+def format_call(name: str, arguments: list[str]) -> str:
+    return f"{name}({', '.join(arguments)})" if arguments else name
+
+
+def indent(text: str, columns: int) -> str:
+    lines = text.rstrip("\n").split("\n")
+    return "\n".join(" " * columns + line if line else line for line in lines)
+
+
+def _let(name: str, value: str, body: str) -> str:
+    """Gives a primed variable or a new name a value."""
+    if name.endswith("'"):
+        return f"/\\ {name} = {value}\n{body}"
+    return f"/\\ \\E {name} \\in {{{value}}} :\n{indent(body, 6)}"
+
+
+def _as_guard(cond: str) -> str:
+    """Keeps TLC from treating `\\/` or `\\E` in a guard as a choice between steps."""
     return f"TRUE = {cond}" if re.search(r"\\/|=>|\\E", cond) else cond
 
 
-def indent(text: str, n: int) -> str:
-    return "\n".join(" " * n + line if line else line for line in text.rstrip("\n").split("\n"))
+def _substitute_all(body: Body, env: dict[str, ir.Expr]) -> Body:
+    """Replaces locals in statements, until a later iteration binds the same name again."""
+    substituted = []
+    for statement in body:
+        substituted.append(_substitute(statement, env))
+        if isinstance(statement, ir.LetStmt | ir.Choose):
+            env = {name: value for name, value in env.items() if name != statement.name}
+    return tuple(substituted)
 
 
-def _all_substituted(body: tuple[ir.Stmt, ...], env: dict[str, ir.Expr]) -> tuple[ir.Stmt, ...]:
-    """Substitutes locals in statements, until a later iteration binds the same name again."""
-    out: list[ir.Stmt] = []
-    for s in body:
-        out.append(_substituted(s, env))
-        if isinstance(s, ir.LetStmt | ir.Choose):
-            env = {name: value for name, value in env.items() if name != s.name}
-    return tuple(out)
-
-
-def _substituted(s: ir.Stmt, env: dict[str, ir.Expr]) -> ir.Stmt:
-    """A statement with locals replaced."""
+def _substitute(statement: ir.Stmt, env: dict[str, ir.Expr]) -> ir.Stmt:
+    """Replaces locals in a statement."""
     changes: dict[str, Any] = {}
-    for f in fields(s):
-        x = getattr(s, f.name)
-        if isinstance(x, ir.Expr):
-            changes[f.name] = subst(x, env)
-        elif isinstance(x, tuple) and x and isinstance(x[0], ir.Stmt):
-            changes[f.name] = _all_substituted(x, env)
-        elif isinstance(x, tuple):
-            changes[f.name] = tuple(subst(y, env) if isinstance(y, ir.Expr) else y for y in x)
-    return replace(s, **changes)
+    for field in fields(statement):
+        part = getattr(statement, field.name)
+        if isinstance(part, ir.Expr):
+            changes[field.name] = subst(part, env)
+        elif isinstance(part, tuple) and part and isinstance(part[0], ir.Stmt):
+            changes[field.name] = _substitute_all(part, env)
+        elif isinstance(part, tuple):
+            changes[field.name] = tuple(
+                subst(x, env) if isinstance(x, ir.Expr) else x for x in part
+            )
+    return replace(statement, **changes)

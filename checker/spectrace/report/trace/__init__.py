@@ -1,9 +1,10 @@
-"""Behaviours as data: plain JSON for `--json`, ITF (the Informal Trace Format of Apalache and
-Quint) in both directions, and traces of TLC.
+"""Traces as data: plain JSON, ITF in both directions, and the traces of TLC.
 
-Plain JSON is easy to read: identities by name, sets sorted, maps by their keys.  ITF loses nothing:
-`decode(t, encode(t, v)) == v` for each value v of a type t.  In ITF an identity is a string;
-options and messages are variants, `{"tag": …, "value": …}`.
+Plain JSON is for `--json` and easy to read: identities by name, sets sorted, maps by their keys.
+
+ITF is the Informal Trace Format of Apalache and Quint. It loses nothing:
+`decode(t, encode(t, v)) == v` for each value v of a type t. An identity is a string, and options
+and messages are variants, `{"tag": …, "value": …}`.
 """
 
 from spectrace.report.trace.frames import Frame, itf_text, read_frames

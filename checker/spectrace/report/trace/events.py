@@ -1,6 +1,4 @@
-"""The events of a behaviour: the process of each step, and the step that sent each received or lost
-message.
-"""
+"""The events of a trace: who takes each step, and which step sent each message that it takes."""
 
 from __future__ import annotations
 
@@ -12,57 +10,68 @@ from spectrace.core.typed.ir import base_name
 from spectrace.core.typed.values import Rec
 from spectrace.engines.results import State, Step, Trace
 from spectrace.report.display import Display
+from spectrace.report.trace.actors import Actors
+
+NETWORK_FAULTS = ("loss", "duplication")  # the kinds of steps that the network takes
 
 
 @dataclass(frozen=True)
 class TakenMessage:
-    """A message that a step receives, loses or duplicates.  at: the step that sent it."""
+    """A message that a step receives, loses or duplicates."""
 
     text: str
     sender: str | None = None
     receiver: str | None = None
     at: int | None = None
+    """The number of the step that sent it."""
 
 
 @dataclass(frozen=True)
 class TraceEvent:
-    """One step.  process: the one that takes it.  name: of the action, or of the message.  sent:
-    pairs of a message and its receiver; the receiver is None if anyone can receive the message.
-    """
+    """One step as a diagram shows it. The fields are stored in ITF files under these names."""
 
     process: str | None
+    """The actor that takes the step."""
     kind: str
+    """The kind of the action, as in `Transition.kind`."""
     name: str
+    """The name of the action, or of the message that the step takes."""
     message: TakenMessage | None = None
     sent: tuple[tuple[str, str | None], ...] = ()
+    """Each sent message with its receiver, which is None if anyone can receive it."""
+    arguments: str = ""
+    """The arguments that follow `name`, with their parentheses."""
 
 
-def trace_events(instance: Instance, t: Trace) -> Iterator[TraceEvent]:
-    """The steps of a behaviour."""
+def split_call(text: str) -> tuple[str, str]:
+    """Splits `Vote(N1, 2)` into `Vote` and `(N1, 2)`."""
+    name, parenthesis, rest = text.partition("(")
+    return name, parenthesis + rest
+
+
+def trace_events(instance: Instance, trace: Trace) -> Iterator[TraceEvent]:
+    """Yields an event for each step of a trace."""
     display = Display(instance)
-    before = t.initial
+    actors = Actors(display)
+    before = trace.initial
     in_transit: dict[Rec, list[int]] = {}
-    actors: list[str | None] = [None]
-    for n, step in enumerate(t.steps, 1):
-        who = display.actor(step)
-        taken = _taken_message(display, step, before, in_transit, actors)
-        by_network = step.kind in ("loss", "duplication")
-        sent = (
-            ()
-            if by_network
-            else tuple((display.message(m, ends=False), display.receiver(m)) for m in step.sent)
-        )
-        for m in () if by_network else step.sent:
-            in_transit.setdefault(m, []).append(n)
-        shown = (
-            taken.text
-            if taken
-            else sent[0][0]
-            if step.kind == "byzantine" and sent
-            else base_name(step.action)
-        )
-        yield TraceEvent(who, step.kind, shown.partition("(")[0], taken, sent)
-        actors.append(who)
+    actor_of_step: list[str | None] = [None]  # steps are numbered from 1
+    for number, step in enumerate(trace.steps, 1):
+        actor_of_step.append(actors.of(step))
+        taken = _taken_message(display, step, before, in_transit, actor_of_step)
+        messages = () if step.kind in NETWORK_FAULTS else step.sent
+        for message in messages:
+            in_transit.setdefault(message, []).append(number)
+        sent = tuple((display.message(m, ends=False), display.receiver(m)) for m in messages)
+
+        if taken:
+            name, arguments = split_call(taken.text)
+        elif step.kind == "byzantine" and sent:
+            name, arguments = split_call(sent[0][0])
+        else:
+            name, _ = split_call(base_name(step.action))
+            arguments = display.parameters(step)
+        yield TraceEvent(actor_of_step[number], step.kind, name, taken, sent, arguments)
         before = step.state
 
 
@@ -71,34 +80,33 @@ def _taken_message(
     step: Step,
     before: State,
     in_transit: dict[Rec, list[int]],
-    actors: list[str | None],
+    actor_of_step: list[str | None],
 ) -> TakenMessage | None:
-    """The message that a step takes from the network."""
+    """The message that a step takes from the network. The step is the last in `actor_of_step`."""
+    actor = actor_of_step[-1]
     if step.kind == "byzantine" and display.instance.network != "set":
-        message, sender = display.from_byzantine(step)
-        return TakenMessage(display.message(message, ends=False), sender, display.actor(step))
-    m = display.lost(step, before) if step.kind in ("loss", "duplication") else step.received
-    if m is None:
+        forged, sender = display.from_byzantine(step)
+        return TakenMessage(display.message(forged, ends=False), sender, actor)
+    message = display.lost(step, before) if step.kind in NETWORK_FAULTS else step.received
+    if message is None:
         return None
-    at = _sent_at(display.instance.network, step.kind, in_transit.get(m, []))
-    sender = display.sender(m) or (actors[at] if at else None)
-    receiver = display.actor(step) if step.kind == "handler" else display.receiver(m)
-    return TakenMessage(display.message(m, ends=False), sender, receiver, at)
+    sent_at = _take_sending_step(display.instance.network, step.kind, in_transit.get(message, []))
+    sender = display.sender(message) or actor_of_step[sent_at or 0]
+    receiver = actor if step.kind == "handler" else display.receiver(message)
+    return TakenMessage(display.message(message, ends=False), sender, receiver, sent_at)
 
 
-def _sent_at(network: str, kind: str, sent: list[int]) -> int | None:
-    """The step that sent a message.  sent: the steps that sent its copies in transit; updated in
-    place.  A set network keeps messages, so the last send counts; otherwise the oldest copy is
-    taken.
+def _take_sending_step(network: str, kind: str, sending_steps: list[int]) -> int | None:
+    """The step that sent a message, out of those that sent its copies in transit.
+
+    A set network keeps its messages, so the last send counts. Other networks hand over the oldest
+    copy, and `sending_steps` is updated in place.
     """
-    if not sent:
+    if not sending_steps:
         return None
     if network == "set":
-        return sent[-1]
+        return sending_steps[-1]
     if kind == "duplication":
-        sent.insert(0, sent[0])
-        return sent[0]
-    return sent.pop(0)
-
-
-__all__ = ["TakenMessage", "TraceEvent", "trace_events"]
+        sending_steps.insert(0, sending_steps[0])
+        return sending_steps[0]
+    return sending_steps.pop(0)

@@ -1,4 +1,4 @@
-"""Values, steps and behaviours as plain JSON."""
+"""Values, steps and traces as plain JSON."""
 
 from __future__ import annotations
 
@@ -8,67 +8,65 @@ from spectrace.core.semantics.bounds import describes_cut
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.values import REST, Bag, Id, Map, Rec, Sparse, Value
 from spectrace.engines.results import State, Step, Trace
-from spectrace.report.display import Display, natural_sort_key
+from spectrace.report.display import Display
 from spectrace.report.named_values import strip_names
 
 
 class JsonEncoder:
-    """Converts values, steps and behaviours of one instance to plain JSON."""
+    """Converts values, steps and traces of one instance to plain JSON."""
 
     def __init__(self, instance: Instance) -> None:
         self.instance = instance
         self.display = Display(instance)
 
-    def value(self, v: Value) -> Any:
-        match v:
+    def value(self, value: Value) -> Any:
+        match value:
             case None | bool() | int() | str():
-                return v
+                return value
             case Id():
-                return self.display.identity(v)
+                return self.display.identity(value)
             case Rec():
-                return self.record(v)
+                return self.record(value)
             case Map():
-                rest = {REST: self.value(v.rest)} if isinstance(v, Sparse) else {}
-                return {**rest, **{self.display.value(k): self.value(x) for k, x in v.items()}}
+                entries = {REST: self.value(value.rest)} if isinstance(value, Sparse) else {}
+                return entries | {self.display.value(k): self.value(v) for k, v in value.items()}
             case Bag():
-                return [
-                    {"element": self.value(k), "count": v[k]}
-                    for k in sorted(v, key=lambda k: natural_sort_key(self.display.value(k)))
-                ]
+                elements = self.display.sort(value)
+                return [{"element": self.value(x), "count": value[x]} for x in elements]
             case frozenset():
-                return [
-                    self.value(x)
-                    for x in sorted(v, key=lambda x: natural_sort_key(self.display.value(x)))
-                ]
-        return [self.value(x) for x in v]
+                return [self.value(x) for x in self.display.sort(value)]
+        return [self.value(x) for x in value]
 
-    def record(self, r: Rec) -> dict[str, Any]:
-        t = self.instance.records[r.name]
-        fields = {n: self.value(x) for (n, _), x in zip(t.fields, r.values, strict=True)}
-        return {"message": r.name, **fields} if r.name in self.instance.messages else fields
+    def record(self, record: Rec) -> dict[str, Any]:
+        fields = self.instance.records[record.name].fields
+        data = {"message": record.name} if record.name in self.instance.messages else {}
+        for (name, _), value in zip(fields, record.values, strict=True):
+            data[name] = self.value(value)
+        return data
 
-    def state(self, s: State) -> dict[str, Any]:
-        return {n: self.value(v) for n, v in s.items() if not describes_cut(n)}
+    def state(self, state: State) -> dict[str, Any]:
+        return {name: self.value(v) for name, v in state.items() if not describes_cut(name)}
 
-    def step(self, n: int, step: Step, before: State) -> dict[str, Any]:
+    def step(self, number: int, step: Step, before: State) -> dict[str, Any]:
         return {
-            "step": n,
+            "step": number,
             "action": step.action,
             "kind": step.kind,
             "process": step.process,
             "self": self.value(step.chosen.get("self")),
-            "choices": {k: self.value(v) for k, v in step.choices if k != "self"},
+            "choices": {name: self.value(v) for name, v in step.choices if name != "self"},
             "received": self.value(step.received),
-            "sent": [self.value(m) for m in step.sent],
+            "sent": [self.value(message) for message in step.sent],
             "label": self.display.label(step, before),
             "state": self.state(step.state),
         }
 
-    def trace(self, t: Trace | None) -> list[dict[str, Any]] | None:
+    def trace(self, trace: Trace | None) -> list[dict[str, Any]] | None:
         """The initial state as step 0, then each step with the state after it."""
-        if t is None:
+        if trace is None:
             return None
-        t = strip_names(t)
-        before = [t.initial, *(s.state for s in t.steps)]
-        first = {"step": 0, "action": None, "label": "initially", "state": self.state(t.initial)}
-        return [first, *(self.step(n, s, before[n - 1]) for n, s in enumerate(t.steps, 1))]
+        trace = strip_names(trace)
+        states = trace.states
+        first = {"step": 0, "action": None, "label": "initially", "state": self.state(states[0])}
+        steps = [self.step(i + 1, step, states[i]) for i, step in enumerate(trace.steps)]
+        return [first, *steps]

@@ -1,6 +1,4 @@
-"""Converts the states of an ITF object to states of an instance: matches names with variables, and
-decodes values.
-"""
+"""Converts the states of an ITF object to states of an instance."""
 
 from __future__ import annotations
 
@@ -10,108 +8,99 @@ from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.core.semantics.bounds import BEYOND, describes_cut
 from spectrace.core.semantics.interpreter import evaluate
-from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.instance import Instance, Var
 from spectrace.core.typed.types import Set, Sort
 from spectrace.engines.results import State
 from spectrace.report.trace.values import ItfCodec
 
-HINT = "--instance names another"
+HINT = "select another instance with --instance"
 TOOL_PREFIXES = ("mbt::", "q::", "__")  # prefixes of variables that Quint and Apalache add
 
 
 def states_from_itf(instance: Instance, data: dict[str, Any]) -> list[State]:
-    """The states of an ITF object as states of an instance.  A variable that the file omits is
-    missing from the result too.  Entries that tools add (`#meta`, `mbt::actionTaken`) are dropped.
-    Raises UsageError.
+    """Decodes the states of an ITF object. Raises UsageError.
+
+    A variable that the file omits is missing from the result too. Entries that tools add, such as
+    `#meta` and `mbt::actionTaken`, are dropped.
     """
-    itf = ItfCodec(instance)
-    states = data["states"]
-    constants = _constants(instance, data)
-    _check_constants(
-        instance, itf, {c: states[0][c] for c in constants if states and c in states[0]}
-    )
-    known = names_in(instance, data)
-    fixed = (
-        {c: states[0][c] for c in constants if c in instance.vars and c in states[0]}
-        if states
-        else {}
-    )
-    # traces omit these
-    within_bound = {n: evaluate(v.init, {}) for n, v in instance.vars.items() if describes_cut(n)}
-    out: list[State] = []
-    for n, state in enumerate(states):
-        own = fixed | {known[k]: v for k, v in state.items() if k in known}
-        out.append(
-            {k: _decoded(itf, n, instance.vars[k], v) for k, v in own.items()} | within_bound
-        )
-    return out
+    codec = ItfCodec(instance)
+    first = data["states"][0] if data["states"] else {}
+    constants = {name: first[name] for name in _find_constants(instance, data) if name in first}
+    _check_constants(instance, codec, constants)
+    variable_of = names_in(instance, data)
+    unchanging = {name: value for name, value in constants.items() if name in instance.vars}
+    # Traces omit the variables that say whether a state is within the bound.
+    within_bound = {
+        name: evaluate(var.init, {}) for name, var in instance.vars.items() if describes_cut(name)
+    }
+    states = []
+    for index, state in enumerate(data["states"]):
+        encoded = unchanging | {variable_of[k]: v for k, v in state.items() if k in variable_of}
+        decoded = {k: _decode(codec, index, instance.vars[k], v) for k, v in encoded.items()}
+        states.append(decoded | within_bound)
+    return states
 
 
 def names_in(instance: Instance, data: dict[str, Any]) -> dict[str, str]:
-    """ITF variable → variable of the spec.  Raises UsageError."""
-    constants = _constants(instance, data)
-    return _match_names(
-        instance,
-        data,
-        [n for n in dict.fromkeys(k for s in data["states"] for k in s) if n not in constants],
-    )
+    """Maps each variable of an ITF object to that of the spec. Raises UsageError."""
+    constants = _find_constants(instance, data)
+    names = dict.fromkeys(name for state in data["states"] for name in state)
+    return _match_names(instance, data, [name for name in names if name not in constants])
 
 
 def loop_of(data: dict[str, Any]) -> int | None:
-    """The state to which a behaviour loops back, if it does.  Raises UsageError."""
+    """The index of the state to which a trace loops back, if it does. Raises UsageError."""
     loop = data.get("loop")
-    if loop is not None and not (type(loop) is int and 0 <= loop < len(data["states"])):
-        raise UsageError(
-            f"`loop` is {loop!r}, and there are the states 0 to {len(data['states']) - 1}"
-        )
+    last = len(data["states"]) - 1
+    if loop is not None and not (type(loop) is int and 0 <= loop <= last):
+        raise UsageError(f"`loop` is {loop!r}, but the states are numbered 0 to {last}")
     return loop
 
 
-def _names(data: dict[str, Any], key: str) -> list[str]:
+def _declared_names(data: dict[str, Any], key: str) -> list[str]:
     """The names in `vars` or `params`."""
-    found = data.get(key)
-    if found is not None and not (
-        isinstance(found, list) and all(isinstance(x, str) for x in found)
-    ):
-        raise UsageError(f"`{key}` is no list of names")
-    return found or []
+    names = data.get(key)
+    if names is None:
+        return []
+    if not isinstance(names, list) or not all(isinstance(name, str) for name in names):
+        raise UsageError(f"`{key}` is not a list of names")
+    return names
 
 
-def _constants(instance: Instance, data: dict[str, Any]) -> list[str]:
-    """Names of constants: those in `params`, and names other than variables that only occur in the
-    first state.
-    """
+def _find_constants(instance: Instance, data: dict[str, Any]) -> list[str]:
+    """The names in `params`, and those that are not variables and occur only in the first state."""
     states = data["states"]
-    later = {n for s in states[1:] for n in s}
-    listed = [n for n in _names(data, "params") if n not in later or n not in instance.vars]
-    vars = {*_names(data, "vars"), *instance.vars, *later}
-    once = [
-        n
-        for n in (states[0] if len(states) > 1 or data.get("vars") else ())
-        if n not in vars and not _is_from_tool(n)
+    in_later_states = {name for state in states[1:] for name in state}
+    constants = [
+        name
+        for name in _declared_names(data, "params")
+        if name not in in_later_states or name not in instance.vars
     ]
-    return list(dict.fromkeys([*listed, *once]))
+    variables = {*_declared_names(data, "vars"), *instance.vars, *in_later_states}
+    if states and (len(states) > 1 or data.get("vars")):
+        constants += [n for n in states[0] if n not in variables and not _is_from_tool(n)]
+    return list(dict.fromkeys(constants))
 
 
-def _check_constants(instance: Instance, itf: ItfCodec, constants: dict[str, Any]) -> None:
-    """Compares parameters and identities with those of the instance."""
-    for name, j in constants.items():
-        own = name.rsplit("::", 1)[-1]
-        if own in instance.sorts:
-            sort = Sort(own, instance.sorts[own])
-            if len(itf.decode(Set(sort), j)) != sort.size:
-                raise UsageError(
-                    f"`{name}` has other members in the file than in the instance {instance.name}",
-                    HINT,
-                )
-            continue
-        decl = instance.model.params.get(own)
-        if decl is not None and (there := itf.decode(decl.type, j)) != (
-            here := instance.sizes[own]
-        ):
-            raise UsageError(
-                f"`{name}` is {there} in the file, and {here} in the instance {instance.name}", HINT
-            )
+def _check_constants(instance: Instance, codec: ItfCodec, constants: dict[str, Any]) -> None:
+    """Raises UsageError if a parameter or a sort differs from that of the instance."""
+    where = f"in the instance {instance.name}"
+    for name, encoded in constants.items():
+        spec_name = _unqualified(name)
+        if spec_name in instance.sorts:
+            sort = Sort(spec_name, instance.sorts[spec_name])
+            if len(codec.decode(Set(sort), encoded)) != sort.size:
+                raise UsageError(f"`{name}` has other members in the file than {where}", HINT)
+        elif param := instance.model.params.get(spec_name):
+            value = codec.decode(param.type, encoded)
+            expected = instance.sizes[spec_name]
+            if value != expected:
+                raise UsageError(f"`{name}` is {value} in the file, but {expected} {where}", HINT)
+
+
+def _unqualified(name: str) -> str:
+    """Quint prefixes the names of an instantiated module: `main::c::x` is `x`."""
+    return name.rsplit("::", 1)[-1]
 
 
 def _is_from_tool(name: str) -> bool:
@@ -119,53 +108,44 @@ def _is_from_tool(name: str) -> bool:
 
 
 def _match_names(instance: Instance, data: dict[str, Any], names: list[str]) -> dict[str, str]:
-    """ITF variable → variable of the spec.
-
-    Quint prefixes the variables of an instantiated module: `main::c::x` is `x`.
-    """
     meta = data.get("#meta")
-    exported = (
-        _exported_names(instance, names)
-        if isinstance(meta, dict) and meta.get("format") == "TLC"
-        else {}
-    )
-    vars = instance.vars
-    out = dict[str, str]()
+    is_from_tlc = isinstance(meta, dict) and meta.get("format") == "TLC"
+    exported = _exported_names(instance, names) if is_from_tlc else {}
+    spec = instance.model.name
+    name_of: dict[str, str] = {}  # by the variable of the spec
     for name in names:
-        own = exported.get(name, name if name in vars else name.rsplit("::", 1)[-1])
-        if own in vars:
-            if (other := next((n for n, v in out.items() if v == own), None)) is not None:
-                raise UsageError(
-                    f"`{other}` and `{name}` would both be the variable `{own}` of "
-                    f"{instance.model.name}"
-                )
-            out[name] = own
-        elif own and not _is_from_tool(name):
-            hint = suggest_name(own, vars) or f"it has {', '.join(vars)}"
-            n = next(n for n, s in enumerate(data["states"]) if name in s)
-            raise UsageError(
-                f"state {n} has a variable `{name}` that {instance.model.name} has not", hint
-            )
-    return out
+        variable = exported.get(name, name if name in instance.vars else _unqualified(name))
+        if variable in name_of:
+            both = f"`{name_of[variable]}` and `{name}`"
+            raise UsageError(f"{both} would both be the variable `{variable}` of {spec}")
+        if variable in instance.vars:
+            name_of[variable] = name
+        elif variable and not _is_from_tool(name):
+            hint = suggest_name(variable, instance.vars) or f"it has {', '.join(instance.vars)}"
+            index = next(i for i, state in enumerate(data["states"]) if name in state)
+            raise UsageError(f"state {index} has a variable `{name}` that {spec} lacks", hint)
+    return {name: variable for variable, name in name_of.items()}
 
 
 def _exported_names(instance: Instance, names: list[str]) -> dict[str, str]:
-    """Variable names in the TLA+ export → variables of the spec, "" for those that only the export
-    has; empty for a trace of another module.
+    """Maps the variables of the TLA+ export to those of the spec; empty for another module.
+
+    Variables that only the export has are mapped to "".
     """
     from spectrace.report.tla.names import Naming, identifier
     from spectrace.report.tla.words import OWN_VARS
 
-    vars = {v: k for k, v in Naming(instance).vars.items()}
-    # `instance` may have no bound
-    of_cuts = [name for name in names if name.startswith(identifier(BEYOND))]
-    own = dict.fromkeys([*OWN_VARS, *of_cuts], "")
-    return own | vars if vars.keys() <= set(names) else {}
+    variable_of = {exported: variable for variable, exported in Naming(instance).vars.items()}
+    if not variable_of.keys() <= set(names):
+        return {}
+    # These are recognised by their names, since `instance` may have no bound.
+    of_bound = [name for name in names if name.startswith(identifier(BEYOND))]
+    return dict.fromkeys([*OWN_VARS, *of_bound], "") | variable_of
 
 
-def _decoded(itf: ItfCodec, n: int, var: Any, v: Any) -> Any:
-    itf.variable = var.name
+def _decode(codec: ItfCodec, state_index: int, var: Var, encoded: Any) -> Any:
+    codec.variable = var.name
     try:
-        return itf.decode(var.type, v)
-    except UsageError as why:
-        raise UsageError(f"state {n}, `{var.name}`: {why.text}", why.hint) from None
+        return codec.decode(var.type, encoded)
+    except UsageError as error:
+        raise UsageError(f"state {state_index}, `{var.name}`: {error.text}", error.hint) from None

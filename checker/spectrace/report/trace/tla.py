@@ -1,6 +1,6 @@
-"""Reads TLA+ values as TLC prints them: `(a :> 1 @@ b :> {2})`, `[n |-> <<TRUE>>]`, `1..3`.
+"""Parses TLA+ values as TLC prints them, and returns them as ITF.
 
-The result is ITF.
+Examples are `(a :> 1 @@ b :> {2})`, `[n |-> <<TRUE>>]` and `1..3`.
 """
 
 from __future__ import annotations
@@ -18,83 +18,81 @@ ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "f": "\f"}
 
 
 class TlaReader:
-    """Parses TLA+ values in a text.
+    """A recursive-descent parser that starts at `offset` in the text of the file `name`."""
 
-    name: of the file, for messages.  at: the offset of the next character to read.
-    """
-
-    def __init__(self, text: str, name: str = "", at: int = 0) -> None:
+    def __init__(self, text: str, name: str = "", offset: int = 0) -> None:
         self.text = text
         self.name = name
-        self.at = at
+        self.offset = offset
 
-    def mistake(self, what: str) -> UsageError:
-        line = self.text.count("\n", 0, self.at) + 1
-        seen = self.text[self.at : self.at + 40].split("\n")[0].strip()
-        return UsageError(
-            f"{self.name}:{line}: {what}: `{seen}`"
-            if seen
-            else f"{self.name}:{line}: the text ends within a value"
-        )
+    def error(self, problem: str) -> UsageError:
+        """An error that quotes the text at the current offset."""
+        line = self.text.count("\n", 0, self.offset) + 1
+        quote = self.text[self.offset : self.offset + 40].split("\n")[0].strip()
+        message = f"{problem}: `{quote}`" if quote else "the text ends within a value"
+        return UsageError(f"{self.name}:{line}: {message}")
 
     def skip(self) -> None:
-        found = SPACE_OR_COMMENT.match(self.text, self.at)
-        assert found
-        self.at = found.end()
+        """Skips white space and comments."""
+        match = SPACE_OR_COMMENT.match(self.text, self.offset)
+        assert match
+        self.offset = match.end()
 
     def peek(self) -> str:
-        """The next token, without taking it."""
+        """Returns the next token without consuming it; empty if there is none."""
         self.skip()
-        found = TOKEN.match(self.text, self.at)
-        return found[0] if found else ""
+        match = TOKEN.match(self.text, self.offset)
+        return match[0] if match else ""
 
     def expect(self, wanted: str | None = None) -> str:
+        """Consumes and returns the next token, which must be `wanted` if that is given."""
         token = self.peek()
         if not token or (wanted and token != wanted):
-            raise self.mistake(f"`{wanted}` is missing" if wanted else "this is no value")
-        self.at += len(token)
+            raise self.error(f"`{wanted}` is missing" if wanted else "expected a value")
+        self.offset += len(token)
         return token
 
     def accept(self, token: str) -> bool:
-        """Takes the next token if it is this one."""
+        """Consumes the next token if it is this one."""
         if self.peek() != token:
             return False
         self.expect()
         return True
 
     def assignment(self) -> str | None:
-        """Takes `/\\ x =` and returns the variable; None if there is no assignment."""
+        """Consumes `/\\ x =` and returns the variable; None if there is no assignment."""
         self.skip()
-        found = EQUALS.match(self.text, self.at)
-        if found is None:
-            if self.text.startswith("/\\", self.at):
-                raise self.mistake("this names no variable")
+        match = EQUALS.match(self.text, self.offset)
+        if match is None:
+            if self.text.startswith("/\\", self.offset):
+                raise self.error("expected a variable")
             return None
-        self.at = found.end()
-        return found[1]
+        self.offset = match.end()
+        return match[1]
 
     def value(self) -> Any:
-        """A value, also a function of the form `a :> 1 @@ b :> 2`."""
-        first = self.simple()
+        """Parses a value, which may be a function of the form `a :> 1 @@ b :> 2`."""
+        first = self.operand()
         if self.peek() != ":>":
             return first
         self.expect()
-        rows = [[first, self.simple()]]
+        entries = [[first, self.operand()]]
         while self.accept("@@"):
-            key = self.simple()
+            key = self.operand()
             self.expect(":>")
-            rows.append([key, self.simple()])
-        return {"#map": rows}
+            entries.append([key, self.operand()])
+        return {"#map": entries}
 
     def items(self, end: str) -> list[Any]:
-        out: list[Any] = []
+        """Parses values between commas, up to and including the token `end`."""
+        values: list[Any] = []
         while not self.accept(end):
-            if out:
+            if values:
                 self.expect(",")
-            out.append(self.value())
-        return out
+            values.append(self.value())
+        return values
 
-    def simple(self) -> Any:
+    def operand(self) -> Any:
         token = self.expect()
         match token:
             case "<<":
@@ -115,34 +113,34 @@ class TlaReader:
             return self.interval(token) if self.accept("..") else {"#bigint": str(int(token))}
         if re.fullmatch(r"\w+", token):
             return token  # a model value of TLC
-        self.at -= len(token)
-        raise self.mistake("this is no value")
+        self.offset -= len(token)
+        raise self.error("expected a value")
 
     def interval(self, first: str) -> Any:
         low = int(first)
         high = self.expect()
         if not re.fullmatch(r"-?\d+", high):
-            raise self.mistake("this is no interval")
+            raise self.error("expected the end of an interval")
         if int(high) - low >= MAX_INTERVAL:
-            raise self.mistake(f"more than {MAX_INTERVAL:,} numbers in a set")
+            raise self.error(f"more than {MAX_INTERVAL:,} numbers in a set")
         return {"#set": [{"#bigint": str(n)} for n in range(low, int(high) + 1)]}
 
     def record(self) -> dict[str, Any]:
-        out: dict[str, Any] = {}
+        fields: dict[str, Any] = {}
         while not self.accept("]"):
-            if out:
+            if fields:
                 self.expect(",")
             name = self.expect()
             self.expect("|->")
-            out[name] = self.value()
-        return out
+            fields[name] = self.value()
+        return fields
 
 
 def parse_tla_value(text: str) -> Any:
     """Reads a single value.  Raises UsageError."""
     reader = TlaReader(text, text)
-    found = reader.value()
+    value = reader.value()
     reader.skip()
-    if reader.at < len(text):
-        raise reader.mistake("this comes after the value")
-    return found
+    if reader.offset < len(text):
+        raise reader.error("unexpected text after the value")
+    return value

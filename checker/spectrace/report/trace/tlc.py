@@ -1,8 +1,7 @@
-"""Reads behaviours of TLC as ITF: its terminal output, and the files of `-dumpTrace` (JSON and
-TLA+).
+"""Reads the traces of TLC as ITF: its terminal output, and `-dumpTrace` files (JSON and TLA+).
 
-Names of actions only become labels.  The module that TLC checked may divide steps differently, so
-steps are not required to be of the named action.
+The names of actions only become labels. The module that TLC checked may divide its steps
+differently, so a step need not belong to the action of that name in the spec.
 """
 
 from __future__ import annotations
@@ -14,153 +13,149 @@ from spectrace.base.errors import UsageError
 from spectrace.report.trace.tla import TlaReader
 from spectrace.report.trace.values import DECODING_ERRORS, TlcList, decode_integer
 
-STATE = re.compile(
-    r"^[ \t]*(?:State (?P<shown>\d+):|(?P<tool>\d+):(?= <| ?Stuttering| ?Back to state)|(?:STATE_|State)(?P<defined>\d+) ==)"
+STATE_HEADER = re.compile(
+    r"^[ \t]*(?:State (?P<shown>\d+):|(?P<tool>\d+):(?= <| ?Stuttering| ?Back to state)"
+    r"|(?:STATE_|State)(?P<defined>\d+) ==)"
     r"[ \t]*(?P<label><[^\n]*>|Stuttering|Back to state[^\n]*)?"
     r"|^[ \t]*Back to state:? (?P<back>\d+)|^[^\n]* violated by the (?P<initial>initial) state:",
     re.M,
 )
-DUMPED = re.compile(r"^CounterExample ==\s", re.M)
-LISTED = re.compile(r"<<\s*\[")  # an error trace of the Toolbox: a sequence of records
+DUMP_HEADER = re.compile(r"^CounterExample ==\s", re.M)
+TOOLBOX = re.compile(r"<<\s*\[")  # an error trace of the Toolbox: a sequence of records
 
 
-def has_behaviour(text: str) -> bool:
-    """Does a text contain a behaviour?"""
-    return bool(STATE.search(text) or DUMPED.search(text) or LISTED.match(text.lstrip()))
+def has_trace(text: str) -> bool:
+    """Whether a text contains a trace in one of TLC's notations."""
+    return bool(
+        STATE_HEADER.search(text) or DUMP_HEADER.search(text) or TOOLBOX.match(text.lstrip())
+    )
 
 
 def from_text(text: str, name: str) -> dict[str, Any]:
-    """The behaviour in a text.  Raises UsageError."""
+    """Reads the trace in the text of the file `name`. Raises UsageError."""
     try:
-        if found := DUMPED.search(text):
-            return _counterexample(TlaReader(text, name, found.end()).value(), name)
-        if STATE.search(text):
-            return _printed(text, name)
+        if header := DUMP_HEADER.search(text):
+            return _read_dump(TlaReader(text, name, header.end()).value(), name)
+        if STATE_HEADER.search(text):
+            return _read_output(text, name)
         value = TlaReader(text, name).value()
     except RecursionError:
-        raise UsageError(f"{name} is nested too deep") from None
+        raise UsageError(f"{name} is nested too deeply") from None
     try:
-        return _trace([_record(s) for s in _items(value)])
+        return _make_itf([_as_record(state) for state in _as_items(value)])
     except DECODING_ERRORS:
-        raise UsageError(
-            f"{name} is not a trace of TLC: it has no list of states, "
-            "each a record of the variables"
-        ) from None
+        problem = "it has no list of states, each a record of the variables"
+        raise UsageError(f"{name} is not a trace of TLC: {problem}") from None
 
 
-def from_json(found: Any, name: str) -> dict[str, Any] | None:
-    """The behaviour in a file of `-dumpTrace json`, None for any other JSON."""
-    inner = found.get("counterexample", found) if isinstance(found, dict) else None
-    if not isinstance(inner, dict) or not isinstance(inner.get("state"), list) or "states" in inner:
+def from_json(document: Any, name: str) -> dict[str, Any] | None:
+    """Reads the trace in a file of `-dumpTrace json`. Returns None for any other JSON."""
+    dump = document.get("counterexample", document) if isinstance(document, dict) else None
+    if not isinstance(dump, dict) or not isinstance(dump.get("state"), list) or "states" in dump:
         return None
-    return _counterexample({k: _rows(inner[k]) for k in ("state", "action") if k in inner}, name)
+    parts = {key: _mark_lists(dump[key]) for key in ("state", "action") if key in dump}
+    return _read_dump(parts, name)
 
 
-def _trace(states: list[dict[str, Any]], loop: int | None = None) -> dict[str, Any]:
-    names = dict.fromkeys(n for s in states for n in s if n != "#meta")
-    back = {} if loop is None else {"loop": loop}
-    return {"#meta": {"format": "TLC"}, "vars": list(names), **back, "states": states}
+def _make_itf(states: list[dict[str, Any]], loop: int | None = None) -> dict[str, Any]:
+    variables = dict.fromkeys(name for state in states for name in state if name != "#meta")
+    itf: dict[str, Any] = {"#meta": {"format": "TLC"}, "vars": list(variables)}
+    if loop is not None:
+        itf["loop"] = loop
+    return itf | {"states": states}
 
 
-# printed
+# ── terminal output ──
 
 
-def _printed(text: str, name: str) -> dict[str, Any]:
-    """Reads `State 2: <Inc line 5, …>` with `/\\ x = 1` below it.
-
-    With `-difftrace` only changed variables are there.
-    """
+def _read_output(text: str, name: str) -> dict[str, Any]:
+    """Reads headers such as `State 2: <Inc line 5, …>`, each with `/\\ x = 1` below it."""
     states: list[dict[str, Any]] = []
-    index_of: dict[int, int] = {}
-    for found in STATE.finditer(text):
-        reader = TlaReader(text, name, found.end())
-        label = found["label"] or ""
-        number = (
-            1
-            if found["initial"]
-            else int(found["shown"] or found["tool"] or found["defined"] or found["back"])
-        )
+    index_of: dict[int, int] = {}  # by TLC's number of a state
+    values: dict[str, Any] = {}  # with `-difftrace`, a state lists only the changed variables
+    for header in STATE_HEADER.finditer(text):
+        error_at_header = TlaReader(text, name, header.start()).error
+        label = header["label"] or ""
+        number = int(header["shown"] or header["tool"] or header["defined"] or header["back"] or 1)
         if label == "Stuttering" and states:
-            return _trace(states, len(states) - 1)
-        if found["back"] or label.startswith("Back to state"):
+            return _make_itf(states, len(states) - 1)
+        if header["back"] or label.startswith("Back to state"):
             if number not in index_of:
-                reader.at = found.start()
-                raise reader.mistake("there is no such state")
-            return _trace(states, index_of[number])
+                raise error_at_header("there is no such state")
+            return _make_itf(states, index_of[number])
         if number in index_of:
-            reader.at = found.start()
-            raise reader.mistake("a second behaviour begins here; give one")
-        now: dict[str, Any] = {}
+            raise error_at_header("a second trace begins here, but only one is allowed")
+
+        reader = TlaReader(text, name, header.end())
+        assigned = {}
         while (variable := reader.assignment()) is not None:
-            now[variable] = reader.value()
-        if not now:
-            if found["defined"]:
+            assigned[variable] = reader.value()
+        if not assigned:
+            if header["defined"]:
                 continue  # Apalache's definition of the constants, if it is empty
-            reader.at = found.start()
-            raise reader.mistake("this state has no variables")
+            raise error_at_header("this state has no variables")
+        values |= assigned
         index_of[number] = len(states)
-        before = {k: v for k, v in states[-1].items() if k != "#meta"} if states else {}
-        states.append(
-            {"#meta": {"index": len(states), **_label(label.strip("<>"))}, **before, **now}
-        )
-    return _trace(states)
+        states.append({"#meta": _make_meta(len(states), label.strip("<>")), **values})
+    return _make_itf(states)
 
 
-def _label(header: str) -> dict[str, str]:
-    """The action's name from `Inc line 5, col 3 to line 9, col 20 of module M`."""
-    action = re.sub(r"(\s|^)line \d+, col .*", "", header).strip()
-    return {"label": action} if action and action != "Initial predicate" else {}
+def _make_meta(index: int, label: str) -> dict[str, Any]:
+    """The `#meta` of a state with a label such as `Inc line 5, col 3 to line 9, col 20 of M`."""
+    action = re.sub(r"(\s|^)line \d+, col .*", "", label).strip()
+    if action in ("", "Initial predicate"):
+        return {"index": index}
+    return {"index": index, "label": action}
 
 
-# dumped
+# ── -dumpTrace ──
 
 
-def _counterexample(found: Any, name: str) -> dict[str, Any]:
-    """Reads `[state |-> {<<1, s>>, …}, action |-> {<<<<1, s>>, a, <<2, t>>>>, …}]`.
-
-    A step to an earlier state closes a loop.
-    """
+def _read_dump(dump: Any, name: str) -> dict[str, Any]:
+    """Reads `[state |-> {<<1, s>>, …}, action |-> {<<<<1, s>>, a, <<2, t>>>>, …}]`."""
     try:
-        rows = sorted(
-            ((decode_integer(n), s) for n, s in map(_items, _items(found["state"]))),
-            key=lambda row: row[0],
-        )
-        steps = [
-            (_state_number(a), b, _state_number(c))
-            for a, b, c in map(_items, _items(found.get("action", [])))
-        ]
-        labels = {to: str(_record(action).get("name", "")) for _, action, to in steps}
-        first = rows[0][0] if rows else 1
-        loop = next((to - first for start, _, to in steps if to <= start), None)
+        pairs = map(_as_items, _as_items(dump["state"]))
+        numbered = sorted(((decode_integer(n), s) for n, s in pairs), key=lambda pair: pair[0])
+        first_number = numbered[0][0] if numbered else 1
+        labels = {}
+        loop = None
+        for source, action, target in map(_as_items, _as_items(dump.get("action", []))):
+            number = _state_number(target)
+            labels[number] = str(_as_record(action).get("name", ""))
+            if number <= _state_number(source) and loop is None:
+                loop = number - first_number
         states = [
-            {"#meta": {"index": i, **_label(labels.get(n, ""))}, **_record(s)}
-            for i, (n, s) in enumerate(rows)
+            {"#meta": _make_meta(index, labels.get(number, "")), **_as_record(state)}
+            for index, (number, state) in enumerate(numbered)
         ]
     except DECODING_ERRORS:
-        raise UsageError(
-            f"{name} is not a trace of TLC: it has no list of numbered states"
-        ) from None
-    return _trace(states, loop)
+        problem = "it has no list of numbered states"
+        raise UsageError(f"{name} is not a trace of TLC: {problem}") from None
+    return _make_itf(states, loop)
 
 
-def _state_number(end: Any) -> int:
-    return decode_integer(_items(end)[0])
+def _state_number(numbered_state: Any) -> int:
+    return decode_integer(_as_items(numbered_state)[0])
 
 
-def _items(j: Any) -> list[Any]:
+def _as_items(value: Any) -> list[Any]:
     """The items of a sequence or set."""
-    return list(j if isinstance(j, list) else j["#tup"] if "#tup" in j else j["#set"])
+    if isinstance(value, list):
+        return list(value)
+    return list(value["#tup"] if "#tup" in value else value["#set"])
 
 
-def _record(j: Any) -> dict[str, Any]:
-    """A record, without the field that the Toolbox adds."""
-    if not isinstance(j, dict) or any(k.startswith("#") for k in j):
+def _as_record(value: Any) -> dict[str, Any]:
+    """The fields of a record, without the one that the Toolbox adds."""
+    if not isinstance(value, dict) or any(name.startswith("#") for name in value):
         raise TypeError
-    return {k: v for k, v in j.items() if k != "_TEAction"}
+    return {name: field for name, field in value.items() if name != "_TEAction"}
 
 
-def _rows(j: Any) -> Any:
-    """JSON whose lists are marked as `TlcList`, as TLC also writes sets as lists."""
-    if isinstance(j, list):
-        return TlcList(map(_rows, j))
-    return {k: _rows(v) for k, v in j.items()} if isinstance(j, dict) else j
+def _mark_lists(value: Any) -> Any:
+    """Converts all lists in JSON to `TlcList`, since TLC also writes sets as lists."""
+    if isinstance(value, list):
+        return TlcList(map(_mark_lists, value))
+    if isinstance(value, dict):
+        return {name: _mark_lists(field) for name, field in value.items()}
+    return value

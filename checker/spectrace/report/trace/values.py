@@ -1,8 +1,8 @@
 """Converts values to and from ITF.
 
-Each value is written in one form, but other tools use several.  So reading depends on the expected
-type: a tuple may be a list, a record may be a map from texts, a value of an option may be a variant
-of any name.  Values that do not fit raise Mistake.
+Each value is written in one form, but other tools use several. So reading depends on the expected
+type: a tuple may be a list, a record may be a map from strings, and an option may be a variant of
+any name.
 """
 
 from __future__ import annotations
@@ -17,13 +17,14 @@ from spectrace.base.errors import UsageError
 from spectrace.core.typed import types
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.values import Bag, Id, Map, Rec, Sparse, Value
-from spectrace.report.display import Display, natural_sort_key
+from spectrace.report.display import Display
+from spectrace.report.trace.tla import parse_tla_value
+from spectrace.report.units import format_count
 
 UNIT = "U_OF_UNIT"  # Apalache's empty value: its records and tuples have at least one field
 ITF_NONE = {"tag": "None", "value": UNIT}
-# ITF fields of a sparse map: the default value, and the exceptions
-ELSE = "else"
-KEYS = "keys"
+ELSE = "else"  # the field of a sparse map that holds its default value
+KEYS = "keys"  # the field that holds its other entries
 
 NONE_NAMES = ("none", "null", "nil")  # common names for "no value" in TLA+ modules
 
@@ -33,10 +34,7 @@ class TlcList(list[Any]):
 
 
 class TypeMismatchError(ValueError):
-    """A value does not fit a type.
-
-    Unlike that of the other DECODING_ERRORS, its text is shown to the user.
-    """
+    """A value does not fit a type. Of the DECODING_ERRORS, only its text is shown to the user."""
 
 
 DECODING_ERRORS = (KeyError, TypeError, ValueError, IndexError, AttributeError, UsageError)
@@ -48,306 +46,311 @@ class ItfCodec:
     def __init__(self, instance: Instance) -> None:
         self.instance = instance
         self.display = Display(instance)
-        # sort → name → identity, for all names of an identity
-        self.identities: dict[str, dict[str, Id]] = {}
-        self.variable = ""  # the variable that is being read
-        # (variable, option type, is the value none?) → the tag of the first variant that stood for
-        # it
-        self.tags: dict[tuple[str, types.Type, bool], str] = {}
+        self.variable = ""  # the variable that is being decoded
+        self.identities: dict[str, dict[str, Id]] = {}  # by sort, then by any of their names
+        # The tag that an option was first written with, by variable, type, and whether it is none.
+        self.option_tags: dict[tuple[str, types.Type, bool], str] = {}
 
-    # writing
+    # ── encoding ──
 
-    def encode(self, t: types.Type, v: Value) -> Any:
+    def encode(self, t: types.Type, value: Value) -> Any:
         """A value of type t as ITF."""
         match t:
             case types.Bool() | types.Enum():
-                return v
+                return value
             case types.Int():
-                return {"#bigint": str(v)}
+                return {"#bigint": str(value)}
             case types.Sort():
-                return self.display.identity(v)
+                return self.display.identity(value)
             case types.Option(e):
-                return ITF_NONE if v is None else {"tag": "Some", "value": self.encode(e, v)}
+                return (
+                    ITF_NONE if value is None else {"tag": "Some", "value": self.encode(e, value)}
+                )
             case types.Record():
-                return self._fields(t, v)
+                return self._encode_fields(t, value)
             case types.Union():
-                return {"tag": v.name, "value": self._fields(t.variants[t.index(v.name)], v)}
-            case types.Tuple(es):
-                return {"#tup": [self.encode(e, x) for e, x in zip(es, v, strict=True)]}
+                return {
+                    "tag": value.name,
+                    "value": self._encode_fields(t.variants[t.index(value.name)], value),
+                }
+            case types.Tuple(element_types):
+                return {
+                    "#tup": [self.encode(e, x) for e, x in zip(element_types, value, strict=True)]
+                }
             case types.Set(e, _):
-                return {"#set": [self.encode(e, x) for x in self._sorted(v)]}
+                return {"#set": [self.encode(e, x) for x in self.display.sort(value)]}
             case types.BagOf(e, _):
                 return {
-                    "#map": [[self.encode(e, x), {"#bigint": str(v[x])}] for x in self._sorted(v)]
+                    "#map": [
+                        [self.encode(e, x), {"#bigint": str(value[x])}]
+                        for x in self.display.sort(value)
+                    ]
                 }
             case types.MapOf(k, e):
-                pairs = {"#map": [[self.encode(k, x), self.encode(e, y)] for x, y in v.items()]}
+                pairs = {"#map": [[self.encode(k, x), self.encode(e, y)] for x, y in value.items()]}
                 return (
-                    {ELSE: self.encode(e, v.rest), KEYS: pairs} if isinstance(v, Sparse) else pairs
+                    {ELSE: self.encode(e, value.rest), KEYS: pairs}
+                    if isinstance(value, Sparse)
+                    else pairs
                 )
             case types.Seq(e, _):
-                return [self.encode(e, x) for x in v]
+                return [self.encode(e, x) for x in value]
         raise AssertionError(t)
 
-    def _sorted(self, v: Any) -> list[Value]:
-        return sorted(v, key=lambda x: natural_sort_key(self.display.value(x)))
+    def _encode_fields(self, t: types.Record, record: Rec) -> Any:
+        fields = zip(t.fields, record.values, strict=True)
+        return {
+            name: self.encode(field_type, value) for (name, field_type), value in fields
+        } or UNIT
 
-    def _fields(self, t: types.Record, v: Rec) -> Any:
-        return {n: self.encode(f, x) for (n, f), x in zip(t.fields, v.values, strict=True)} or UNIT
+    # ── decoding ──
 
-    # reading
-
-    def decode(self, t: types.Type, j: Any) -> Value:
-        """Decodes `j` as a value of type t.  Raises UsageError."""
+    def decode(self, t: types.Type, data: Any) -> Value:
+        """Decodes a value of type t. Raises UsageError."""
         try:
-            return self._decode(t, j)
-        except TypeMismatchError as why:
-            raise UsageError(
-                f"`{_short(j)}` is no value of type {types.show(t)}: {why}", self._names(t)
-            ) from None
-        except DECODING_ERRORS:
-            raise UsageError(
-                f"`{_short(j)}` is no value of type {types.show(t)}", self._names(t)
-            ) from None
+            return self._decode(t, data)
+        except DECODING_ERRORS as error:
+            message = f"`{_quote(data)}` is not a value of type {types.show(t)}"
+            if isinstance(error, TypeMismatchError):
+                message += f": {error}"
+            raise UsageError(message, self._list_members(t)) from None
         except RecursionError:
-            raise UsageError(f"a value of type {types.show(t)} is nested too deep") from None
+            raise UsageError(f"a value of type {types.show(t)} is nested too deeply") from None
 
-    def _names(self, t: types.Type) -> str | None:
+    def _list_members(self, t: types.Type) -> str | None:
         """A hint that lists the members of each sort and enum in a type; None if it has neither."""
-        called = {x: self._members(x) for x in _parts(t) if isinstance(x, types.Sort | types.Enum)}
-        return (
-            "; ".join(f"{types.show(x)} is {', '.join(names)}" for x, names in called.items())
-            or None
-        )
+        named = dict.fromkeys(x for x in _walk_type(t) if isinstance(x, types.Sort | types.Enum))
+        return "; ".join(f"{types.show(x)} is {', '.join(self._members(x))}" for x in named) or None
 
     def _members(self, t: types.Sort | types.Enum) -> list[str]:
         if isinstance(t, types.Enum):
             return list(t.members)
         return [self.display.identity(Id(t.name, i)) for i in range(t.size or 0)]
 
-    def _decode(self, t: types.Type, j: Any) -> Value:
-        if isinstance(j, dict) and "#unserializable" in j:
+    def _decode(self, t: types.Type, data: Any) -> Value:
+        if isinstance(data, dict) and "#unserializable" in data:
             raise TypeMismatchError("the tool that wrote it could not write this value")
         match t:
             case types.Bool():
-                return _expect(j, bool)
+                return _expect(data, bool)
             case types.Enum(_, members):
-                return members[members.index(_tag(j))]
+                return members[members.index(_as_tag(data))]
             case types.Int():
-                return decode_integer(j)
+                return decode_integer(data)
             case types.Sort():
-                return self._identity(t, _tag(j))
+                return self._decode_identity(t, _as_tag(data))
             case types.Option():
-                return self._option(t, j)
+                return self._decode_option(t, data)
             case types.Record():
-                return self._record(t, j)
+                return self._decode_record(t, data)
             case types.Union():
-                tag, value = _variant(j)
-                return self._payload(t.variants[t.index(tag)], value)
-            case types.Tuple(es):
-                return tuple(self._decode(e, x) for e, x in zip(es, _items(j), strict=True))
+                tag, value = _as_variant(data)
+                return self._decode_payload(t.variants[t.index(tag)], value)
+            case types.Tuple(element_types):
+                return tuple(
+                    self._decode(e, x) for e, x in zip(element_types, _as_items(data), strict=True)
+                )
             case types.Set(e, _):
-                return self._set(e, j)
+                return self._decode_set(e, data)
             case types.BagOf(e, _):
-                counts = self._pairs(e, types.Int(1, None), j)
+                counts = self._decode_entries(e, types.Int(1, None), data)
                 if any(n < 1 for n in counts.values()):
                     raise TypeMismatchError("counts in a bag are at least 1")
                 return Bag(counts)
             case types.MapOf():
-                return self._map(t, j)
+                return self._decode_map(t, data)
             case types.Seq(e, _):
-                return tuple(self._decode(e, x) for x in _items(j))
+                return tuple(self._decode(e, x) for x in _as_items(data))
         raise AssertionError(t)
 
-    def _identity(self, t: types.Sort, name: str) -> Id:
+    def _decode_identity(self, t: types.Sort, name: str) -> Id:
+        """Accepts the names of the spec and of its TLA+ export, also with Apalache's suffix."""
         if t.name not in self.identities:
             from spectrace.report.tla.names import Naming
 
-            own = [Id(t.name, i) for i in range(t.size or 0)]
-            exported = Naming(self.instance).identities  # names in traces of exported modules
-            self.identities[t.name] = {exported[x]: x for x in own} | {
-                self.display.identity(x): x for x in own
-            }
-        known = self.identities[t.name]
-        # Apalache adds a suffix
-        return known[name] if name in known else known[re.sub("_OF_[A-Z_][A-Z0-9_]*$", "", name)]
+            members = [Id(t.name, i) for i in range(t.size or 0)]
+            exported_names = Naming(self.instance).identities
+            self.identities[t.name] = {exported_names[x]: x for x in members}
+            self.identities[t.name] |= {self.display.identity(x): x for x in members}
+        by_name = self.identities[t.name]
+        if name not in by_name:
+            name = re.sub("_OF_[A-Z_][A-Z0-9_]*$", "", name)
+        return by_name[name]
 
-    def _option(self, t: types.Option, j: Any) -> Value:
-        """An option, written as the variants `None` and `Some`, as two variants of other names (the
-        same two throughout a variable), or as the plain value.
+    def _decode_option(self, t: types.Option, data: Any) -> Value:
+        """Accepts the plain value, the variants `None` and `Some`, or two variants of other names.
+
+        Those must be the same two throughout a variable.
         """
-        if j is None or (
-            isinstance(j, str) and j.lower() in NONE_NAMES and not self._is_named(t.elem, j)
-        ):
+        means_none = isinstance(data, str) and data.lower() in NONE_NAMES
+        if data is None or (means_none and not self._is_member(t.elem, data)):
             return None
-        if not isinstance(j, dict) or not isinstance(j.get("tag"), str):
-            return self._decode(t.elem, j)
-        tag = j["tag"]
-        value = j.get("value")
+        if not isinstance(data, dict) or not isinstance(data.get("tag"), str):
+            return self._decode(t.elem, data)
+        tag = data["tag"]
+        content = data.get("value")
         if tag not in ("None", "Some"):
             try:
-                return self._decode(t.elem, j)  # an enum or record is a variant, too
+                return self._decode(t.elem, data)  # an enum or record is a variant, too
             except DECODING_ERRORS:
                 if isinstance(t.elem, types.Enum | types.Union):
                     raise
-        empty = tag == "None" or (tag != "Some" and is_unit(value))
-        if (known := self.tags.setdefault((self.variable, t, empty), tag)) != tag:
-            raise TypeMismatchError(f"`{known}` and `{tag}` would be the same")
-        if empty:
+        is_none = tag == "None" or (tag != "Some" and is_unit(content))
+        first_tag = self.option_tags.setdefault((self.variable, t, is_none), tag)
+        if first_tag != tag:
+            raise TypeMismatchError(f"`{first_tag}` and `{tag}` would be the same")
+        if is_none:
             return None
         try:
-            return self._decode(t.elem, value)
+            return self._decode(t.elem, content)
         except DECODING_ERRORS:
-            (only,) = _expect(value, dict).values()  # a record with one field
-            return self._decode(t.elem, only)
+            (only_field,) = _expect(content, dict).values()
+            return self._decode(t.elem, only_field)
 
-    def _is_named(self, t: types.Type, name: str) -> bool:
-        """Is `name` an identity or enum member of type t?"""
+    def _is_member(self, t: types.Type, name: str) -> bool:
         return isinstance(t, types.Sort | types.Enum) and name in self._members(t)
 
-    def _record(self, t: types.Record, j: Any) -> Rec:
-        """A record: as a record, a map from its fields, or a variant with its name."""
+    def _decode_record(self, t: types.Record, data: Any) -> Rec:
+        """Accepts a record, a map from its field names, or a variant with its name."""
         names = [n for n, _ in t.fields]
-        if isinstance(j, dict) and isinstance(j.get("#map"), list):
-            j = _function(j["#map"])
-        if not names and is_unit(j):
+        if isinstance(data, dict) and isinstance(data.get("#map"), list):
+            data = _map_to_record(data["#map"])
+        if not names and is_unit(data):
             return Rec(t.name, ())
-        if isinstance(j, dict) and set(names) == j.keys():
-            return Rec(t.name, tuple(self._decode(f, j[n]) for n, f in t.fields))
-        if isinstance(j, list) or j.keys() & {"tag", "#tup"}:
-            tag, value = _variant(j)
+        if isinstance(data, dict) and set(names) == data.keys():
+            return Rec(t.name, tuple(self._decode(f, data[n]) for n, f in t.fields))
+        if isinstance(data, list) or data.keys() & {"tag", "#tup"}:
+            tag, value = _as_variant(data)
             if tag == t.name:
-                return self._payload(t, value)
-        missing = [n for n in names if n not in j]
-        other = [n for n in j if n not in names]
+                return self._decode_payload(t, value)
+        missing = [n for n in names if n not in data]
+        extra = [n for n in data if n not in names]
         raise TypeMismatchError(
-            f"it has no `{missing[0]}`" if missing else f"`{other[0]}` is no field of it"
+            f"it has no `{missing[0]}`" if missing else f"`{extra[0]}` is not one of its fields"
         )
 
-    def _payload(self, t: types.Record, j: Any) -> Rec:
-        """The content of a variant: a record, the value of its only field, or the values of its
-        fields in order.
-        """
+    def _decode_payload(self, t: types.Record, data: Any) -> Rec:
+        """Decodes the content of a variant: a record, its only field, or its fields in order."""
         try:
-            return self._record(t, j)
+            return self._decode_record(t, data)
         except DECODING_ERRORS:
             if not t.fields:
                 raise
-        parts = [j] if len(t.fields) == 1 else _items(j)
+        parts = [data] if len(t.fields) == 1 else _as_items(data)
         return Rec(
             t.name, tuple(self._decode(f, x) for (_, f), x in zip(t.fields, parts, strict=True))
         )
 
-    def _set(self, e: types.Type, j: Any) -> frozenset[Value]:
-        if not isinstance(j, TlcList):
-            return frozenset(self._decode(e, x) for x in _expect(j["#set"], list))
-        found = frozenset(self._decode(e, x) for x in j)
-        if len(found) != len(j):
+    def _decode_set(self, element_type: types.Type, data: Any) -> frozenset[Value]:
+        if not isinstance(data, TlcList):
+            return frozenset(self._decode(element_type, x) for x in _expect(data["#set"], list))
+        elements = frozenset(self._decode(element_type, x) for x in data)
+        if len(elements) != len(data):
             raise TypeMismatchError("an element occurs twice")
-        return found
+        return elements
 
-    def _map(self, t: types.MapOf, j: Any) -> Map:
+    def _decode_map(self, t: types.MapOf, data: Any) -> Map:
         if types.is_sparse(t):
-            # KEYS is optional
-            pairs = self._pairs(t.key, t.val, j[KEYS] if KEYS in j else {"#map": j["#map"]})
-            return Sparse(self._decode(t.val, j[ELSE]), pairs)
-        pairs = self._pairs(t.key, t.val, j)
-        if len(pairs) != types.card(t.key) or not all(types.is_member(k, t.key) for k in pairs):
-            raise TypeMismatchError(f"it has {len(pairs):,} keys instead of {types.card(t.key):,}")
-        return Map(pairs)
+            exceptions = data[KEYS] if KEYS in data else {"#map": data["#map"]}
+            entries = self._decode_entries(t.key, t.val, exceptions)
+            return Sparse(self._decode(t.val, data[ELSE]), entries)
+        entries = self._decode_entries(t.key, t.val, data)
+        key_count = types.card(t.key)
+        if len(entries) != key_count or not all(types.is_member(key, t.key) for key in entries):
+            raise TypeMismatchError(
+                f"it has {format_count(len(entries), 'key')} instead of {key_count:,}"
+            )
+        return Map(entries)
 
-    def _pairs(self, k: types.Type, e: types.Type, j: Any) -> dict[Value, Value]:
-        """A function: as a map, as a record for text keys, or as a list for the keys 1, 2, …."""
-        if isinstance(j, list) or "#tup" in j:
-            rows = [({"#bigint": str(n)}, x) for n, x in enumerate(_items(j), 1)]
-        elif "#map" in j:
-            rows = [(x, y) for x, y in _expect(j["#map"], list)]
-        else:
-            rows = [
-                (x if isinstance(k, types.Sort | types.Enum) else _tla_key(x), y)
-                for x, y in j.items()
-            ]
-        pairs = {self._decode(k, x): self._decode(e, y) for x, y in rows}
-        if len(pairs) != len(rows):
+    def _decode_entries(
+        self, key_type: types.Type, value_type: types.Type, data: Any
+    ) -> dict[Value, Value]:
+        """Accepts a map, a record whose fields are the keys, or a list for the keys 1, 2, …."""
+        pairs: list[Any]
+        if isinstance(data, list) or "#tup" in data:
+            pairs = [({"#bigint": str(n)}, item) for n, item in enumerate(_as_items(data), 1)]
+        elif "#map" in data:
+            pairs = _expect(data["#map"], list)
+        elif isinstance(key_type, types.Sort | types.Enum):
+            pairs = list(data.items())
+        else:  # TLC writes other keys as strings in its own notation
+            pairs = [(parse_tla_value(key), value) for key, value in data.items()]
+        entries = {self._decode(key_type, k): self._decode(value_type, v) for k, v in pairs}
+        if len(entries) != len(pairs):
             raise TypeMismatchError("a key occurs twice")
-        return pairs
+        return entries
 
 
-def _parts(t: types.Type) -> Iterator[types.Type]:
-    """A type and its parts."""
+def _walk_type(t: types.Type) -> Iterator[types.Type]:
+    """Yields a type and all types within it."""
     yield t
     for x in types.children(t):
-        yield from _parts(x)
+        yield from _walk_type(x)
 
 
-def _expect(j: Any, kind: type) -> Any:
-    if not isinstance(j, kind):
+def _expect(data: Any, kind: type) -> Any:
+    if not isinstance(data, kind):
         raise TypeError
-    return j
+    return data
 
 
-def _short(j: Any) -> str:
+def _quote(data: Any) -> str:
     try:
-        text = msgspec.json.encode(j).decode(errors="replace")
+        text = msgspec.json.encode(data).decode(errors="replace")
     except RecursionError:
         return "…"
     return text if len(text) <= 80 else text[:78] + " …"
 
 
-def is_unit(j: Any) -> bool:
-    """Is it one of the empty values that tools write?"""
-    if isinstance(j, str):
-        return j.endswith("_OF_UNIT")
-    return j in (None, [], {}, {"#tup": []}) or (isinstance(j, dict) and j.get("tag") == "UNIT")
+def is_unit(data: Any) -> bool:
+    """Whether this is one of the empty values that tools write."""
+    if isinstance(data, str):
+        return data.endswith("_OF_UNIT")
+    return data in (None, [], {}, {"#tup": []}) or (
+        isinstance(data, dict) and data.get("tag") == "UNIT"
+    )
 
 
-def _tag(j: Any) -> str:
-    """A name: a text, or a variant without content."""
-    if isinstance(j, dict) and is_unit(j.get("value")):
-        return str(j["tag"])
-    return str(_expect(j, str))
+def _as_tag(data: Any) -> str:
+    """Reads a name: a string, or a variant without content."""
+    if isinstance(data, dict) and is_unit(data.get("value")):
+        return str(data["tag"])
+    return str(_expect(data, str))
 
 
-def _variant(j: Any) -> tuple[str, Any]:
+def _as_variant(data: Any) -> tuple[str, Any]:
     """The tag and content of a variant, which is a pair in modules exported for TLC."""
-    if isinstance(j, dict) and "tag" in j:
-        return str(_expect(j["tag"], str)), j.get("value")
-    tag, *rest = _items(j)
+    if isinstance(data, dict) and "tag" in data:
+        return str(_expect(data["tag"], str)), data.get("value")
+    tag, *rest = _as_items(data)
     (value,) = rest or [UNIT]
     return str(_expect(tag, str)), value
 
 
-def _items(j: Any) -> list[Any]:
+def _as_items(data: Any) -> list[Any]:
     """The items of a list or tuple, or of a function on 1, 2, …."""
-    if isinstance(j, list):
-        return j
-    if "#tup" in j:
-        return list(_expect(j["#tup"], list))
-    cells = {decode_integer(n): x for n, x in j["#map"]}
-    return [cells[n] for n in range(1, len(j["#map"]) + 1)]
+    if isinstance(data, list):
+        return data
+    if "#tup" in data:
+        return list(_expect(data["#tup"], list))
+    cells = {decode_integer(n): x for n, x in data["#map"]}
+    return [cells[n] for n in range(1, len(data["#map"]) + 1)]
 
 
-def _function(rows: list[Any]) -> dict[str, Any]:
-    """A map with text keys, as a record."""
-    found = {_expect(k, str): x for k, x in rows}
-    if len(found) != len(rows):
+def _map_to_record(pairs: list[Any]) -> dict[str, Any]:
+    """Converts a map whose keys are strings to a record."""
+    record = {_expect(k, str): x for k, x in pairs}
+    if len(record) != len(pairs):
         raise TypeMismatchError("a key occurs twice")
-    return found
+    return record
 
 
-def _tla_key(text: str) -> Any:
-    """A key that JSON holds as text, in the notation of TLC."""
-    from spectrace.report.trace.tla import parse_tla_value
-
-    return parse_tla_value(text)
-
-
-def decode_integer(j: Any) -> int:
-    """A number: `{"#bigint": "7"}`, or a plain JSON integer."""
-    if isinstance(j, dict):
-        j = j["#bigint"]
-        if isinstance(j, str) and re.fullmatch("-?[0-9]+", j):
-            return int(j)
-    if type(j) is not int:  # excludes bools
+def decode_integer(data: Any) -> int:
+    """Decodes `{"#bigint": "7"}` or a plain JSON integer."""
+    if isinstance(data, dict):
+        data = data["#bigint"]
+        if isinstance(data, str) and re.fullmatch("-?[0-9]+", data):
+            return int(data)
+    if type(data) is not int:  # excludes bools
         raise TypeError
-    return j
+    return data

@@ -1,6 +1,4 @@
-"""Writes behaviours as ITF (https://apalache-mc.org/docs/adr/015adr-trace.html), with the types of
-variables in Apalache's notation.
-"""
+"""Writes traces as ITF (https://apalache-mc.org/docs/adr/015adr-trace.html)."""
 
 from __future__ import annotations
 
@@ -27,8 +25,8 @@ from spectrace.core.typed.types import (
     is_sparse,
 )
 from spectrace.engines.results import Trace
-from spectrace.report.display import Display
 from spectrace.report.named_values import strip_names
+from spectrace.report.trace.actors import Actors
 from spectrace.report.trace.events import trace_events
 from spectrace.report.trace.values import ELSE, KEYS, ItfCodec
 
@@ -42,34 +40,37 @@ def type_text(t: Type) -> str:
             return "Int"
         case Option(e):
             return f"Some({type_text(e)}) | None(UNIT)"
-        case Record(_, fs):
-            return "{ " + ", ".join(f"{n}: {type_text(f)}" for n, f in fs) + " }" if fs else "UNIT"
-        case Union(vs):
-            return " | ".join(f"{v.name}({type_text(v)})" for v in vs)
-        case Tuple(es):
-            return f"<<{', '.join(map(type_text, es))}>>"
+        case Record(_, fields):
+            typed_fields = ", ".join(f"{name}: {type_text(f)}" for name, f in fields)
+            return f"{{ {typed_fields} }}" if fields else "UNIT"
+        case Union(variants):
+            return " | ".join(f"{v.name}({type_text(v)})" for v in variants)
+        case Tuple(elements):
+            return f"<<{', '.join(map(type_text, elements))}>>"
         case Set(e, _):
             return f"Set({type_text(e)})"
         case Seq(e, _):
             return f"Seq({type_text(e)})"
         case BagOf(e, _):
-            return f"{_operand(e)} -> Int"
+            return f"{_arrow_operand(e)} -> Int"
         case MapOf(k, e):
-            function = f"{_operand(k)} -> {_operand(e)}"
+            function = f"{_arrow_operand(k)} -> {_arrow_operand(e)}"
             return f"{{ {ELSE}: {type_text(e)}, {KEYS}: {function} }}" if is_sparse(t) else function
     return "Str"  # identities and members of enums
 
 
-def _operand(t: Type) -> str:
-    """A type as an operand of an arrow."""
-    compound = isinstance(t, Option | Union | BagOf) or (isinstance(t, MapOf) and not is_sparse(t))
-    return f"({type_text(t)})" if compound else type_text(t)
+def _arrow_operand(t: Type) -> str:
+    """A type as an operand of `->`, in parentheses if it needs them."""
+    is_compound = isinstance(t, Option | Union | BagOf) or (
+        isinstance(t, MapOf) and not is_sparse(t)
+    )
+    return f"({type_text(t)})" if is_compound else type_text(t)
 
 
 def itf_document(
     instance: Instance, types: dict[str, Type], states: list[dict[str, Any]], description: str = ""
 ) -> dict[str, Any]:
-    """An ITF object for encoded states.  Of the spec's path only the file name is included."""
+    """Builds an ITF object from encoded states. It names the spec's file, but not its folder."""
     model = instance.model
     return {
         "#meta": {
@@ -88,41 +89,43 @@ def itf_document(
 
 
 def to_itf(
-    instance: Instance, t: Trace, description: str = "", why: Sequence[str] = ()
+    instance: Instance, trace: Trace, description: str = "", why: Sequence[str] = ()
 ) -> dict[str, Any]:
-    """A behaviour as an ITF object; the `#meta` of each state describes its step.
+    """Converts a trace to an ITF object. `why` are the lines that explain a counterexample.
 
-    why: lines that explain a counterexample.
+    The `#meta` entries hold all that is needed to draw the trace without its spec.
     """
-    itf = ItfCodec(instance)
-    display = Display(instance)
-    t = strip_names(t)
-    states = [t.initial, *(s.state for s in t.steps)]
+    trace = strip_names(trace)
+    codec = ItfCodec(instance)
+    display = codec.display
     metas: list[dict[str, Any]] = [{"index": 0}]
-    for n, (s, e) in enumerate(zip(t.steps, trace_events(instance, t), strict=True), 1):
-        sent = [display.sent(m) for m in s.sent]
-        about = {
-            "index": n,
-            "action": s.action,
-            "label": display.label(s, states[n - 1]),
-            "sent": sent,
-        }
-        metas.append({**about, "event": msgspec.to_builtins(e)})
-    types = {v.name: v.type for v in instance.vars.values() if not describes_cut(v.name)}
-    rows = [
-        {"#meta": m, **{n: itf.encode(types[n], v) for n, v in s.items() if n in types}}
-        for m, s in zip(metas, states, strict=True)
-    ]
-    found = itf_document(instance, types, rows, description)
-    hidden = [v.name for v in instance.vars.values() if v not in display.visible]
-    found["#meta"] |= {
-        "processes": display.processes(),
-        "owners": display.owners(),
-        "hidden": hidden,
-        "why": [*why],
+    events = trace_events(instance, trace)
+    for step, before, event in zip(trace.steps, trace.states, events, strict=False):
+        metas.append(
+            {
+                "index": len(metas),
+                "action": step.action,
+                "label": display.label(step, before),
+                "sent": [display.sent(message) for message in step.sent],
+                "event": msgspec.to_builtins(event),
+            }
+        )
+    types = {var.name: var.type for var in instance.vars.values() if not describes_cut(var.name)}
+    states = []
+    for meta, state in zip(metas, trace.states, strict=True):
+        values = {name: codec.encode(types[name], v) for name, v in state.items() if name in types}
+        states.append({"#meta": meta, **values})
+
+    document = itf_document(instance, types, states, description)
+    actors = Actors(display)
+    document["#meta"] |= {
+        "processes": actors.names(),
+        "owners": actors.owners(),
+        "hidden": [var.name for var in instance.vars.values() if var not in display.visible],
+        "why": list(why),
     }
-    if t.loop is None:
-        return found
-    if t.loop < len(t):  # the last state is the one that the loop begins with
-        found["#meta"]["closing"] = found["states"].pop()["#meta"]
-    return {**found, "loop": t.loop}
+    if trace.loop is not None:
+        document["loop"] = trace.loop
+        if trace.loop < len(trace):  # ITF does not repeat the state at which the cycle begins
+            document["#meta"]["closing"] = document["states"].pop()["#meta"]
+    return document

@@ -1,1 +1,1 @@
-"""Step-by-step execution: checking scenarios, and `explore`, where the user chooses the steps."""
+"""`spectrace explore`: the user chooses the steps, in a browser, a terminal or a notebook."""

@@ -1,4 +1,4 @@
-"""`spectrace explore`: run a spec step by step, in a browser or in the terminal."""
+"""`spectrace.explorer`: runs a spec step by step."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from spectrace.core.typed.model import Model
 from spectrace.engines.results import Limits, Trace
 from spectrace.language.settings import Size
 from spectrace.loading.api import bind_within
-from spectrace.loading.instances import locating_errors as binding_errors
+from spectrace.loading.instances import locating_errors
 from spectrace.report.named_values import strip_names
 from spectrace.report.trace import read_itf
 from spectrace.tools.explorer.session import Explorer
@@ -34,19 +34,26 @@ def explorer(
     binding: str | Path | Binding | None = None,
     faults: str | Sequence[str] = "",
 ) -> Explorer:
-    """A behaviour of an instance whose steps you choose.
+    """Starts a trace of an instance whose steps you choose.
 
         run = spectrace.explorer("two_phase_commit")
         run.take("RM1: Prepare")
         assert "TM receives Prepared(RM1)" in run.next
         run.reach("tm == done_commit")
 
-    start: a counterexample, or an ITF file, whose steps are taken; or a log, whose lines `binding`
-    explains.  step: go on after this many steps, or after the line of this number (default: the
-    last).  Raises what `bind` does, and Mistake.
+    Args:
+        spec: A file, the name of a shipped spec, a model or an instance.
+        instance: The name of an instance of the spec.
+        sizes: Overrides for sort sizes and parameters.
+        start: A trace or an ITF file whose steps are taken first, or a log to resume from.
+        step: Resume after this step of `start`, or this line of a log. The default is the last.
+        binding: How the lines of a log map to steps of the spec.
+        faults: Faults to add to the instance.
+
+    Raises what `bind` does, and UsageError.
     """
     if step is not None and (start is None or step < 0):
-        raise UsageError(f"step={step!r}: it is the number of a step or line of `start`")
+        raise UsageError(f"step={step!r}: it must be the number of a step or line of `start`")
     bound, _ = bind_within(spec, instance, sizes, Limits(), faults)
     if start is None:
         return Explorer(bound)
@@ -54,18 +61,18 @@ def explorer(
         run = Explorer(bound)
         start = strip_names(start)
         run._begin(start.initial)
-        for s in start.steps[:step]:
-            run._follow(s.state, None)
+        for taken in start.steps[:step]:
+            run._follow(taken.state, None)
         return run
     from spectrace.conformance.logs.lines import Log
     from spectrace.conformance.validation.itf import is_itf
 
     if binding is None and is_itf(Log(str(start))):
         data = read_itf(load_bytes(Path(start)), str(start))
-        return Explorer(bound).replay(
-            {**data, "states": data["states"][: None if step is None else step + 1]}
-        )
+        if step is not None:
+            data["states"] = data["states"][: step + 1]
+        return Explorer(bound).replay(data)
     from spectrace.tools.explorer.logs import explore_from_log
 
-    with binding_errors(bound.model, given=True):
+    with locating_errors(bound.model, given=True):
         return explore_from_log(bound.model, str(start), step, binding, instance)

@@ -1,177 +1,199 @@
-'use strict';
-const $ = id => document.getElementById(id);
-const own = JSON.parse($('data').textContent);
-const main = document.querySelector('main');
-let shown = null, ahead = [], busy = false;
+// The explorer. A trace is a list of choices: the index of an initial state, then that of each step.
+// The server turns choices into a view (see page.py), and the address holds them as #0.2.1.
 
-function element(name, text, look) {
-  const made = document.createElement(name);
-  if (text !== undefined) made.textContent = text;
-  if (look) made.className = look;
-  return made;
+let view = null;
+let redoChoices = [];
+let isBusy = false;
+
+// ── requests ──
+
+async function post(path, body) {
+  const response = await fetch(path, {
+    method: 'POST',
+    headers: { 'Content-Type': 'application/json', 'X-Token': data.token },
+    body: JSON.stringify(body),
+  });
+  const reply = await response.json();
+  if (!response.ok) throw new Error(reply.error);
+  return reply;
 }
 
-async function ask(what, given) {
-  const answer = await fetch(what, { method: 'POST', headers: { 'Content-Type': 'application/json', 'X-Token': own.token },
-    body: JSON.stringify(given) });
-  const found = await answer.json();
-  if (!answer.ok) throw new Error(found.error);
-  return found;
-}
-
-function say(text, bad = false) {
+function showStatus(text, isError = false) {
   $('said').textContent = text;
-  $('said').className = bad ? 'bad' : '';
+  $('said').className = isError ? 'bad' : '';
 }
 
-// Runs one request at a time.  An error is shown, and leaves the view unchanged.
-async function exclusively(work) {
-  if (busy) return;
-  busy = true;
+// Runs one request at a time. An error is shown, and leaves the view unchanged.
+async function runExclusively(request) {
+  if (isBusy) return;
+  isBusy = true;
   document.body.classList.add('busy');
   try {
-    await work();
-  } catch (why) {
-    say(why instanceof TypeError ? 'the server does not answer: was `spectrace explore` ended?' : why.message, true);
+    await request();
+  } catch (error) {
+    const unreachable = 'the server does not answer: is `spectrace explore` still running?';
+    showStatus(error instanceof TypeError ? unreachable : error.message, true);
   } finally {
-    busy = false;
+    isBusy = false;
     document.body.classList.remove('busy');
   }
 }
 
-const go = (choices, later = []) => exclusively(async () => {
-  show(await ask('view', { choices }));
-  ahead = later;
-  $('forth').disabled = !ahead.length;
-  say('');
+const go = (choices, redo = []) => runExclusively(async () => {
+  show(await post('view', { choices }), redo);
+  showStatus('');
 });
 
-function show(view) {
-  shown = view;
-  document.documentElement.style.setProperty('--told', view.told + 'px');
-  document.documentElement.style.setProperty('--wide', view.wide + 'px');
-  main.innerHTML = view.rows;  // made by the server, where all text is escaped
-  const rows = [...main.querySelectorAll('tr[data-n]')], last = rows.length - 1;
-  rows[last].classList.add('on');
-  rows[last].setAttribute('aria-current', 'step');
-  rows[last].scrollIntoView({ block: 'nearest' });
-  $('now').textContent = last ? `step ${last}: ${view.steps[last].label}` : view.steps[0].label;
-  $('first').disabled = $('back').disabled = !last;
-  cards(view, last);
-  next(view);
-  $('properties').replaceChildren(...properties(view.properties));
-  document.querySelector('#blocked').parentElement.hidden = !view.blocked.length;
-  $('blocked').replaceChildren(...view.blocked.map(([who, action, why]) => {
-    const line = element('div', who ? `${who}: ${action}` : action);
-    line.append(element('small', why));
-    return line;
-  }));
-  write();
+const reach = () => runExclusively(async () => {
+  if (!$('goal').value.trim()) return;
+  showStatus('searching …');
+  const reply = await post('reach', { choices: view.choices, goal: $('goal').value });
+  if (!reply.reached) {
+    showStatus('no such state is reachable from here', true);
+    return;
+  }
+  const steps = reply.choices.length - view.choices.length;
+  show(reply, []);
+  showStatus(steps ? `${steps} step${steps > 1 ? 's' : ''}` : 'it is true here');
+});
+
+const save = () => runExclusively(async () => {
+  const { text } = await post('save', { choices: view.choices });
+  const link = element('a');
+  link.href = URL.createObjectURL(new Blob([text], { type: 'application/json' }));
+  link.download = data.name;
+  link.click();
+  URL.revokeObjectURL(link.href);
+});
+
+// ── showing a view ──
+
+function show(newView, redo) {
+  view = newView;
+  redoChoices = redo;
+  showTrace();
+  showState();
+  showEnabledSteps();
+  showProperties();
+  showDisabledActions();
+  const scenario = ['scenario as_explored', ...view.labels.map(label => '    ' + label)].join('\n');
+  $('text').textContent = `${scenario}\n\n${data.call} --at ${view.choices.join('.')}`;
   history.replaceState(null, '', '#' + view.choices.join('.'));
 }
 
-function cards(view, last) {
-  const found = view.first.slice(), changed = new Set(view.steps[last].changes.map(c => c[0]));
-  for (const step of view.steps) for (const [place, value] of step.changes) found[place] = value;
-  const made = view.groups.map(([name, places]) => {
-    const card = element('section', undefined, name !== '' && name === view.steps[last].process ? 'on' : '');
-    if (name !== '') card.append(element('h2', name));
-    for (const [place, path] of places) {
-      if (found[place] === null || found[place] === undefined) continue;
-      const line = element('div');
-      line.append(element('bdi', path), ': ', element('bdi', found[place], changed.has(place) ? 'new' : ''));
-      card.append(line);
-    }
-    return card;
-  });
-  const hidden = element('section');
-  hidden.append(...view.network.map(([name, value]) => element('div', `${name}: ${value}`)));
-  $('state').replaceChildren(...[...made, hidden].filter(card => card.querySelector('div')));
+function showTrace() {
+  document.documentElement.style.setProperty('--told', view.told + 'px');
+  document.documentElement.style.setProperty('--wide', view.wide + 'px');
+  main.innerHTML = view.rows;  // the server has escaped all text in it
+  const last = view.steps.length - 1;
+  const row = main.querySelector(`tr[data-n="${last}"]`);
+  row.classList.add('on');
+  row.setAttribute('aria-current', 'step');
+  row.scrollIntoView({ block: 'nearest' });
+  $('now').textContent = last ? `step ${last}: ${view.steps[last].label}` : view.steps[0].label;
+  $('first').disabled = $('back').disabled = last === 0;
+  $('forth').disabled = !redoChoices.length;
 }
 
-function next(view) {
-  const buttons = view.next.map((move, n) => {
-    const button = element('button', `${n}  ${move.label}`, move.fault ? 'fault' : '');
-    button.append(...move.told.map(text => element('small', text)));
-    button.onclick = () => go([...shown.choices, n]);
-    button.disabled = move.fault;
+function showState() {
+  const cards = stateCards(view, view.steps.length - 1);
+  if (view.network.length) {
+    const card = element('section');
+    card.append(...view.network.map(([name, value]) => element('div', `${name}: ${value}`)));
+    cards.push(card);
+  }
+  $('state').replaceChildren(...cards);
+}
+
+function showEnabledSteps() {
+  const items = view.next.map((step, n) => {
+    const button = element('button', `${n}  ${step.label}`, step.fault ? 'fault' : '');
+    button.append(...step.told.map(text => element('small', text)));
+    button.onclick = () => go([...view.choices, n]);
+    button.disabled = step.fault;
     button.dataset.m = n;
     return button;
   });
   if (view.choices.length === 1 && view.starts > 1) {
-    const other = element('button', `another initial state (${view.choices[0] + 1} of ${view.starts})`);
-    other.onclick = () => go([(shown.choices[0] + 1) % shown.starts]);
-    buttons.unshift(other);
+    const [start] = view.choices;
+    const button = element('button', `another initial state (${start + 1} of ${view.starts})`);
+    button.onclick = () => go([(start + 1) % view.starts]);
+    items.unshift(button);
   }
-  if (!view.complete) buttons.push(element('div', '… and more: there are too many to look at'));
-  $('next').replaceChildren(...(buttons.length ? buttons : [element('div', 'nothing can happen here')]));
+  if (!view.complete) items.push(element('div', '… and more: there are too many to list'));
+  if (!items.length) items.push(element('div', 'no action is enabled'));
+  $('next').replaceChildren(...items);
 }
 
 // False properties are listed with their reason, the others only by name.
-function properties(found) {
-  const good = p => p.kind === 'reachable' || p.holds === true, names = list => list.map(p => p.name).join(', ');
-  const lines = found.filter(p => !good(p)).map(({ kind, name, holds, why }) => {
-    const line = element('div');
-    line.append(element('span', kind === 'deadlock' ? 'deadlock' : `${name} ${holds === null ? 'has no value' : 'is false'}`, 'no'));
-    line.append(element('pre', why.join('\n')));
-    return line;
+function showProperties() {
+  const reachable = view.properties.filter(p => p.kind === 'reachable');
+  const safety = view.properties.filter(p => p.kind !== 'reachable');
+  const items = safety.filter(p => !p.holds).map(({ kind, name, holds, why }) => {
+    const verdict = holds === null ? `${name} cannot be evaluated` : `${name} is false`;
+    const item = element('div');
+    item.append(element('span', kind === 'deadlock' ? 'deadlock' : verdict, 'no'));
+    item.append(element('pre', why.join('\n')));
+    return item;
   });
-  const rest = [['hold', found.filter(p => p.kind !== 'reachable' && good(p))],
-    ['reached here', found.filter(p => p.kind === 'reachable' && p.holds)],
-    ['not reached here', found.filter(p => p.kind === 'reachable' && !p.holds)]];
-  for (const [title, list] of rest) if (list.length) lines.push(element('div', `${title}: ${names(list)}`, title === 'not reached here' ? 'd' : ''));
-  return lines;
-}
-
-function write() {
-  $('text').textContent = ['scenario as_explored', ...shown.labels.map(x => '    ' + x)].join('\n')
-    + `\n\n${own.call} --at ${shown.choices.join('.')}`;
-}
-
-const back = () => shown.choices.length > 1 && go(shown.choices.slice(0, -1), [shown.choices.at(-1), ...ahead]);
-const forth = () => ahead.length && go([...shown.choices, ahead[0]], ahead.slice(1));
-const first = () => shown.choices.length > 1 && go(shown.choices.slice(0, 1), [...shown.choices.slice(1), ...ahead]);
-const reach = () => exclusively(async () => {
-  if (!$('goal').value.trim()) return;
-  say('looking for a way …');
-  const found = await ask('reach', { choices: shown.choices, goal: $('goal').value });
-  const steps = found.choices.length - shown.choices.length;
-  if (found.reached) {
-    show(found);
-    ahead = [];
-    $('forth').disabled = true;
+  const groups = [
+    ['hold', safety.filter(p => p.holds), ''],
+    ['reached here', reachable.filter(p => p.holds), ''],
+    ['not reached here', reachable.filter(p => !p.holds), 'd'],
+  ];
+  for (const [title, properties, className] of groups) {
+    const names = properties.map(p => p.name).join(', ');
+    if (names) items.push(element('div', `${title}: ${names}`, className));
   }
-  say(found.reached ? (steps ? `${steps} step${steps > 1 ? 's' : ''}` : 'it is true here') : 'no state from here on is like that', !found.reached);
-});
+  $('properties').replaceChildren(...items);
+}
+
+function showDisabledActions() {
+  $('blocked').parentElement.hidden = !view.blocked.length;
+  $('blocked').replaceChildren(...view.blocked.map(([who, action, why]) => {
+    const item = element('div', who ? `${who}: ${action}` : action);
+    item.append(element('small', why));
+    return item;
+  }));
+}
+
+// ── navigation ──
+
+// Goes back to the state after step n. The later steps can be redone.
+function rewind(n) {
+  if (n < 0 || n >= view.choices.length - 1) return;
+  go(view.choices.slice(0, n + 1), [...view.choices.slice(n + 1), ...redoChoices]);
+}
+
+const first = () => rewind(0);
+const back = () => rewind(view.choices.length - 2);
+
+function forward() {
+  if (redoChoices.length) go([...view.choices, redoChoices[0]], redoChoices.slice(1));
+}
+
+const choicesInAddress = () => location.hash.slice(1).split('.').filter(x => /^\d+$/.test(x)).map(Number);
 
 $('first').onclick = first;
 $('back').onclick = back;
-$('forth').onclick = forth;
+$('forth').onclick = forward;
 $('reach').onclick = reach;
-$('goal').addEventListener('keydown', event => { if (event.key === 'Enter') reach(); });
-$('scenario').onclick = () => { $('text').hidden = !$('text').hidden; $('state').hidden = !$('text').hidden; };
-$('save').onclick = () => exclusively(async () => {
-  const { text } = await ask('save', { choices: shown.choices });
-  const link = element('a');
-  link.href = URL.createObjectURL(new Blob([text], { type: 'application/json' }));
-  link.download = own.name;
-  link.click();
-  URL.revokeObjectURL(link.href);
+$('save').onclick = save;
+$('scenario').onclick = () => {
+  $('text').hidden = !$('text').hidden;
+  $('state').hidden = !$('text').hidden;
+};
+$('goal').addEventListener('keydown', event => {
+  if (event.key === 'Enter') reach();
 });
 main.addEventListener('click', event => {
   const row = event.target.closest('tr[data-n]');
-  if (!row || String(getSelection())) return;
-  const kept = +row.dataset.n + 1;
-  if (kept < shown.choices.length) go(shown.choices.slice(0, kept), [...shown.choices.slice(kept), ...ahead]);
+  if (row && !String(getSelection())) rewind(Number(row.dataset.n));
 });
-const KEYS = { ArrowLeft: back, ArrowRight: forth, Home: first };
-addEventListener('keydown', event => {
-  if (event.ctrlKey || event.altKey || event.metaKey || event.target === $('goal')) return;
-  if (/^\d$/.test(event.key)) $('next').querySelector(`[data-m="${event.key}"]`)?.click();
-  else if (Object.hasOwn(KEYS, event.key)) KEYS[event.key]();
-  else return;
-  event.preventDefault();
-});
-const asked = () => location.hash.slice(1).split('.').filter(x => /^\d+$/.test(x)).map(Number);
-addEventListener('hashchange', () => go(asked()));
-go(asked()).then(() => shown ?? go([]));
+const keys = { ArrowLeft: back, ArrowRight: forward, Home: first };
+for (let digit = 0; digit <= 9; digit++) {
+  keys[digit] = () => $('next').querySelector(`[data-m="${digit}"]`)?.click();
+}
+bindKeys(keys);
+addEventListener('hashchange', () => go(choicesInAddress()));
+go(choicesInAddress()).then(() => view ?? go([]));

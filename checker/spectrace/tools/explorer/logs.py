@@ -1,4 +1,4 @@
-"""The state of a spec after a line of a log."""
+"""Starts an explorer in the state of a spec after a line of a log."""
 
 from __future__ import annotations
 
@@ -35,139 +35,131 @@ def explore_from_log(
     binding: str | Path | Binding | None,
     instance: str | None,
 ) -> Explorer:
-    """An exploration that begins after a line of a log (default: the last that the spec explains).
-    Every state that explains the log up to there is an initial state.  Raises UsageError.
+    """Starts after a line of a log, by default the last that the spec accepts. Raises UsageError.
+
+    Every state that matches the log up to there is an initial state of the explorer.
     """
     log = Log(file)
     if binding is None and is_record(log):
-        return _after_record(model, log, line)
-    rules = (
-        binding
-        if isinstance(binding, Binding)
-        else load_binding(binding or find_binding(model.source.name, [file]))
-    )
-    validation = Validation(model, rules, [log], instance)
+        return _explore_from_record(model, log, line)
+    if not isinstance(binding, Binding):
+        binding = load_binding(binding or find_binding(model.source.name, [file]))
+    validation = Validation(model, binding, [log], instance)
     validation.outside = False  # the messages in transit are part of the state
-    search = validation.search(thorough=bool(rules.silent))
+    search = validation.search(thorough=bool(binding.silent))
     frontier = validation.start(search)
-    last = 0
+    result = LogResult("accept", validation.instance, binding, search.rules, search)
+    last_line = 0
     rejected = False
-    for e, kind in validation.events(
-        search, LogResult("accept", validation.instance, rules, search.rules, search)
-    ):
-        number = e.lines[-1].number
+    for event, rule in validation.events(search, result):
+        number = event.lines[-1].number
         if line is not None and number > line:
             break
-        found = search.advance(frontier, e, kind)
-        if not found:
+        successors = search.advance(frontier, event, rule)
+        if not successors:
+            if line is not None:
+                hint = f"--from {file}:{last_line} starts before it"
+                raise UsageError(f"no step matches line {number} of {file}", hint)
             rejected = True
-            if line is not None and number <= line:
-                raise UsageError(
-                    f"nothing explains line {number} of {file}",
-                    f"--from {file}:{last} begins before it",
-                )
             break
-        frontier = found
-        last = number
-    states = list(
-        {
-            frozenset(c.state.items()): dict(c.state)
-            for c in frontier
-            if c.waiting == frontier[0].waiting
-        }.values()
-    )
-    return Explorer(validation.instance, states, _start_text(log, last, rejected))
+        frontier = successors
+        last_line = number
+    states = [dict(config.state) for config in frontier if config.waiting == frontier[0].waiting]
+    distinct = list({frozenset(state.items()): state for state in states}.values())
+    return Explorer(validation.instance, distinct, _describe_start(log, last_line, rejected))
 
 
-def _start_text(log: Log, last: int, rejected: bool) -> str:
-    where = (
-        f"after line {last} of {log.path.name}"
-        if last
-        else f"before the first line of {log.path.name}"
-    )
-    return where + ", the last one that the spec explains" * rejected
+def _describe_start(log: Log, last_line: int, rejected: bool) -> str:
+    position = f"after line {last_line}" if last_line else "before the first line"
+    text = f"{position} of {log.path.name}"
+    return f"{text}, the last one that the spec accepts" if rejected else text
 
 
-def _after_record(model: Model, log: Log, line: int | None) -> Explorer:
+def _explore_from_record(model: Model, log: Log, line: int | None) -> Explorer:
     """`explore_from_log` for a record of `spectrace run`."""
-    about, events = read_in_order([log])
-    replay = Replay(model, about)
-    last = 0
-    rejected = False
+    header, events = read_in_order([log])
+    replay = Replay(model, header)
     replay.follower.keep_messages()
-    for e in events:
-        number = e.lines[-1].number
+    last_line = 0
+    rejected = False
+    for event in events:
+        number = event.lines[-1].number
         if line is not None and number > line:
             break
         try:
-            replay.line(e)
-        except LineRejected as why:
+            replay.line(event)
+        except LineRejected as error:
             if line is not None:
-                raise UsageError(
-                    f"line {number} of {log.name} is rejected: {why}",
-                    "`spectrace validate` says more",
-                ) from None
+                message = f"line {number} of {log.name} is rejected: {error}"
+                raise UsageError(message, "`spectrace validate` gives the details") from None
             rejected = True
             break
-        last = number
-    own = replay.instance.model
-    data = about.data
-    name = data.get("instance") if data.get("instance") in own.instances else None
-    instance, state = _small_instance(own, name, sizes_from_json(own, data["sizes"]), replay)
-    return Explorer(instance, [state], _start_text(log, last, rejected))
+        last_line = number
+    model = replay.instance.model
+    name = header.data.get("instance")
+    if name not in model.instances:
+        name = None
+    sizes = sizes_from_json(model, header.data["sizes"])
+    instance, state = _shrink_instance(model, name, sizes, replay)
+    return Explorer(instance, [state], _describe_start(log, last_line, rejected))
 
 
-def _small_instance(
+def _shrink_instance(
     model: Model, name: str | None, sizes: dict[str, Value], replay: Replay
 ) -> tuple[Instance, State]:
-    """The replayed state, and a small instance that contains it.  A cluster's numbers are
-    practically unbounded, so its steps could not be enumerated; parameters above MAX_PARAMETER
-    become the least power of two that fits.  Raises UsageError.
+    """Returns a small instance that contains the replayed state, and that state.
+
+    A cluster's numbers are practically unbounded, so its steps could not be enumerated. Parameters
+    above MAX_PARAMETER become the least power of two that fits. Raises UsageError if none does.
     """
-    replayed = {n: v for n, v in replay.follower.state.items() if n in model.vars}
+    variables = {var: value for var, value in replay.follower.state.items() if var in model.vars}
     unbounded = [
-        n for n, v in sizes.items() if n in model.params and type(v) is int and v > MAX_PARAMETER
+        param
+        for param, value in sizes.items()
+        if param in model.params and type(value) is int and value > MAX_PARAMETER
     ]
-    for k in range(2, 12):
+    for exponent in range(2, 12):
         with suppress(BindError, TypeMismatch, types.Infinite):
-            instance = bind(without_capacity(model), name, sizes | dict.fromkeys(unbounded, 1 << k))
-            there = replayed | _network(instance, replay)
-            state = next(initial_states(instance)) | {
-                n: _within(v, instance.vars[n].type) for n, v in there.items()
-            }
-            if all(types.is_member(v, instance.vars[n].type) for n, v in state.items()):
+            smaller_sizes = sizes | dict.fromkeys(unbounded, 2**exponent)
+            instance = bind(without_capacity(model), name, smaller_sizes)
+            state = dict(next(initial_states(instance)))
+            for var, value in (variables | _network_state(instance, replay)).items():
+                state[var] = _restrict_maps(value, instance.vars[var].type)
+            if all(types.is_member(value, instance.vars[var].type) for var, value in state.items()):
                 return instance, state
-    raise UsageError(
-        "the numbers in this state are too large to go on from it",
-        "take an earlier line: --from FILE:N",
-    )
+    hint = "choose an earlier line: --from FILE:N"
+    raise UsageError("the numbers in this state are too large to explore from it", hint)
 
 
-def _within(v: Value, t: types.Type) -> Value:
-    """The value with its maps restricted to the keys of type t."""
-    if isinstance(v, Map) and isinstance(t, types.MapOf) and not types.is_sparse(t):
-        return Map((k, _within(v[k], t.val)) for k in types.values(t.key))
-    return v
+def _restrict_maps(value: Value, t: types.Type) -> Value:
+    """Restricts the maps in a value to the keys of type t."""
+    if isinstance(value, Map) and isinstance(t, types.MapOf) and not types.is_sparse(t):
+        return Map((key, _restrict_maps(value[key], t.val)) for key in types.values(t.key))
+    return value
 
 
-def _network(instance: Instance, replay: Replay) -> State:
+def _network_state(instance: Instance, replay: Replay) -> State:
     """The variables that hold the messages in transit."""
-    content: dict[str, Counter[Rec]] = {}
-    for m, n in replay.follower.log.all.items():
-        if n > 0:
-            content.setdefault(instance.messages[m.name].var, Counter())[m] = n
+    if instance.network == "fifo":
+        return _channel_state(instance, replay)
+    contents: dict[str, Counter[Rec]] = {}
+    for message, copies in replay.follower.log.all.items():
+        if copies > 0:
+            contents.setdefault(instance.messages[message.name].var, Counter())[message] = copies
     if instance.network == "set":
-        return {var: frozenset(found) for var, found in content.items()}
-    if instance.network == "bag":
-        return {var: Bag(found) for var, found in content.items()}
+        return {var: frozenset(messages) for var, messages in contents.items()}
+    return {var: Bag(messages) for var, messages in contents.items()}
+
+
+def _channel_state(instance: Instance, replay: Replay) -> State:
     state: State = {}
-    for (source, target), ids in replay.channels.items():
-        a = replay.nodes[source].party
-        b = replay.nodes[target].party
-        for sent in filter(None, map(replay.sent.get, ids)):
+    for (source, target), message_ids in replay.channels.items():
+        sender = replay.nodes[source].party
+        receiver = replay.nodes[target].party
+        for sent in filter(None, map(replay.sent.get, message_ids)):
             var = instance.messages[sent.message].var
-            rows: Map = (state if var in state else next(initial_states(instance)))[var]
-            state[var] = rows.set(
-                a, rows[a].set(b, (*rows[a][b], Rec(sent.message, (*sent.payload, b, a))))
-            )
+            channels: Map = state[var] if var in state else next(initial_states(instance))[var]
+            message = Rec(sent.message, (*sent.payload, receiver, sender))
+            queue = (*channels[sender][receiver], message)
+            state[var] = channels.set(sender, channels[sender].set(receiver, queue))
     return state

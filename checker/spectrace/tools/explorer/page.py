@@ -1,8 +1,6 @@
-"""The page of `spectrace explore`: its initial HTML, and the JSON views that the server sends to
-it.
+"""The page of `spectrace explore`: its initial HTML, and the JSON views that the server sends it.
 
-All text of specs and traces is escaped by report/diagrams/text.py, or reaches the page as JSON and
-is set as text.
+All text from specs and traces is escaped here, or sent as JSON and set as text by the script.
 """
 
 from __future__ import annotations
@@ -11,110 +9,109 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from spectrace.report import text as report
 from spectrace.report.diagrams.diagram import diagram_from_trace
-from spectrace.report.diagrams.layout import CELL, GUTTER, SCREEN, DiagramLayout
-from spectrace.report.diagrams.page import (
-    html_document,
-    read_asset,
-    render_header,
-    render_table,
-    script_data,
-)
+from spectrace.report.diagrams.document import html_document, render_header
+from spectrace.report.diagrams.layout import SCREEN_WIDTH, DiagramLayout
+from spectrace.report.diagrams.notation import format_change
+from spectrace.report.diagrams.page import render_table, script_data
 from spectrace.report.diagrams.text import escape_invisible, truncate
-from spectrace.report.display import StateChange
+from spectrace.report.text import format_sizes
 from spectrace.tools.explorer.session import EnabledStep, Explorer, PropertyValue
 
-STEP_LIST_WIDTH = 370  # pixels beside the lanes, for the list of steps
-MAX_CHANGE = 400  # characters of a change in the list of steps
+STEP_LIST_WIDTH = 370  # pixels
+MAX_CHANGE_LENGTH = 400  # characters of a change in the list of steps
+
+BODY = """<div id="ask">
+<input id="goal" size="48" spellcheck="false" autocomplete="off" aria-label="condition"
+ placeholder="shortest path to …"><button id="reach">go</button>
+<span id="said" role="status"></span>
+</div>
+<div id="all"><main tabindex="0"></main><aside>
+<section><h2>next</h2><div id="next"></div></section>
+<section><h2>properties</h2><div id="properties"></div></section>
+<section><h2>disabled</h2><div id="blocked"></div></section>
+</aside></div>
+<footer><nav>
+<button id="first" title="restart (Home)">«</button><button id="back" title="back (←)">‹</button>
+<button id="forth" title="forward (→)">›</button><span id="now" aria-live="polite"></span>
+<button id="scenario">as scenario</button><button id="save">save</button>
+</nav><div id="state"></div><pre id="text" hidden></pre></footer>"""
 
 
 @cache
-def read_explorer_asset(name: str) -> str:
-    """The text of a file in this folder."""
+def read_asset(name: str) -> str:
+    """Reads a style sheet or script in this folder."""
     return Path(__file__).with_name(name).read_text(encoding="utf-8")
 
 
-def render_page(run: Explorer, token: str, call: str) -> str:
-    """The initial page; its script fetches everything else.
+def render_page(explorer: Explorer, token: str, command: str) -> str:
+    """Renders the empty page, whose script fetches everything else.
 
-    call: the command that shows the same spec.
+    Args:
+        explorer: The session to show.
+        token: The secret that the script must send with each request.
+        command: The command line that opens the same spec again.
     """
-    i = run.instance
-    title = f"{i.model.name} · {i.name}"
-    sizes = report.format_sizes(i)
-    body = [
-        *render_header(title, "", False, [sizes] if sizes else []),
-        '<div id="ask"><input id="goal" size="48" spellcheck="false" autocomplete="off" aria-label="condition"',
-        ' placeholder="shortest way to …"><button id="reach">go</button><span id="said" role="status"></span></div>',
-        '<div id="all"><main tabindex="0"></main><aside><section><h2>next</h2><div id="next"></div></section>',
-        '<section><h2>properties</h2><div id="properties"></div></section>',
-        '<section><h2>not possible</h2><div id="blocked"></div></section></aside></div>',
-        '<footer><nav><button id="first" title="start again (Home)">«</button><button id="back" title="back (←)">‹</button>',
-        '<button id="forth" title="forward (→)">›</button><span id="now" aria-live="polite"></span>',
-        '<button id="scenario">as scenario</button><button id="save">save</button></nav>',
-        '<div id="state"></div><pre id="text" hidden></pre></footer>',
-    ]
-    for_script = {
+    instance = explorer.instance
+    title = f"{instance.model.name} · {instance.name}"
+    sizes = format_sizes(instance)
+    body = [*render_header(title, [sizes] if sizes else []), BODY]
+    data = {
         "token": token,
-        "call": escape_invisible(call),
-        "name": f"{i.model.name}.itf.json",
+        "call": escape_invisible(command),
+        "name": f"{instance.model.name}.itf.json",
     }
-    style = read_asset("colours.css") + read_asset("page.css") + read_explorer_asset("explore.css")
-    return html_document(
-        title, style, body, for_script, read_explorer_asset("explore.js"), asks=True
-    )
+    style = read_asset("explore.css")
+    return html_document(title, style, body, data, read_asset("explore.js"), has_server=True)
 
 
-def render_view(run: Explorer) -> dict[str, Any]:
-    """What the page shows: the behaviour so far, the state, and what can happen next."""
-    b = diagram_from_trace(run.instance, run._trace, title="", begin=run.begin)
-    layout = DiagramLayout(b, SCREEN - STEP_LIST_WIDTH)
-    told = script_data(b, layout)
+def render_view(explorer: Explorer) -> dict[str, Any]:
+    """What the page shows: the trace so far, the state, and the steps that are enabled in it."""
+    diagram = diagram_from_trace(explorer.instance, explorer._trace, title="", begin=explorer.begin)
+    layout = DiagramLayout(diagram, SCREEN_WIDTH - STEP_LIST_WIDTH)
+    trace = script_data(layout)
+    hidden = explorer.display.hidden(explorer._state)
+    blocked = [(", ".join(row.who), row.action, row.why) for row in explorer.blocked]
     return {
-        "choices": run.choices,
-        "starts": len(run.starts),
-        "rows": "".join(render_table(b, layout)),
-        "wide": GUTTER + layout.width + round(layout.columns * CELL) + 28,
-        "told": round(layout.columns * CELL) + 28,
-        "first": told["first"],
-        "groups": told["groups"],
-        "steps": told["steps"],
-        "network": [
-            (escape_invisible(name), escape_invisible(value))
-            for name, value in run.display.hidden(run._state)
-        ],
-        "next": [_move(m) for m in run.moves],
-        "complete": run.complete,
-        "properties": [_judged(j) for j in run.properties],
-        "blocked": [
-            (
-                escape_invisible(", ".join(x.who)),
-                escape_invisible(x.action),
-                escape_invisible(x.why),
-            )
-            for x in run.blocked
-        ],
-        "labels": [escape_invisible(text) for text in run.labels],
+        "choices": explorer.choices,
+        "starts": len(explorer.starts),
+        "rows": "".join(render_table(layout)),
+        "wide": layout.total_width,
+        "told": layout.details_width,
+        "first": trace["first"],
+        "groups": trace["groups"],
+        "steps": trace["steps"],
+        "network": [tuple(map(escape_invisible, row)) for row in hidden],
+        "next": [_step_data(step) for step in explorer.moves],
+        "complete": explorer.complete,
+        "properties": [_property_data(value) for value in explorer.properties],
+        "blocked": [tuple(map(escape_invisible, row)) for row in blocked],
+        "labels": [escape_invisible(label) for label in explorer.labels],
     }
 
 
-def _move(m: EnabledStep) -> dict[str, Any]:
-    changes = [_change(c) for c in m.changes] or ([] if m.fault else ["changes no variable"])
-    notes = [f"fault: {m.fault}"] if m.fault else ["beyond the bound"] if m.beyond else []
-    sends = [f"sends {', '.join(m.sends)}"] if m.sends else []
-    told = [escape_invisible(truncate(text, MAX_CHANGE)) for text in (*notes, *sends, *changes)]
-    return {"label": escape_invisible(m.label), "told": told, "fault": bool(m.fault)}
-
-
-def _change(c: StateChange) -> str:
-    return f"{c.path}: {c.short or f'{c.old} → {c.new}'}"
-
-
-def _judged(j: PropertyValue) -> dict[str, Any]:
+def _step_data(step: EnabledStep) -> dict[str, Any]:
+    details = []
+    if step.fault:
+        details.append(f"evaluation error: {step.fault}")
+    elif step.beyond:
+        details.append("beyond the bound")
+    if step.sends:
+        details.append(f"sends {', '.join(step.sends)}")
+    details += map(format_change, step.changes)
+    if not step.changes and not step.fault:
+        details.append("changes no variable")
     return {
-        "kind": j.kind,
-        "name": escape_invisible(j.name),
-        "holds": j.holds,
-        "why": [escape_invisible(line) for line in j.why],
+        "label": escape_invisible(step.label),
+        "told": [escape_invisible(truncate(text, MAX_CHANGE_LENGTH)) for text in details],
+        "fault": bool(step.fault),
+    }
+
+
+def _property_data(value: PropertyValue) -> dict[str, Any]:
+    return {
+        "kind": value.kind,
+        "name": escape_invisible(value.name),
+        "holds": value.holds,
+        "why": [escape_invisible(line) for line in value.why],
     }

@@ -1,8 +1,7 @@
-"""The server of `spectrace explore`: one page and its requests, only for the user of this machine.
+"""The web server of `spectrace explore`, which serves one page to the user of this machine.
 
-It listens on 127.0.0.1.  Other pages in the same browser cannot use it: a request must name this
-server as its host, must not come from another origin, and must carry the token from the page's
-address.
+It listens on 127.0.0.1. Other pages in the same browser cannot use it: a request must name this
+server as its host, must not come from another origin, and must carry the token of the page's URL.
 """
 
 from __future__ import annotations
@@ -20,13 +19,14 @@ from urllib.parse import parse_qs, urlsplit
 
 import msgspec
 
-from spectrace.base.errors import Error, SpecErrors, UsageError
+from spectrace.base.errors import Error, UsageError
 from spectrace.tools.explorer.page import render_page, render_view
-from spectrace.tools.explorer.session import Explorer
+from spectrace.tools.explorer.session import Explorer, describe_error
 
 HOST = "127.0.0.1"
-MAX_REQUEST = 1 << 20  # bytes of a request
-SEARCH_SECONDS = 60.0  # seconds for a search
+MAX_REQUEST = 1 << 20  # bytes in the body
+SEARCH_SECONDS = 60.0  # for the search for a state that satisfies a condition
+JSON = "application/json"
 SECURITY_HEADERS = {
     "Cache-Control": "no-store",
     "Referrer-Policy": "no-referrer",
@@ -35,9 +35,11 @@ SECURITY_HEADERS = {
     "Cross-Origin-Resource-Policy": "same-origin",
 }
 
+Response = tuple[str, bytes]  # the content type and the body
+
 
 class RequestError(Exception):
-    """A rejected request, with the status and text to reply."""
+    """A rejected request, with the status and text of the response."""
 
     def __init__(self, status: HTTPStatus, text: str) -> None:
         super().__init__(text)
@@ -46,43 +48,30 @@ class RequestError(Exception):
 
 
 class ExplorerServer(ThreadingHTTPServer):
-    """Serves one exploration.  call: the command that shows the same spec.  port 0: any that is
-    free.
+    """Serves one explorer.
 
-    Threads read the requests, and `work` answers them one by one, because time limits work only in
-    the main thread.
+    Other threads read the requests, but `work` evaluates them one by one, because time limits can
+    be enforced only in the main thread.
+
+    Args:
+        explorer: The session to serve.
+        command: The command line that opens the same spec again.
+        port: The port to listen on; 0 selects a free one.
     """
 
     daemon_threads = True
 
-    def __init__(self, run: Explorer, call: str, port: int = 0) -> None:
+    def __init__(self, explorer: Explorer, command: str, port: int = 0) -> None:
         try:
             super().__init__((HOST, port), ExplorerHandler)
-        except OSError as why:
-            raise UsageError(
-                f"--port {port}: {why.strerror or why}", "without --port a free one is taken"
-            ) from None
-        self.run = run
+        except OSError as error:
+            message = f"--port {port}: {error.strerror or error}"
+            raise UsageError(message, "without --port, a free port is chosen") from None
+        self.explorer = explorer
         self.token = secrets.token_urlsafe(24)
-        self.asked = Queue[tuple[Callable[[], Any], Future[Any]]]()
-        self.page = render_page(run, self.token, call).encode()
-        self.begin = list(run.choices)
-
-    def work(self) -> None:
-        """Answers requests, for ever."""
-        threading.Thread(target=self.serve_forever, daemon=True).start()
-        while True:
-            call, answer = self.asked.get()
-            try:
-                answer.set_result(call())
-            except Exception as why:
-                answer.set_exception(why)
-
-    def answer(self, call: Callable[[], Any]) -> Any:
-        """Runs `call` in the thread of `work` and returns its result."""
-        found = Future[Any]()
-        self.asked.put((call, found))
-        return found.result()
+        self.jobs: Queue[tuple[Callable[[], Any], Future[Any]]] = Queue()
+        self.page = render_page(explorer, self.token, command).encode()
+        self.first_choices = list(explorer.choices)
 
     @property
     def hosts(self) -> set[str]:
@@ -91,108 +80,115 @@ class ExplorerServer(ThreadingHTTPServer):
 
     @property
     def address(self) -> str:
-        at = ".".join(map(str, self.begin))
-        return f"http://{HOST}:{self.server_port}/?token={self.token}#{at}"
+        """The URL of the page."""
+        fragment = ".".join(map(str, self.first_choices))
+        return f"http://{HOST}:{self.server_port}/?token={self.token}#{fragment}"
+
+    def work(self) -> None:
+        """Serves requests forever."""
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+        while True:
+            job, future = self.jobs.get()
+            try:
+                future.set_result(job())
+            except Exception as error:
+                future.set_exception(error)
+
+    def run_in_worker(self, job: Callable[[], Any]) -> Any:
+        """Runs `job` in the thread that called `work`, and returns its result."""
+        future: Future[Any] = Future()
+        self.jobs.put((job, future))
+        return future.result()
 
 
 class ExplorerHandler(BaseHTTPRequestHandler):
+    """GET / is the page. POST /view, /reach and /save take and return JSON."""
+
     server: ExplorerServer
     protocol_version = "HTTP/1.1"
     timeout = 60
 
     def do_GET(self) -> None:
-        self.respond(self.get)
+        self._respond(self._get)
 
     def do_POST(self) -> None:
-        self.respond(self.post)
+        self._respond(self._post)
 
-    def respond(self, work: Callable[[], tuple[str, bytes]]) -> None:
-        """Sends what `work` returns, or the error if it raises Refused."""
+    def log_message(self, format: str, *args: Any) -> None:
+        """Logs nothing, so that the terminal keeps showing the URL."""
+
+    def _respond(self, handle: Callable[[], Response]) -> None:
         status = HTTPStatus.OK
         try:
-            kind, text = work()
-        except RequestError as why:
-            self.close_connection = True  # its body may not have been read
-            status = why.status
-            kind = "application/json"
-            text = msgspec.json.encode({"error": why.text})
+            content_type, body = handle()
+        except RequestError as error:
+            self.close_connection = True  # the body of the request may not have been read
+            status = error.status
+            content_type = JSON
+            body = msgspec.json.encode({"error": error.text})
         self.send_response(status)
-        for name, value in (
-            SECURITY_HEADERS | {"Content-Type": kind, "Content-Length": str(len(text))}
-        ).items():
+        for name, value in SECURITY_HEADERS.items():
             self.send_header(name, value)
+        self.send_header("Content-Type", content_type)
+        self.send_header("Content-Length", str(len(body)))
         self.end_headers()
-        self.wfile.write(text)
+        self.wfile.write(body)
 
-    def check_access(self, token: str) -> None:
-        """Raises RequestError unless host, origin and token are this server's."""
+    def _check_access(self, token: str) -> None:
+        """Raises RequestError unless the host, the origin and the token are this server's."""
         host = self.headers.get("Host", "")
-        origin = self.headers.get("Origin")
         if host not in self.server.hosts:
-            raise RequestError(HTTPStatus.MISDIRECTED_REQUEST, self.misdirected(host))
-        if origin not in (None, *(f"http://{name}" for name in self.server.hosts)):
-            raise RequestError(HTTPStatus.FORBIDDEN, "other pages may not ask")
+            raise RequestError(HTTPStatus.MISDIRECTED_REQUEST, self._explain_wrong_host(host))
+        own_origins = [f"http://{name}" for name in self.server.hosts]
+        if self.headers.get("Origin") not in (None, *own_origins):
+            raise RequestError(HTTPStatus.FORBIDDEN, "requests from other pages are not allowed")
         if not secrets.compare_digest(token.encode(), self.server.token.encode()):
-            raise RequestError(
-                HTTPStatus.FORBIDDEN,
-                "the address lacks its token: take the one that `spectrace explore` has printed",
-            )
+            text = "the token is missing or wrong: use the URL that `spectrace explore` printed"
+            raise RequestError(HTTPStatus.FORBIDDEN, text)
 
-    def misdirected(self, host: str) -> str:
-        """What to do about a request for another host or port, as a forwarded port makes them."""
-        own = self.server.server_port
-        text = (
-            f"this server answers only as {HOST}:{own}; forward the same port: "
-            f"ssh -L {own}:{HOST}:{own}"
-        )
+    def _explain_wrong_host(self, host: str) -> str:
+        """The usual cause is that the port was forwarded to a different one."""
+        port = self.server.server_port
+        text = f"this server answers only as {HOST}:{port}"
+        text += f"; forward the same port: ssh -L {port}:{HOST}:{port}"
         if forwarded := re.fullmatch(r"(?:localhost|127\.0\.0\.1):([0-9]{1,5})", host):
             text += f", or start `spectrace explore` with --port {forwarded[1]} and forward that"
         return text
 
-    def get(self) -> tuple[str, bytes]:
+    def _get(self) -> Response:
         url = urlsplit(self.path)
-        self.check_access(parse_qs(url.query).get("token", [""])[0])
+        self._check_access(parse_qs(url.query).get("token", [""])[0])
         if url.path != "/":
             raise RequestError(HTTPStatus.NOT_FOUND, "there is only one page")
         return "text/html; charset=utf-8", self.server.page
 
-    def post(self) -> tuple[str, bytes]:
-        self.check_access(self.headers.get("X-Token", ""))
-        size = self.headers.get("Content-Length", "")
-        if not size.isascii() or not size.isdigit() or int(size) > MAX_REQUEST:
-            raise RequestError(
-                HTTPStatus.REQUEST_ENTITY_TOO_LARGE, "this is too long, or its length is missing"
-            )
+    def _post(self) -> Response:
+        self._check_access(self.headers.get("X-Token", ""))
+        length = self.headers.get("Content-Length", "")
+        if not length.isascii() or not length.isdigit() or int(length) > MAX_REQUEST:
+            text = "the request is too long, or its length is missing"
+            raise RequestError(HTTPStatus.REQUEST_ENTITY_TOO_LARGE, text)
         try:
-            asked = msgspec.json.decode(self.rfile.read(int(size)))
+            request = msgspec.json.decode(self.rfile.read(int(length)))
         except (msgspec.DecodeError, ValueError, RecursionError):
-            raise RequestError(HTTPStatus.BAD_REQUEST, "this is not JSON") from None
-        if not isinstance(asked, dict) or not isinstance(asked.get("choices"), list):
+            raise RequestError(HTTPStatus.BAD_REQUEST, "the request is not JSON") from None
+        if not isinstance(request, dict) or not isinstance(request.get("choices"), list):
             raise RequestError(HTTPStatus.BAD_REQUEST, "`choices` is missing")
-        return "application/json", self.server.answer(
-            lambda: msgspec.json.encode(self.reply(asked))
-        )
+        return JSON, self.server.run_in_worker(lambda: msgspec.json.encode(self._execute(request)))
 
-    def reply(self, asked: dict[str, Any]) -> dict[str, Any]:
-        run = self.server.run
+    def _execute(self, request: dict[str, Any]) -> dict[str, Any]:
+        explorer = self.server.explorer
         try:
-            run.go(asked["choices"])
+            explorer.go(request["choices"])
             match self.path:
                 case "/view":
-                    return render_view(run)
+                    return render_view(explorer)
                 case "/reach":
-                    reached = run.reach(str(asked.get("goal")), SEARCH_SECONDS)
-                    return render_view(run) | {"reached": reached}
+                    reached = explorer.reach(str(request.get("goal")), SEARCH_SECONDS)
+                    return render_view(explorer) | {"reached": reached}
                 case "/save":
-                    return {"text": run.itf()}
-        except SpecErrors as why:
-            told = (f"{d.message}{f' ({d.hint})' if d.hint else ''}" for d in why.diagnostics)
-            raise RequestError(HTTPStatus.UNPROCESSABLE_ENTITY, "; ".join(told)) from None
-        except Error as why:
-            raise RequestError(
-                HTTPStatus.UNPROCESSABLE_ENTITY, f"{why.text}{f' ({why.hint})' if why.hint else ''}"
-            ) from None
-        raise RequestError(HTTPStatus.NOT_FOUND, "nothing is called so")
-
-    def log_message(self, format: str, *args: Any) -> None:
-        """Nothing is printed: the terminal shows the address."""
+                    return {"text": explorer.itf()}
+        except Error as error:
+            text = "; ".join(describe_error(error))
+            raise RequestError(HTTPStatus.UNPROCESSABLE_ENTITY, text) from None
+        raise RequestError(HTTPStatus.NOT_FOUND, "unknown path")

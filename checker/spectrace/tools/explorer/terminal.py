@@ -4,26 +4,23 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 
-from spectrace.base.errors import Error, SpecErrors, UsageError
-from spectrace.tools.explorer.session import Explorer
+from spectrace.base.errors import Error, UsageError
+from spectrace.tools.explorer.session import Explorer, describe_error
 
 HELP = """\
-a number, or a step as it is printed   takes it
-back [N]                               takes back the last step, or N
-reach CONDITION                        the shortest way to a state in which it is true
-trace                                  the steps so far
-save FILE                              writes them as ITF, for --from
+NUMBER or LABEL    take that step
+back [N]           undo the last step, or the last N
+reach CONDITION    follow a shortest path to a state in which it is true
+trace              list the steps so far
+save FILE          write them as ITF, for --from
 quit"""
 
 
 def run_terminal(
-    run: Explorer, read: Callable[[str], str], say: Callable[[Iterable[str]], None]
+    explorer: Explorer, read: Callable[[str], str], write: Callable[[Iterable[str]], None]
 ) -> None:
-    """Reads commands until `quit` or the end of input.
-
-    read: prompts for a line, and raises EOFError at the end.
-    """
-    say([*run.lines(), "", "`help` lists what can be typed"])
+    """Executes commands until `quit`, or until `read(prompt)` raises EOFError."""
+    write([*explorer.lines(), "", "`help` lists the commands"])
     while True:
         try:
             line = read("> ").strip()
@@ -32,38 +29,36 @@ def run_terminal(
         if line in ("quit", "exit", "q"):
             return
         try:
-            said = _execute(run, line)
-        except SpecErrors as why:
-            said = [f"{d.message}{f' ({d.hint})' if d.hint else ''}" for d in why.diagnostics]
-        except Error as why:
-            said = [why.text + (f" ({why.hint})" if why.hint else "")]
-        say(said)
+            output = _execute(explorer, line)
+        except Error as error:
+            output = describe_error(error)
+        write(output)
 
 
-def _execute(run: Explorer, line: str) -> list[str]:
-    """Executes a command line, and returns the lines to print."""
-    word, _, rest = line.partition(" ")
-    rest = rest.strip()
-    if word == "help":
+def _execute(explorer: Explorer, line: str) -> list[str]:
+    """Executes a command, and returns the lines to print."""
+    command, _, argument = line.partition(" ")
+    argument = argument.strip()
+    if command == "help":
         return HELP.splitlines()
-    if word in ("trace", "show") and not rest:
-        return [f"{n}  {text}" for n, text in enumerate(run.labels, 1)] or [run.begin]
-    if word == "save":
-        if not rest:
-            raise UsageError("save: it takes the name of a file")
-        run.save(rest)
-        return [f"wrote {rest}"]
-    if word == "back" and (not rest or rest.isdigit()):
-        run.back(int(rest or 1))
-    elif word == "reach" and rest:
-        before = len(run)
-        if not run.reach(rest):
-            return ["no state from here on is like that"]
-        return [
-            *(f"{n}  {text}" for n, text in enumerate(run.labels[before:], before + 1)),
-            "",
-            *run.lines(),
-        ]
+    if command in ("trace", "show") and not argument:
+        return _list_steps(explorer) or [explorer.begin]
+    if command == "save":
+        if not argument:
+            raise UsageError("`save` needs a file name")
+        explorer.save(argument)
+        return [f"wrote {argument}"]
+    if command == "reach" and argument:
+        length_before = len(explorer)
+        if not explorer.reach(argument):
+            return ["no such state is reachable from here"]
+        return [*_list_steps(explorer)[length_before:], "", *explorer.lines()]
+    if command == "back" and (not argument or argument.isdigit()):
+        explorer.back(int(argument or 1))
     elif line:
-        run.take(int(line) if line.isdigit() else line)
-    return run.lines()
+        explorer.take(int(line) if line.isdigit() else line)
+    return explorer.lines()
+
+
+def _list_steps(explorer: Explorer) -> list[str]:
+    return [f"{number}  {label}" for number, label in enumerate(explorer.labels, 1)]

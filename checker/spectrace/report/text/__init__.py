@@ -1,0 +1,88 @@
+"""Results as text for people: verdicts, traces and explanations.
+
+The `format_` functions return strings or Rich text. Only `Printer` and `ProgressLine` write.
+"""
+
+from spectrace.report.text.explanations import (
+    format_blocked,
+    format_fault,
+    format_reason,
+    format_refinement_mismatch,
+    format_source_span,
+)
+from spectrace.report.text.instances import (
+    format_bound,
+    format_conditions,
+    format_faults,
+    format_sizes,
+    format_title,
+    format_view,
+    symmetric_sorts,
+)
+from spectrace.report.text.styles import BAD, BOLD, COLOURS, DIM, DOUBT, GOOD, Lines
+from spectrace.report.text.terminal import Printer, ProgressLine
+from spectrace.report.text.traces import format_frames, format_state, format_trace
+from spectrace.report.text.verdicts import (
+    STOPS,
+    VerdictScope,
+    format_claim,
+    format_disabled_actions,
+    format_expectation,
+    format_headline,
+    format_properties,
+    format_scope,
+    format_unknown,
+    format_verdict,
+    format_walk_failure,
+    format_walk_success,
+    format_warnings,
+    format_witnesses,
+    unreached_properties,
+)
+from spectrace.report.units import format_bytes, format_count, format_large_number, format_seconds
+
+__all__ = [
+    "BAD",
+    "BOLD",
+    "COLOURS",
+    "DIM",
+    "DOUBT",
+    "GOOD",
+    "STOPS",
+    "Lines",
+    "Printer",
+    "ProgressLine",
+    "VerdictScope",
+    "format_blocked",
+    "format_bound",
+    "format_bytes",
+    "format_claim",
+    "format_conditions",
+    "format_count",
+    "format_disabled_actions",
+    "format_expectation",
+    "format_fault",
+    "format_faults",
+    "format_frames",
+    "format_headline",
+    "format_large_number",
+    "format_properties",
+    "format_reason",
+    "format_refinement_mismatch",
+    "format_scope",
+    "format_seconds",
+    "format_sizes",
+    "format_source_span",
+    "format_state",
+    "format_title",
+    "format_trace",
+    "format_unknown",
+    "format_verdict",
+    "format_view",
+    "format_walk_failure",
+    "format_walk_success",
+    "format_warnings",
+    "format_witnesses",
+    "symmetric_sorts",
+    "unreached_properties",
+]

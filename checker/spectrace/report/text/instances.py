@@ -1,0 +1,75 @@
+"""Describes an instance: its sizes, faults, bound and view."""
+
+from __future__ import annotations
+
+from rich.text import Text
+
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.ir import Const
+from spectrace.core.typed.model import FaultDecl, InstanceDecl
+from spectrace.report.display import Display
+from spectrace.report.explain import snippet
+from spectrace.report.text.styles import BOLD
+
+
+def format_title(instance: Instance) -> Text:
+    """`two_phase_commit · small (RM = 3)`"""
+    title = Text.assemble((instance.model.name, BOLD), f" · {instance.name}")
+    if sizes := format_sizes(instance):
+        title.append(f" ({sizes})")
+    return title
+
+
+def format_sizes(instance: Instance) -> str:
+    """`RM = 3, max_ballot = 2`"""
+    display = Display(instance)
+    names = (*instance.model.sorts, *instance.model.params)
+    return ", ".join(f"{name} = {display.value(instance.sizes[name])}" for name in names)
+
+
+def format_faults(instance: Instance) -> list[str]:
+    """The faults of an instance, such as `crash(Shop) <= 1`."""
+    return [_format_fault(instance, fault) for fault in _declaration(instance).faults]
+
+
+def _format_fault(instance: Instance, fault: FaultDecl) -> str:
+    if fault.span:
+        return snippet(instance.model.source, fault.span).removeprefix("fault ")
+    # It was given on the command line, so it has no source text.
+    target = f"({fault.target})" if fault.target else ""
+    budget = f" <= {fault.budget.value}" if isinstance(fault.budget, Const) else ""
+    return fault.kind + target + budget
+
+
+def format_bound(instance: Instance) -> str | None:
+    """The source text of an instance's bound, if it has one."""
+    bound = _declaration(instance).bound
+    return snippet(instance.model.source, bound.span) if bound else None
+
+
+def format_view(instance: Instance) -> str | None:
+    """The source text of an instance's view, if it has one."""
+    texts = [snippet(instance.model.source, e.span) for e in _declaration(instance).view]
+    return ", ".join(texts) or None
+
+
+def format_conditions(instance: Instance) -> str:
+    """`under crash(Shop) <= 1, within the bound x <= 3`; empty if there are none."""
+    parts = []
+    if faults := format_faults(instance):
+        parts.append(f"under {', '.join(faults)}")
+    if bound := format_bound(instance):
+        parts.append(f"within the bound {bound}")
+    if hidden := _declaration(instance).hidden:
+        pronoun = "it" if len(hidden) == 1 else "them"
+        parts.append(f"without {', '.join(hidden)} and the properties that read {pronoun}")
+    return ", ".join(parts)
+
+
+def symmetric_sorts(instance: Instance) -> list[str]:
+    """The sorts that have several interchangeable identities."""
+    return [sort for sort, size in instance.sorts.items() if size > 1]
+
+
+def _declaration(instance: Instance) -> InstanceDecl:
+    return instance.model.instances.get(instance.name) or InstanceDecl(instance.name)

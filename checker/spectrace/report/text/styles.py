@@ -1,0 +1,18 @@
+"""The styles of text in a terminal, as Rich names them."""
+
+from __future__ import annotations
+
+from rich.text import Text
+
+from spectrace.engines.results import Verdict
+
+Lines = list[Text]
+
+GOOD = "bold green"
+BAD = "bold red"
+DOUBT = "bold yellow"
+DIM = "dim"
+BOLD = "bold"
+NEW_VALUE = "cyan"
+WATCHED = "magenta"
+COLOURS = {Verdict.HOLDS: GOOD, Verdict.UNKNOWN: DOUBT}  # all other verdicts are BAD

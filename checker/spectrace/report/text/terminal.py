@@ -1,0 +1,115 @@
+"""Writes text and the progress line to a terminal or a pipe."""
+
+from __future__ import annotations
+
+import os
+import sys
+from collections.abc import Iterable
+from functools import cached_property
+from typing import TYPE_CHECKING, TextIO
+
+from rich.text import Text
+
+from spectrace.base import cache
+from spectrace.engines.results import Progress
+from spectrace.report.forecast import forecast
+from spectrace.report.units import format_bytes, format_count, format_large_number, format_seconds
+
+if TYPE_CHECKING:
+    from rich.console import Console
+
+# Environment variables that make Rich treat any stream as a terminal.
+TERMINAL_OVERRIDES = {"FORCE_COLOR", "TTY_COMPATIBLE"}
+WRAP_INDENT = 4  # the extra indentation of continuation lines
+MIN_COLUMNS = 24  # lines are not wrapped to fewer columns
+CLEAR_LINE = "\r\x1b[2K"
+
+
+class Printer:
+    """Writes lines to a stream. On a terminal they are coloured and wrapped."""
+
+    def __init__(self, stream: TextIO | None = None) -> None:
+        self.stream = stream or sys.stdout
+
+    @cached_property
+    def console(self) -> Console:
+        from rich.console import Console  # slow to import, and not needed for a pipe
+
+        return Console(file=self.stream, highlight=False, markup=False, soft_wrap=True, emoji=False)
+
+    def __call__(self, lines: Iterable[Text | str]) -> None:
+        may_be_terminal = self.stream.isatty() or not TERMINAL_OVERRIDES.isdisjoint(os.environ)
+        if may_be_terminal and self.console.is_terminal:
+            for line in lines:
+                for part in self._wrap(line if isinstance(line, Text) else Text(line)):
+                    self.console.print(part)
+        else:
+            for line in lines:
+                self.stream.write(str(line).rstrip() + "\n")
+        self.stream.flush()
+
+    def _wrap(self, line: Text) -> list[Text]:
+        """Breaks a line that is wider than the terminal between words."""
+        width = self.console.width
+        indent = len(line.plain) - len(line.plain.lstrip())
+        if line.cell_len <= width or width < indent + MIN_COLUMNS:
+            return [line]
+        first, *others = line[indent:].wrap(self.console, width - indent - WRAP_INDENT)
+        continuation = Text(" " * (indent + WRAP_INDENT))
+        return [Text(" " * indent) + first, *(continuation + part for part in others)]
+
+
+class ProgressLine:
+    """Shows the progress of a search on stderr, if that is a terminal."""
+
+    def __init__(self) -> None:
+        self.active = sys.stderr.isatty()
+        self.shown = False
+
+    def __call__(self, progress: Progress) -> None:
+        if self.active:
+            # Only a line that has not wrapped can be overwritten.
+            _write_stderr(CLEAR_LINE + _format_progress(progress)[: _stderr_columns() - 1])
+            self.shown = True
+
+    def first_run(self) -> None:
+        """Says why the first run takes some seconds."""
+        if self.active and cache.is_new():
+            _write_stderr("first run: the search is compiled, once\n")
+
+    def done(self) -> None:
+        """Removes the line."""
+        if self.shown:
+            _write_stderr(CLEAR_LINE)
+            self.shown = False
+
+
+def _format_progress(progress: Progress) -> str:
+    rate = progress.distinct / progress.seconds if progress.seconds else 0.0
+    memory = format_bytes(progress.memory)
+    if progress.disk:
+        memory += f" + {format_bytes(progress.disk)} on disk"
+    parts = [
+        format_count(progress.distinct, "state"),
+        f"{format_large_number(rate)}/s",
+        f"frontier {progress.frontier:,}",
+        f"depth {progress.depth}",
+        memory,
+        format_seconds(progress.seconds),
+    ]
+    bytes_per_state = (progress.disk or progress.memory) / max(1, progress.distinct)
+    if estimate := forecast(progress.levels, bytes_per_state):
+        parts.append(estimate.short)
+    return " · ".join(parts)
+
+
+def _write_stderr(text: str) -> None:
+    sys.stderr.write(text)
+    sys.stderr.flush()
+
+
+def _stderr_columns() -> int:
+    try:
+        return os.get_terminal_size(sys.stderr.fileno()).columns or 80
+    except (OSError, ValueError):
+        return 80

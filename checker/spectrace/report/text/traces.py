@@ -1,0 +1,133 @@
+"""Formats traces: the first state, then each step with what it sends and changes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from rich.text import Text
+
+from spectrace.core.typed.instance import Instance
+from spectrace.engines.results import State, Step, Trace
+from spectrace.report.display import LOOP_HEADING, REMOVED, STUTTERING, Display
+from spectrace.report.named_values import strip_names
+from spectrace.report.text.styles import BOLD, DIM, NEW_VALUE, WATCHED, Lines
+from spectrace.report.trace import Frame
+from spectrace.report.watch import WatchedExpressions
+
+INDENT = "    "
+NO_CHANGE = "(changes no variable)"
+
+
+class DetailText(Text):
+    """A line that `--brief` omits (see `StyledLine.is_detail`)."""
+
+    is_detail = True
+
+
+def format_trace(
+    instance: Instance,
+    trace: Trace,
+    head: str | None = None,
+    watched: WatchedExpressions | None = None,
+) -> Lines:
+    """Formats a trace of an instance.
+
+    Args:
+        instance: The instance that the trace belongs to.
+        trace: The trace.
+        head: The heading of a first state that is not initial. Then the network is shown too.
+            `--brief` keeps the values of such a trace, as its steps alone do not determine them.
+        watched: Expressions whose values are shown beside the variables.
+    """
+    display = Display(instance)
+    trace = strip_names(trace)
+
+    def as_details(lines: Lines) -> Lines:
+        return lines if head else [DetailText().append_text(line) for line in lines]
+
+    first = [Text.assemble((head or "initially", BOLD)), *format_state(display, trace.initial)]
+    if watched:
+        for text, value in watched.values(trace.initial):
+            first.append(Text.assemble(f"{INDENT}{text}: ", (value, WATCHED)))
+    if head:
+        for name, value in display.hidden(trace.initial):
+            first.append(Text(f"{INDENT}{name}: {value}"))
+    lines = as_details(first)
+
+    digits = len(str(len(trace)))
+    indent = " " * digits + INDENT
+    before = trace.initial
+    for number, step in enumerate(trace.steps, 1):
+        if trace.loop == number - 1:
+            lines.append(Text(LOOP_HEADING, BOLD))
+        lines.append(_format_heading(number, digits, display.label(step, before)))
+        lines += as_details(list(_format_effects(display, before, step, watched, indent)))
+        before = step.state
+    if trace.loop == len(trace):
+        lines.append(Text(STUTTERING, BOLD))
+    return lines
+
+
+def _format_effects(
+    display: Display, before: State, step: Step, watched: WatchedExpressions | None, indent: str
+) -> Iterator[Text]:
+    only_sends = step.kind == "byzantine" and display.instance.network == "set"
+    if not only_sends and step.kind not in ("loss", "duplication"):  # else the label says it all
+        for messages in display.all_sent(step.sent):
+            yield Text.assemble(indent, ("sends ", DIM), messages)
+        yield from format_changes(display, before, step.state, indent)
+    if watched:
+        for change in watched.changes(before, step.state):
+            yield _format_change(indent, change.path, change.old, change.new, WATCHED)
+
+
+def format_state(display: Display, state: State) -> Lines:
+    """A line for each variable."""
+    lines = [
+        Text.assemble(INDENT, name, (": ", DIM), value) for name, value in display.state(state)
+    ]
+    return lines or [Text(f"{INDENT}(no variables)", DIM)]
+
+
+def format_changes(display: Display, old: State, new: State, indent: str) -> Lines:
+    """A line for each location that differs between two states."""
+    lines = []
+    for change in display.changes(old, new):
+        if change.short:
+            lines.append(_format_change(indent, change.path, None, change.short))
+        else:
+            lines.append(_format_change(indent, change.path, change.old, change.new))
+    return lines or [Text(indent + NO_CHANGE, DIM)]
+
+
+def format_frames(frames: list[Frame]) -> Lines:
+    """Formats a trace from a file, whose spec is not known."""
+    lines = []
+    digits = len(str(max(0, len(frames) - 1)))
+    indent = " " * digits + INDENT
+    before: dict[str, str] = {}
+    for number, frame in enumerate(frames):
+        lines.append(_format_heading(number, digits, frame.label))
+        if frame.sent:
+            lines.append(Text.assemble(indent, ("sends ", DIM), ", ".join(frame.sent)))
+        changes = [
+            _format_change(indent, path, before.get(path), frame.values.get(path, REMOVED))
+            for path in dict.fromkeys([*before, *frame.values])
+            if before.get(path) != frame.values.get(path)
+        ]
+        lines += changes or [Text(indent + NO_CHANGE, DIM)]
+        before = frame.values
+    return lines
+
+
+def _format_heading(number: int, digits: int, label: str) -> Text:
+    return Text.assemble((f"{number:>{digits}}  ", DIM), (label, BOLD))
+
+
+def _format_change(
+    indent: str, path: str, old: str | None, new: str, style: str = NEW_VALUE
+) -> Text:
+    line = Text.assemble(indent, path, (": ", DIM))
+    if old is not None:
+        line.append(old).append(" → ", DIM)
+    return line.append(new, style)
