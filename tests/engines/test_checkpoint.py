@@ -145,7 +145,7 @@ def test_damaged_folders(tmp_path: Path) -> None:
     manifest.write_text(json.dumps({**json.loads(text), "format": 99, "version": "9.0"}))
     with pytest.raises(spectrace.Error, match="format 99") as error:
         spectrace.check("two_phase_commit", resume=tmp_path)
-    assert error.value.hint == "spectrace 9.0 can go on with it"
+    assert error.value.hint == "spectrace 9.0 can resume it"
     manifest.write_text(text[:50])
     with pytest.raises(spectrace.Error, match="is damaged"):
         spectrace.check("two_phase_commit", resume=tmp_path)
@@ -223,7 +223,7 @@ def test_a_search_that_went_on_from_disk(
     folder = tmp_path / "levels"
     given = {"disk": folder} if before == "disk" else {"disk": True, "save": folder}
     found = spectrace.check(**LARGE, max_memory=LITTLE_MEMORY, max_depth=14, **given)
-    assert found.stopped_by == "depth" and f"--resume {folder} goes on" in str(found)
+    assert found.stopped_by == "depth" and f"--resume {folder} continues" in str(found)
     assert {path.name for path in folder.iterdir()} == {
         "checkpoint.json",
         "sorted",

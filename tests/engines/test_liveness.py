@@ -38,7 +38,7 @@ def strict_kernels(monkeypatch: pytest.MonkeyPatch) -> None:
     have to grow.
     """
     monkeypatch.setattr(edge_collector, "FIRST_CAP", 1)
-    monkeypatch.setattr(edge_collector, "FIRST_ROOM", 1)
+    monkeypatch.setattr(edge_collector, "FIRST_TABLE_ROWS", 1)
     for module in (edge_collector, edges, properties):
         monkeypatch.setattr(module, "GRAPH_KERNELS", TypedKernels("graph"))
     for module in (properties, lassos):

@@ -311,7 +311,7 @@ def test_liveness_disables_the_reduction() -> None:
     assert (result.verdict, result.reduced, result.obstacles) == (
         "holds",
         False,
-        ["Decided is asked of all states"],
+        ["Decided needs the full state graph"],
     )
 
 
@@ -319,7 +319,7 @@ def test_a_long_search_says_what_merging_would_save(monkeypatch: pytest.MonkeyPa
     monkeypatch.setattr("spectrace.checking.search.ADVICE_AFTER_SECONDS", 0.0)
     monkeypatch.setattr("spectrace.engines.reduction.explore.ADVICE_SECONDS", 300.0)
     assert (
-        "--reduce would look at 4 times fewer states"
+        "--reduce would explore 4 times fewer states"
         in spectrace.check(load("paxos"), "four_acceptors").advice
     )
     assert spectrace.check(load("two_phase_commit"), "three").advice == ""

@@ -132,7 +132,7 @@ def test_an_identity_of_a_parameter_stays_apart() -> None:
 
 @pytest.mark.parametrize("flag", ["reduce", "save", "resume", "disk", "ray"])
 def test_incompatible_flags_are_refused(flag: str, tmp_path: Path) -> None:
-    with pytest.raises(UsageError, match=f"--{flag} does not go with the `view`"):
+    with pytest.raises(UsageError, match=f"--{flag} cannot be combined with the `view`"):
         check(CLOCKS, **{flag: {"reduce": True, "ray": "local"}.get(flag, tmp_path)})
 
 

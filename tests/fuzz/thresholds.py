@@ -47,9 +47,9 @@ GROUPS: list[Values] = [
     {"engines.native.carry.MIN_TRANSITIONS": 0},
     {
         "engines.native.liveness.edge_collector.FIRST_CAP": 1,
-        "engines.native.liveness.edge_collector.FIRST_ROOM": 1,
+        "engines.native.liveness.edge_collector.FIRST_TABLE_ROWS": 1,
     },
-    {"engines.native.evaluator.FIRST_ROOM": 1},
+    {"engines.native.evaluator.FIRST_CAPACITY": 1},
     {"sizing.widening.TRIAL": Limits(max_states=5, max_memory=1 << 28)},
     {"sizing.trial.SIZING_LIMITS": Limits(max_states=3)},
     {"sizing.usage.CHUNK": 4},
@@ -103,7 +103,7 @@ def lowered(values: Values) -> Iterator[None]:
 @contextmanager
 def memory_full_after(depth: int) -> Iterator[None]:
     """A search that may continue from disk does so after this level."""
-    search_all = Exploration._searched
+    search_all = Exploration._run_search
     run = MemorySearch.run
 
     def run_until_full(search: MemorySearch) -> object:
@@ -119,5 +119,5 @@ def memory_full_after(depth: int) -> Iterator[None]:
         with patch.object(MemorySearch, "run", run_until_full if disk else run):
             return search_all(exploration, limits, threads, progress, folder, disk, *rest)
 
-    with patch.object(Exploration, "_searched", search):
+    with patch.object(Exploration, "_run_search", search):
         yield

@@ -18,7 +18,7 @@ DEFAULT_SECONDS = 0.05
 DEFAULT_SHARE = 0.05  # of the audited search or proof, if that is more than DEFAULT_SECONDS
 UNITS_PER_SECOND = 1_000_000  # what the reference interpreter does on an ordinary machine
 
-# A single operator can be very slow, such as one that lists all subsets.  The clock ends such an
+# A single operator can be very slow, such as one that lists all subsets. The clock ends such an
 # audit.
 OVERRUN_FACTOR = 20
 OVERRUN_SECONDS = 3.0
@@ -56,7 +56,7 @@ class Budget:
 
 
 def parse_budget(audit: bool | float | str) -> Budget | None:
-    """The budget for the argument `audit`; None if audits are off.  Raises UsageError."""
+    """The budget for the argument `audit`; None if audits are off. Raises UsageError."""
     if isinstance(audit, str):
         return _parse_text(audit)
     if audit is True:

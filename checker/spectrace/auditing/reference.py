@@ -1,7 +1,7 @@
 """A search by the reference interpreter that tries to refute the claim that all safety properties
 hold.
 
-It has no limit of its own: run it under a `Meter`.  After `OutOfWork` its counts are valid, but it
+It has no limit of its own: run it under a `Meter`. After `OutOfWork` its counts are valid, but it
 cannot continue.
 """
 
@@ -208,7 +208,7 @@ class ReferenceSearch:
     # The checks
 
     def check_state(self, path: Path) -> bool:
-        """Checks the properties of a state.  Returns whether it is within the bound."""
+        """Checks the properties of a state. Returns whether it is within the bound."""
         self.meter.spend(1 + UNITS_PER_VARIABLE * len(path.state))
         key = state_key(path.state)
         if key in self.checked:
@@ -233,7 +233,7 @@ class ReferenceSearch:
         return True
 
     def _check_step(self, before: Path, after: Path) -> bool:
-        """Checks a step and the state after it.  Returns whether that is within the bound."""
+        """Checks a step and the state after it. Returns whether that is within the bound."""
         world = EvaluationScope(self.instance, before.state, after.state)
         for prop in self._step_properties:
             if not self._evaluate(prop.name, prop.expr, world, after):

@@ -46,7 +46,7 @@ SEED = 0
 def audit_search(
     instance: Instance, exploration: Exploration, result: Result, budget: Budget, limits: Limits
 ) -> Result:
-    """The result with a summary of its audit.  Raises AuditError."""
+    """The result with a summary of its audit. Raises AuditError."""
     words = exploration.compiled.layout.words
     units = budget.units(result.transitions * (SECONDS_PER_TRANSITION + SECONDS_PER_WORD * words))
     audit = SearchAudit(widening.with_unlimited_capacities(instance), exploration, result, units)

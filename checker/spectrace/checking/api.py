@@ -66,19 +66,32 @@ def check(
         result = spectrace.check("two_phase_commit", sizes={"RM": 4})
         assert result.verdict == "holds" and result.exhaustive
 
-    max_memory is in bytes, time_limit in seconds; at a limit the verdict is "unknown".  reduce:
-    merge states that differ only in what can no longer matter, so the counts differ from TLC's.
-    witnesses: names of `reachable` properties whose traces are wanted, in `result.witness_traces`.
-    faults: in addition to those of the instance, such as "crash(P) <= 1, loss" or a list.  every:
-    go on after the first violation; `result.others` has a result for each other property that is
-    false.  watch: expressions whose values the report shows along behaviours.  save: a folder for
-    finished levels.  resume: such a folder, to continue its search.  disk: where the search
-    continues when memory is full: a folder, or True for the cache.  ray: the address of a Ray
-    cluster whose machines share the states, or "local" for several processes on this machine.
-    audit: how long the reference interpreter tries to refute `holds`: seconds, "full", or False.
+    - spec: A path, the name of a shipped protocol, or a model from `load`.
+    - instance: The name of an instance; by default the first.
+    - sizes: Overrides of sort sizes and parameters.
+    - symmetry: Use symmetry reduction.
+    - reduce: Merge states with equal futures. The counts then differ from TLC's.
+    - deadlock: Report deadlocks.
+    - threads: The number of threads.
+    - engine: "python" is the slow reference interpreter.
+    - max_states: A limit. At any limit the verdict is "unknown".
+    - max_depth: A limit on the number of steps.
+    - max_memory: A limit in bytes.
+    - time_limit: A limit in seconds.
+    - witnesses: The `reachable` properties whose traces go into `result.witness_traces`.
+    - crosscheck: Compare a sample of the states with the solver's encoding.
+    - faults: Faults in addition to those of the instance, such as "crash(P) <= 1, loss".
+    - every: Continue after the first violation; the others are in `result.others`.
+    - watch: Expressions whose values the report shows along traces.
+    - save: A folder for the finished levels.
+    - resume: Such a folder, to continue its search.
+    - disk: Where to continue when memory is full: a folder, or True for the cache.
+    - ray: The address of a Ray cluster, or "local" for several processes on this machine.
+    - audit: How long the reference interpreter tries to refute `holds`: seconds, "full" or False.
+    - progress: Called now and then during the search.
 
-    Raises what `bind` does, Unable if the engine cannot represent the instance, and AuditError if
-    the audit refutes `holds`.
+    Raises what `bind` does, UnsupportedError if the engine cannot represent the instance, and
+    AuditError if the audit refutes `holds`.
     """
     from spectrace.core.instantiate.sizes import removed_sizes
     from spectrace.engines.results import Limits, Result, Verdict
@@ -139,8 +152,7 @@ def check(
         result.reporter = replace(reporter, cross=compare(bound))
     former = [name for name in sizes or () if name in removed_sizes(bound.model)]
     result.warnings += [
-        f"{bound.model.name} has no `{name}` any more: the checker makes the room that is needed"
-        for name in former
+        f"{bound.model.name} has no `{name}` any more: capacities grow as needed" for name in former
     ]
     result.total = time.perf_counter() - started
     return result
@@ -184,7 +196,7 @@ def graph(
         page = spectrace.graph("die_hard").html()
 
     every: each state is a node; by default, those of a large graph that look alike to the
-    properties are merged.  Raises what `bind` does, and Mistake if there are too many states to
+    properties are merged. Raises what `bind` does, and UsageError if there are too many states to
     draw.
     """
     from spectrace.engines.results import Limits

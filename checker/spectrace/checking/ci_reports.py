@@ -1,7 +1,7 @@
 """Reports of tested specs for other programs: JUnit XML, SARIF, and annotations of GitHub.
 
 Texts and names come from specs and from the file system, so each format gets them escaped, and
-characters that none can carry are spelt out (`\\x1b`).  Files are named relative to the checkout of
+characters that none can carry are spelt out (`\\x1b`). Files are named relative to the checkout of
 a CI job, else to the current folder.
 """
 
@@ -27,7 +27,7 @@ UNPRINTABLE = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]
 MAX_ANNOTATION = 30_000  # characters of an annotation; GitHub drops what is longer than 64 kB
 OUTCOMES = {  # status of a case → the id, level and description of its rule
     "FAIL": ("unexpected", "error", "An instance is not as the spec expects"),
-    "unknown": ("no-verdict", "warning", "A limit came before a verdict"),
+    "unknown": ("no-verdict", "warning", "A limit was reached before a verdict"),
 }
 
 
@@ -180,7 +180,7 @@ def _result(f: CiFinding) -> dict[str, Any]:
 
 
 def _message(text: str) -> dict[str, str]:
-    """A SARIF message.  Single braces would be placeholders (section 3.11.5)."""
+    """A SARIF message. Single braces would be placeholders (section 3.11.5)."""
     return {"text": printable(text).replace("{", "{{").replace("}", "}}")}
 
 
@@ -217,10 +217,8 @@ def _annotation(f: CiFinding) -> str:
     place |= {"line": str(f.span.line)} if f.span else {}
     given = {**place, "title": f"spectrace: {f.title}"}
     text = f.text if len(f.text) <= MAX_ANNOTATION else f.text[:MAX_ANNOTATION] + "…"
-    return (
-        f"::{f.level} "
-        f"{','.join(f'{name}={_escaped_property(value)}' for name, value in given.items())}::{_escaped_message(text)}"
-    )
+    properties = ",".join(f"{name}={_escaped_property(value)}" for name, value in given.items())
+    return f"::{f.level} {properties}::{_escaped_message(text)}"
 
 
 def _escaped_message(text: str) -> str:

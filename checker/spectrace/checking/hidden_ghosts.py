@@ -2,9 +2,9 @@
 
 A step that changes only such a ghost satisfies the fairness of its action, so the full protocol may
 have
-fair behaviours that the instance lacks.  First every step of these actions is counted as taken,
+fair behaviours that the instance lacks. First every step of these actions is counted as taken,
 which
-at most doubles the states.  Only if that gives a counterexample are the ghosts themselves explored.
+at most doubles the states. Only if that gives a counterexample are the ghosts themselves explored.
 """
 
 from __future__ import annotations

@@ -13,7 +13,7 @@ from spectrace.base.limits import Limits, Progress
 
 @dataclass(frozen=True)
 class SearchOptions:
-    """How an instance is explored.  `spectrace.check` documents each option for users."""
+    """How an instance is explored. `spectrace.check` documents each option for users."""
 
     limits: Limits = field(default_factory=Limits)
     symmetry: bool = True

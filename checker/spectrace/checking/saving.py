@@ -24,10 +24,10 @@ if TYPE_CHECKING:
 def prepare_folders(
     instance: Instance, options: SearchOptions
 ) -> tuple[SearchFolder | None, Callable[[], SearchFolder] | None]:
-    """The checkpoint folder, and a function that returns the folder for spilling to disk.  Each is
+    """The checkpoint folder, and a function that returns the folder for spilling to disk. Each is
     None if it is not wanted.
 
-    Raises UsageError, Unusable.
+    Raises UsageError, CheckpointError.
     """
     from spectrace.engines.native.searching.checkpoint import SearchFolder
     from spectrace.engines.native.searching.temporary import make_temporary_folder
@@ -44,12 +44,12 @@ def prepare_folders(
     if given is not None and not isinstance(disk, bool) and Path(given) != Path(disk):
         raise UsageError(
             "--disk names another folder",
-            "a search that is saved goes on from disk in the folder where it is saved",
+            "a saved search continues on disk in its own folder",
         )
     if given is not None and (options.reduce or not native):
         raise UsageError("only the search of the native engine, without --reduce, can be saved")
     if not native and not isinstance(disk, bool):
-        raise UsageError("only the search of the native engine goes on from disk")
+        raise UsageError("only the native engine can continue on disk")
     if not native or (given is None and disk is False):
         return None, None
     plain = JsonEncoder(instance)

@@ -31,7 +31,7 @@ ADVICE_AFTER_SECONDS = 10.0  # after a longer search, check whether `reduce` wou
 def run_search(
     instance: Instance, options: SearchOptions, end: float | None
 ) -> tuple[Instance, Result]:
-    """The instance with the capacities that were needed, and the result.  `end` is the deadline."""
+    """The instance with the capacities that were needed, and the result. `end` is the deadline."""
     _reject_conflicts(instance, options)
     warnings = []
     if instance.view:
@@ -76,7 +76,7 @@ def _reject_conflicts(instance: Instance, options: SearchOptions) -> None:
     """Raises UsageError for options that cannot be combined."""
     names_disk = not isinstance(options.disk, bool)
     if options.ray is not None and (options.engine != "native" or options.reduce or names_disk):
-        raise UsageError("--ray does not go with --reduce, --disk or --engine python")
+        raise UsageError("--ray cannot be combined with --reduce, --disk or --engine python")
     if not instance.view:
         return
     flags = {
@@ -90,7 +90,7 @@ def _reject_conflicts(instance: Instance, options: SearchOptions) -> None:
         if given:
             hint = "a search with a view runs in memory, in one thread, and merges nothing else"
             raise UsageError(
-                f"--{flag} does not go with the `view` of the instance {instance.name}", hint
+                f"--{flag} cannot be combined with the `view` of the instance {instance.name}", hint
             )
 
 
@@ -120,7 +120,7 @@ class PythonSearch:
 
 
 class NativeSearch:
-    """A search by machine code.  It makes another attempt whenever a capacity overflows."""
+    """A search by machine code. It makes another attempt whenever a capacity overflows."""
 
     def __init__(
         self,

@@ -1,7 +1,7 @@
 """Checks every instance of specs against what it expects, for `spectrace test` and for pytest.
 
-An instance without `expect` should hold.  `states` and `transitions` are counted without symmetry,
-`orbits` with it, so an instance may be explored twice.  An instance that reaches the time or memory
+An instance without `expect` should hold. `states` and `transitions` are counted without symmetry,
+`orbits` with it, so an instance may be explored twice. An instance that reaches the time or memory
 limit is neither ok nor wrong: it is unknown.
 """
 
@@ -43,11 +43,11 @@ NOT_IN_JSON = ("interrupted", "refuted", "diagnostics", "steps")  # fields of a 
 
 @dataclass
 class Case:
-    """The result of one instance.  status: "ok" | "FAIL" | "unknown" | "skipped".
+    """The result of one instance. status: "ok" | "FAIL" | "unknown" | "skipped".
 
-    expected, found: the verdicts, as text.  cut: how many transitions the bound left out.  file,
-    line: the location to report.  counterexample: its text and explanation, if the result is
-    unexpected.  steps: the label of each step of the counterexample, with the line of the action.
+    expected, found: the verdicts, as text. cut: how many transitions the bound left out. file,
+    line: the location to report. counterexample: its text and explanation, if the result is
+    unexpected. steps: the label of each step of the counterexample, with the line of the action.
     diagnostics: the errors of a spec that does not load; `instance` is then empty.
     """
 
@@ -96,17 +96,15 @@ def run_cases(
     limits: Limits | None = None,
     ray: str | None = None,
 ) -> Iterator[Case]:
-    """Checks every instance of the specs, in their order.  A spec with errors is one case that
-    fails.  ray: the address of a cluster where instances are checked at the same time.
+    """Checks every instance of the specs, in their order. A spec with errors is one case that
+    fails. ray: the address of a cluster where instances are checked at the same time.
     """
     limits = limits or Limits()
     if ray is not None:
         yield from _remote_cases(list(_instances(specs, limits)), slow, threads, limits, ray)
         return
-    for found in _instances(specs, limits):
-        yield (
-            found if isinstance(found, Case) else run_case(*found, slow, threads, progress, limits)
-        )
+    for item in _instances(specs, limits):
+        yield (item if isinstance(item, Case) else run_case(*item, slow, threads, progress, limits))
 
 
 def _instances(specs: Iterable[str], limits: Limits) -> Iterator[Case | tuple[Model, InstanceDecl]]:
@@ -161,19 +159,19 @@ def _remote_cases(
 def _remote_case(model: bytes, instance: str, slow: bool, threads: int, limits: Limits) -> Case:
     from spectrace.checking.distributed.serialization import deserialize
 
-    found: Model = deserialize(model)
-    return run_case(found, found.instances[instance], slow, threads, None, limits)
+    loaded: Model = deserialize(model)
+    return run_case(loaded, loaded.instances[instance], slow, threads, None, limits)
 
 
 def _failed_case(asked: Any, why: CallFailure) -> Case:
     """The case for a remote check that timed out or failed."""
     model, decl = asked
-    status, said = ("unknown", "unknown") if why.late else ("FAIL", "")
+    status, verdict = ("unknown", "unknown") if why.late else ("FAIL", "")
     return Case(
         model.name,
         decl.name,
         status,
-        found=said,
+        found=verdict,
         problems=[why.why],
         seconds=why.seconds,
         file=model.source.name,
@@ -230,10 +228,10 @@ def run_case(
     progress: ProgressCallback | None = None,
     limits: Limits | None = None,
 ) -> Case:
-    """Checks one instance.  slow: also if it is marked slow."""
+    """Checks one instance. slow: also if it is marked slow."""
     expect = decl.expect or Expect("holds")
     span = (decl.expect.span if decl.expect else None) or decl.span
-    found = Case(
+    case = Case(
         model.name,
         decl.name,
         expected=_expectation_text(expect),
@@ -241,43 +239,43 @@ def run_case(
         line=span.line if span else None,
     )
     if decl.slow and not slow:
-        found.status = "skipped"
-        return found
+        case.status = "skipped"
+        return case
     limits = limits or Limits()
     started = time.perf_counter()
     end = _end(limits)
     try:
         with enforce_limits(end, memory_limit(limits.max_memory)):
             instance = bind(model, decl.name)
-        found.faults, found.bound, found.view = (
+        case.faults, case.bound, case.view = (
             report.format_faults(instance),
             report.format_bound(instance),
             report.format_view(instance),
         )
         for symmetry in symmetry_settings(expect, instance):
             rest = limits if end is None else replace(limits, time_limit=seconds_left(end))
-            result = _explored(instance, expect, rest, symmetry, threads, progress)
-            _record_result(found, expect, instance, result)
-            if found.interrupted or found.status == "unknown":
+            result = _explore_for_test(instance, expect, rest, symmetry, threads, progress)
+            _record_result(case, expect, instance, result)
+            if case.interrupted or case.status == "unknown":
                 break
     except (TimeLimitExceeded, MemoryLimitExceeded) as why:
-        if found.status != "FAIL":
-            found.status = "unknown"
-            found.found = "unknown"
-            found.problems = [failure_from(why).message]
+        if case.status != "FAIL":
+            case.status = "unknown"
+            case.found = "unknown"
+            case.problems = [failure_from(why).message]
     except AuditError as error:
-        summary, *found.counterexample = error.text.splitlines()
-        found.status = "FAIL"
-        found.problems = [summary]
-        found.refuted = True
+        summary, *case.counterexample = error.text.splitlines()
+        case.status = "FAIL"
+        case.problems = [summary]
+        case.refuted = True
     except Exception as why:  # the other instances are still tested
-        found.status = "FAIL"
-        found.problems = [failure_from(why).message]
-    found.seconds = time.perf_counter() - started
-    return found
+        case.status = "FAIL"
+        case.problems = [failure_from(why).message]
+    case.seconds = time.perf_counter() - started
+    return case
 
 
-def _explored(
+def _explore_for_test(
     instance: Instance,
     expect: Expect,
     limits: Limits,
@@ -285,7 +283,7 @@ def _explored(
     threads: int,
     progress: ProgressCallback | None,
 ) -> Result:
-    """Explores an instance.  A large search is restarted with `reduce`, unless there is a view or
+    """Explores an instance. A large search is restarted with `reduce`, unless there is a view or
     counts of the graph are expected.
     """
     end = _end(limits)

@@ -55,7 +55,7 @@ Node = tuple[str, ...]  # (variable,) or (message, field)
 class UnusedDeclaration:
     """An unused declaration.
 
-    `kind`: "action", "variable", "field", "member" or "discard".  `why`: what is wrong with it.
+    `kind`: "action", "variable", "field", "member" or "discard". `why`: what is wrong with it.
     """
 
     kind: str
@@ -67,7 +67,7 @@ class UnusedDeclaration:
 
 @dataclass
 class Unused(CommandResult):
-    """What no instance needs.  `partly`: instances that were not fully explored, because they are
+    """What no instance needs. `partly`: instances that were not fully explored, because they are
     marked slow or reached the state or time limit.
     """
 
@@ -89,12 +89,12 @@ class Unused(CommandResult):
         )
 
     def data(self) -> dict[str, Any]:
-        found = [
+        declarations = [
             {"kind": f.kind, "name": f.name, "why": f.why, "file": f.file, "line": f.line}
             for f in self.found
         ]
         about = {"spec": self.model.name, "file": self.model.source.name}
-        return {**about, "verdict": self.verdict, "unused": found, "incomplete": self.partly}
+        return {**about, "verdict": self.verdict, "unused": declarations, "incomplete": self.partly}
 
 
 @arguments.validate_arguments
@@ -156,7 +156,7 @@ class _Unseen:
 
     def mark_needed(self, instance: Instance) -> None:
         """Marks the variables and fields that this instance depends on as used."""
-        self.unread -= _needed(instance)
+        self.unread -= _find_needed(instance)
 
     def needs_search(self, instance: Instance) -> bool:
         """Could exploring this instance show a use of a remaining enum member or action?"""
@@ -209,10 +209,10 @@ class _Unseen:
     def _member_line(self, enum: str, member: str) -> int | None:
         """Where the member is declared."""
         text = self.model.source.text
-        found = re.search(
+        match = re.search(
             rf"\benum\s+{re.escape(enum)}\b[^=]*=(?s:.*?)\b{re.escape(member)}\b", text
         )
-        return text.count("\n", 0, found.end()) + 1 if found else None
+        return text.count("\n", 0, match.end()) + 1 if match else None
 
 
 def _in_its_file(model: Model, f: UnusedDeclaration) -> UnusedDeclaration:
@@ -227,7 +227,7 @@ def _line(x: ir.Node) -> int | None:
 # dependencies
 
 
-def _needed(instance: Instance) -> set[Node]:
+def _find_needed(instance: Instance) -> set[Node]:
     """The cone of influence of the properties and guards: the variables and message fields that
     they depend on.
     """
@@ -245,9 +245,9 @@ def _needed(instance: Instance) -> set[Node]:
                 for local, (f, _) in zip(a.receive.fields, declared, strict=True)
             }
         for s in statements(a.body):
-            found = {n for e in expressions(s) for n in _reads(instance, e, fields)}
+            needed = {n for e in expressions(s) for n in _reads(instance, e, fields)}
             if isinstance(s, ir.Assign):
-                needs.setdefault((s.var,), set()).update(found - {(s.var,)})
+                needs.setdefault((s.var,), set()).update(needed - {(s.var,)})
             elif isinstance(s, ir.Send):
                 for (name, _), e in zip(
                     instance.messages[s.message].payload.fields, s.args, strict=True
@@ -260,7 +260,7 @@ def _needed(instance: Instance) -> set[Node]:
                     for n in _reads(instance, e, fields)
                 }
             else:
-                roots |= found
+                roots |= needed
     roots |= {(v.name,) for v in instance.vars.values() if v.hidden}
     todo = list(roots)
     while todo:
@@ -276,16 +276,16 @@ def _reads(instance: Instance, e: ir.Expr, fields: dict[str, Node]) -> set[Node]
 
     `fields`: a handler's local name → message field.
     """
-    found: set[Node] = {(v,) for v in reads(e)} | {fields[n] for n in free_names(e) if n in fields}
+    nodes: set[Node] = {(v,) for v in reads(e)} | {fields[n] for n in free_names(e) if n in fields}
     for x in subexpressions(e):
         if isinstance(x, ir.Sent):
             declared = instance.messages[x.message].payload.fields
-            found |= {
+            nodes |= {
                 (x.message, f)
                 for (f, _), wanted in zip(declared, x.args, strict=True)
                 if wanted is not None
             }
-    return found
+    return nodes
 
 
 # values
@@ -330,14 +330,14 @@ def _discards(instance: Instance) -> Iterator[tuple[UnusedDeclaration, bool]]:
     """A finding for each `discard` line (`why` is empty if the line is needed even with
     `--reduce`), and whether the line ever discards anything.
     """
-    found = analyse(instance)
-    sent = {m.name for c in found.classes for m in c.graph.sent}
+    analysis = analyse(instance)
+    sent = {m.name for c in analysis.classes for m in c.graph.sent}
     for a in instance.actions:
         if not a.receive or a.receive.discard is None or a.receive.message not in sent:
             continue
         kind = a.receive.message
         line = _line(a.receive.discard)
-        mine = [c for c in found.classes if c.graph.process.name == a.process]
+        mine = [c for c in analysis.classes if c.graph.process.name == a.process]
         pairs = [
             (x, c.useful[n])
             for c in mine
@@ -348,7 +348,7 @@ def _discards(instance: Instance) -> Iterator[tuple[UnusedDeclaration, bool]]:
         if mine and not useful:
             yield UnusedDeclaration("discard", a.name, "discards nothing", line), False
         else:
-            needed = useful != {False} or kind not in found.kinds
+            needed = useful != {False} or kind not in analysis.kinds
             yield (
                 UnusedDeclaration(
                     "discard",
@@ -366,18 +366,18 @@ def _unneeded_discards(model: Model, end: float) -> list[UnusedDeclaration]:
     """
     if all(a.receive is None or a.receive.discard is None for a in model.actions):
         return []
-    said: list[UnusedDeclaration] = []
+    findings: list[UnusedDeclaration] = []
     idle: dict[str, UnusedDeclaration] = {}
     for n, decl in enumerate(d for d in model.instances.values() if not d.slow):
         if n and (not idle or time.perf_counter() > end):
             break
         found = list(_discards(bind(model, decl.name)))
         if n == 0:
-            said = [f for f, discards in found if discards and f.why]
+            findings = [f for f, discards in found if discards and f.why]
             idle = {f.name: f for f, discards in found if not discards}
         for f, discards in found:
             if discards:
                 idle.pop(f.name, None)
     else:
-        return [*said, *idle.values()]
-    return said
+        return [*findings, *idle.values()]
+    return findings

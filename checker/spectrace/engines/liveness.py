@@ -1,4 +1,6 @@
-"""Turns counterexamples to liveness properties into traces, replayed by the definition."""
+"""Turns counterexamples to liveness properties into traces, replayed by the reference
+interpreter.
+"""
 
 from __future__ import annotations
 
@@ -40,9 +42,9 @@ def report_liveness_violation(result: Result, t: Temporal, trace: Trace) -> Resu
 
 
 def replay_lasso(instance: Instance, lasso: Lasso, state: Callable[[int], State]) -> Trace:
-    """A lasso as a trace, replayed by the definition.
+    """A lasso as a trace, replayed by the reference interpreter.
 
-    state: gives the state for a number in the lasso.  Raises Disagreement.
+    state: gives the state for a number in the lasso. Raises Disagreement.
     """
     start = state(lasso.stem[0])
     states = [state(n) for n in lasso.stem[1:]]
@@ -58,11 +60,11 @@ def replay_path(
     instance: Instance, state: State, way: Iterable[tuple[State, frozenset[FairnessCondition]]]
 ) -> list[Step]:
     """The steps from `state` along `way`, which has for each step the next state and the fairness
-    conditions that the step must fulfil.  Raises Disagreement.
+    conditions that the step must fulfil. Raises Disagreement.
     """
     steps: list[Step] = []
     for after, conditions in way:
-        found = next(
+        step = next(
             (
                 as_step(a, o)
                 for a, o in outcomes(instance, state)
@@ -70,11 +72,11 @@ def replay_path(
             ),
             None,
         )
-        if found is None:
+        if step is None:
             raise Disagreement(
                 f"no such step leads from {format_state(state)} to {format_state(after)}"
             )
-        steps.append(found)
+        steps.append(step)
         state = after
     return steps
 

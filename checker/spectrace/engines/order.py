@@ -11,7 +11,7 @@ Check = Callable[[Result], Result]
 
 
 def nothing_failed(result: Result) -> bool:
-    """Did everything hold within the bound?  Then the remaining properties are checked, too."""
+    """Did everything hold within the bound? Then the remaining properties are checked, too."""
     if result.verdict is Verdict.UNKNOWN:
         return result.stopped_by == "bound"
     return result.verdict is Verdict.HOLDS
@@ -21,7 +21,7 @@ def check_state_graph(
     instance: Instance, result: Result, refinement: Check, liveness: Check, fairness: Check
 ) -> Result:
     """The result of a search after an engine's checks of the refinements, the temporal properties
-    and the fairness of abstract specs.  Only those are called that the instance needs."""
+    and the fairness of abstract specs. Only those are called that the instance needs."""
     if instance.refinements:
         result = refinement(result)
     if result.verdict is not Verdict.HOLDS:

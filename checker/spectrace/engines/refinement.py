@@ -1,4 +1,4 @@
-"""Turns counterexamples to refinements into traces, replayed by the definition."""
+"""Turns counterexamples to refinements into traces, replayed by the reference interpreter."""
 
 from __future__ import annotations
 
@@ -71,7 +71,7 @@ def report_refinement_violation(result: Result, r: BoundRefinement, trace: Trace
 
 
 def append_wrong_step(instance: Instance, r: BoundRefinement, way: Trace) -> Trace:
-    """Extends the trace by a step that the abstract spec does not allow.  Raises Disagreement."""
+    """Extends the trace by a step that the abstract spec does not allow. Raises Disagreement."""
     before = way.states[-1]
     image = map_state(instance, r, before)
     for action, outcome in outcomes(instance, before):

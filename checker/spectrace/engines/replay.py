@@ -1,7 +1,7 @@
-"""Replays the results of an engine by the definition (core/semantics/interpreter.py): traces,
-violations and faults.
+"""Replays the results of an engine by the reference interpreter (core/semantics/interpreter.py):
+traces, violations and faults.
 
-Raises `Disagreement` if the definition does not confirm them.
+Raises `Disagreement` if the reference interpreter does not confirm them.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from spectrace.engines.results import LocatedError, State, Step, Trace
 
 
 class Disagreement(AssertionError):
-    """An engine and the definition disagree: a bug in one of them."""
+    """An engine and the reference interpreter disagree: a bug in one of them."""
 
 
 def outcomes(instance: Instance, state: State) -> Iterator[tuple[Transition, ActionOutcome]]:
@@ -49,7 +49,7 @@ def as_step(action: Transition, outcome: ActionOutcome) -> Step:
 
 
 def replay_step(instance: Instance, before: State, after: State, action: int | None = None) -> Step:
-    """The step between two states (of this action, if given).  Raises Disagreement."""
+    """The step between two states (of this action, if given). Raises Disagreement."""
     tried = instance.actions if action is None else [instance.actions[action]]
     for a in tried:
         for outcome in successors(instance, a, before):
@@ -64,7 +64,7 @@ def replay_step(instance: Instance, before: State, after: State, action: int | N
 def replay_trace(
     instance: Instance, states: Sequence[State], actions: Sequence[int | None] = ()
 ) -> Trace:
-    """The behaviour through these states.  Raises Disagreement."""
+    """The behaviour through these states. Raises Disagreement."""
     if not any(s == states[0] for s in initial_states(instance)):
         raise Disagreement(f"the instance does not start in {format_state(states[0])}")
     return replay_steps(instance, states, actions)
@@ -78,10 +78,10 @@ def replay_steps(
     Raises Disagreement.
     """
     asked = actions or [None] * (len(states) - 1)
-    found = [
+    steps = [
         replay_step(instance, a, b, c) for a, b, c in zip(states, states[1:], asked, strict=False)
     ]
-    return Trace(states[0], tuple(found))
+    return Trace(states[0], tuple(steps))
 
 
 def format_state(state: State) -> str:
@@ -106,7 +106,7 @@ def find_errors(
 ) -> list[LocatedError]:
     """The spec faults in a state: of a property, or of the actions."""
     if prop is None:
-        found = [(o.fault.text, o.fault) for _, o in outcomes(instance, state) if o.fault]
+        errors = [(o.fault.text, o.fault) for _, o in outcomes(instance, state) if o.fault]
     else:
         after = (
             [o.state for _, o in outcomes(instance, state) if o.state is not None]
@@ -114,8 +114,8 @@ def find_errors(
             else [None]
         )
         asked = (evaluate_property(instance, prop, state, s) for s in after)
-        found = [(f"{prop.name}: {x.text}", x) for x in asked if isinstance(x, EvaluationError)]
-    return [LocatedError(text, instance.model.place(x.node), x.kind) for text, x in found]
+        errors = [(f"{prop.name}: {x.text}", x) for x in asked if isinstance(x, EvaluationError)]
+    return [LocatedError(text, instance.model.place(x.node), x.kind) for text, x in errors]
 
 
 def is_deadlock(instance: Instance, state: State) -> bool:

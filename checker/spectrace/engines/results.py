@@ -30,22 +30,24 @@ class Verdict(enum.StrEnum):
 
 @dataclass(frozen=True)
 class Step:
-    """One step of a trace.
-
-    choices: the parameters and `choose` names of the action, with their values.  state: the state
-    after the step.
-    process: its kind, such as `RM`.  actor: in a trace of the library, the process as it is
-    printed, such as `RM2`.
-    """
+    """One step of a trace."""
 
     action: str
+    """The name of the action."""
     kind: str
+    """"action", "handler", or the kind of a fault, such as "crash"."""
     process: str | None
+    """The kind of process that takes the step, such as `RM`."""
     choices: tuple[tuple[str, Value], ...]
+    """The parameters and `choose` names of the action, with their values."""
     received: Rec | None
+    """The message that a handler receives."""
     sent: tuple[Rec, ...]
+    """The messages that the step sends."""
     state: State
+    """The state after the step."""
     actor: str | None = field(default=None, compare=False)
+    """In a trace of the library, the process as it is printed, such as `RM2`."""
     binders: tuple[tuple[str, Value], ...] = field(init=False, repr=False, compare=False)
     """The choices by their names in the instance, which are unique."""
 
@@ -61,25 +63,25 @@ class Step:
 
 @dataclass(frozen=True)
 class Trace:
-    """A behaviour from an initial state.
-
-    `fault`: the spec fault in the step after the last one.  `loop`: the behaviour is endless, and
-    repeats from the
-    state after this many steps; if that is the last state, nothing more happens.  `fair`: why each
-    fairness condition is met: (condition, "taken", n) if step n takes its action, (condition,
-    "impossible", n) if that is disabled after n steps.
-    """
+    """A sequence of steps from an initial state."""
 
     initial: State
     steps: tuple[Step, ...] = ()
     fault: str | None = None
+    """The evaluation error in the step after the last one."""
     loop: int | None = None
+    """For a lasso, the number of steps before the cycle. If that is all of them, the last state
+    stutters forever.
+    """
     fair: tuple[tuple[FairnessCondition, str, int], ...] = ()
+    """Why each fairness condition is met: (condition, "taken", n) if step n takes its action,
+    (condition, "impossible", n) if that is disabled after n steps.
+    """
     drawer: Callable[[Trace, str], str] | None = field(default=None, repr=False, compare=False)
     """Draws the behaviour in one of the formats of `draw`."""
 
     def draw(self, form: str = "html") -> str:
-        """A picture of the behaviour as text: "html" (a page), "svg", "mermaid" or "plantuml"."""
+        """A diagram of the behaviour as text: "html" (a page), "svg", "mermaid" or "plantuml"."""
         if self.drawer is None:
             raise InvalidArgumentError("only traces that the library returns can be drawn")
         return self.drawer(self, form)
@@ -160,62 +162,75 @@ class AuditSummary:
 
 @dataclass
 class Result(LazilyReported):
-    """The outcome of exploring an instance.
-
-    transitions: all successors, duplicates included.  depth: the number of steps to the states that
-    are farthest away.
-    cut: the number of transitions that the bound of the instance left out.  excluded: likewise for
-    initial states.
-    exhaustive: every reachable state was explored, which a bound, a view or a limit may prevent.
-    viewed: the instance has a view, and of the states that are equal in it only one was explored.
-    stopped_by: "event" (a violation, deadlock or fault), "interrupt", a limit ("states", "depth",
-    "memory", "time"), or None; "view" if a `reachable` property has no witness among the states
-    explored under a view.
-    trace: the counterexample.  witnesses: for each `reachable` property, the number of steps to its
-    first witness.
-    reduced: states that differ only in what can no longer matter were merged; obstacles: what
-    prevented further merging.  advice: a hint on how to shorten the search.  switched_off: for each
-    action that the instance's parameters disable, the names of those parameters.  others: the
-    further violations, with `check(every=True)`.  levels: the number of states at each finished
-    depth.
-    """
+    """The outcome of exploring an instance."""
 
     verdict: Verdict
+    """Whether the properties hold."""
     property: str | None = None
+    """The name of the violated property."""
     message: str = ""
+    """The text of an evaluation error, or a remark on the verdict."""
     place: str | None = None
+    """The location of an evaluation error, as `file:line`."""
     distinct_states: int = 0
+    """The number of stored states; with symmetry, of orbits."""
     transitions: int = 0
+    """The number of successors, duplicates included."""
     depth: int = 0
+    """The number of steps to the farthest states."""
     exhaustive: bool = True
+    """Was every reachable state explored? A bound, a view or a limit may prevent it."""
     cut: int = 0
+    """The number of transitions that the bound left out."""
     excluded: int = 0
+    """The number of initial states that the bound left out."""
     symmetry: bool = False
+    """Was symmetry reduction used?"""
     stopped_by: str | None = None
+    """Why the search ended early: "event" (a violation, deadlock or evaluation error), "interrupt",
+    a limit ("states", "depth", "memory", "time", "disk", "size"), or "bound" or "view" if these
+    leave a property undecided.
+    """
     trace: Trace | None = None
-    # reachable property -> steps to its first witness
+    """The counterexample."""
     witnesses: dict[str, int] = field(default_factory=dict)
+    """For each `reachable` property, the number of steps to its first witness."""
     witness_traces: dict[str, Trace] = field(default_factory=dict)
-    fired: dict[str, int] = field(default_factory=dict)  # action -> transitions
+    """The traces to the witnesses that were requested."""
+    fired: dict[str, int] = field(default_factory=dict)
+    """The number of transitions of each action."""
     warnings: list[str] = field(default_factory=list)
+    """Hints that the spec may not say what was meant, such as an action that never happens."""
     seconds: dict[str, float] = field(default_factory=dict)
+    """The duration of each phase."""
     cpu_seconds: float = 0.0
+    """The processor time of the search."""
     peak_memory_bytes: int = 0
+    """The most memory that the search used."""
     bytes_per_state: int = 0
+    """The average size of a stored state."""
     engine: str = "native"
+    """"native", "python" or "smt"."""
     reduced: bool = False
+    """Were states with equal futures merged (`--reduce`)?"""
     obstacles: list[str] = field(default_factory=list)
+    """What prevented further merging."""
     advice: str = ""
+    """A hint on how to shorten the search."""
     switched_off: dict[str, tuple[str, ...]] = field(default_factory=dict)
+    """For each action that parameters disable, the names of those parameters."""
     others: tuple[Result, ...] = ()
+    """The further violations, with `check(every=True)`."""
     levels: list[int] = field(default_factory=list, repr=False)
-    # the largest value of each size that the spec leaves out
+    """The number of states at each finished depth."""
     needed: dict[str, int] = field(default_factory=dict, repr=False)
-    # the sizes that grew in the last levels
+    """The largest value of each size that the spec leaves out."""
     growing: dict[str, int] = field(default_factory=dict, repr=False)
+    """The sizes that were still growing in the last levels."""
     reporter: Callable[[Any], CommandResult] | None = field(default=None, repr=False, compare=False)
     """Makes the report that the command prints."""
     viewed: bool = False
+    """Were states identified by the view of the instance?"""
     audit: AuditSummary | None = None
     """What the audit of `holds` covered; None without one."""
     error_kind: ErrorKind | None = field(default=None, repr=False)

@@ -36,7 +36,7 @@ def load(spec: str | Path) -> Model:
 
 
 def model_of(spec: str | Path | Model) -> Model:
-    """The model of a spec that may be loaded already.  Raises what `load` does."""
+    """The model of a spec that may be loaded already. Raises what `load` does."""
     from spectrace.core.typed.model import Model
 
     return spec if isinstance(spec, Model) else load(spec)
@@ -58,16 +58,18 @@ def bind(
     from spectrace.sizing import widening
 
     if not isinstance(spec, str | Path):
-        return _bound(spec, instance, sizes)
+        return _bind_model(spec, instance, sizes)
     source = read(str(spec))
 
     def bound(capacities: Mapping[str, int]) -> Instance:
-        return _bound(replace(model_cache.model_of(source), capacities=capacities), instance, sizes)
+        return _bind_model(
+            replace(model_cache.model_of(source), capacities=capacities), instance, sizes
+        )
 
     return widening.bind_with_cached_capacities(source, instance, sizes or {}, bound)
 
 
-def _bound(
+def _bind_model(
     model: Model, instance: str | None, sizes: Mapping[str, int | bool | str] | None
 ) -> Instance:
     from spectrace.core.instantiate.bind import bind as bind_model
@@ -76,8 +78,8 @@ def _bound(
 
     given = validate_sizes(model, sizes or {})
     with locating_errors(model, bool(given)):
-        found = bind_model(model, validate_instance_name(model, instance), given, MAX_SORT_SIZE)
-    return replace(found, expect=None) if given else found
+        bound = bind_model(model, validate_instance_name(model, instance), given, MAX_SORT_SIZE)
+    return replace(bound, expect=None) if given else bound
 
 
 def bind_within(
@@ -88,8 +90,8 @@ def bind_within(
     faults: str | Sequence[str] = "",
 ) -> tuple[Instance, Limits]:
     """Binds an instance, with `faults` added to its own; a bound instance is returned as it is.
-    Also returns the remaining limits.  Raises what `bind` does, and Late or Full if a limit is
-    reached.
+    Also returns the remaining limits. Raises what `bind` does, and TimeLimitExceeded or Full if a
+    limit is reached.
     """
     from spectrace.core.typed.instance import Instance
     from spectrace.loading.instances import with_faults
@@ -105,7 +107,7 @@ def bind_within(
         return spec, limits
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
     with enforce_limits(end, memory_limit(limits.max_memory)):
-        found = bind(
+        bound = bind(
             with_faults(model_of(spec), instance, faults) if faults else spec, instance, sizes
         )
-    return found, limits if end is None else replace(limits, time_limit=seconds_left(end))
+    return bound, limits if end is None else replace(limits, time_limit=seconds_left(end))

@@ -29,7 +29,7 @@ FAULTS = {
 
 @contextmanager
 def locating_errors(model: Model, given: bool) -> Iterator[None]:
-    """Adds the spec's source to errors of `bind`.  `given`: the caller has overridden sizes."""
+    """Adds the spec's source to errors of `bind`. `given`: the caller has overridden sizes."""
     try:
         yield
     except (BindError, Infinite, TypeMismatch) as why:
@@ -39,13 +39,13 @@ def locating_errors(model: Model, given: bool) -> Iterator[None]:
 
 
 def with_faults(model: Model, instance: str | None, faults: str | Sequence[str]) -> Model:
-    """The model with more faults in one instance: `crash(Acceptor) <= 2, loss`.  The budget, by
-    default 1, replaces that of a fault already declared.  The instance's `expect` is dropped.
+    """The model with more faults in one instance: `crash(Acceptor) <= 2, loss`. The budget, by
+    default 1, replaces that of a fault already declared. The instance's `expect` is dropped.
     Raises UsageError.
     """
     name = validate_instance_name(model, instance) or next(iter(model.instances), "default")
     decl = model.instances.get(name) or InstanceDecl(name)
-    found = {(f.kind, f.target): f for f in decl.faults}
+    declared = {(f.kind, f.target): f for f in decl.faults}
     listed = faults if isinstance(faults, str) else ",".join(faults)
     for text in filter(None, map(str.strip, listed.split(","))):
         parts = re.fullmatch(r"(\w+)\s*(?:\(\s*(\w+)\s*\))?\s*(?:<=\s*(\d{1,18}))?", text)
@@ -59,6 +59,6 @@ def with_faults(model: Model, instance: str | None, faults: str | Sequence[str])
         if target not in known and (target or FAULTS[kind] == "process"):
             hint = suggest_name(target or "", known) or f"{model.name} has {', '.join(known)}"
             raise UsageError(f"--faults {text}: it names no {FAULTS[kind]}", hint)
-        found[kind, target] = FaultDecl(kind, target, Const(INT, int(budget or 1)))
-    decl = replace(decl, faults=tuple(found.values()), expect=None)
+        declared[kind, target] = FaultDecl(kind, target, Const(INT, int(budget or 1)))
+    decl = replace(decl, faults=tuple(declared.values()), expect=None)
     return replace(model, instances={**model.instances, name: decl})

@@ -1,3 +1,3 @@
 """Finds values for the sizes that a spec leaves out (core/typed/capacities.py), by searching with
-more and more room.
+growing capacities.
 """

@@ -19,7 +19,7 @@ PYTHON_ENGINE_HINT = "--engine python explores it, slowly"
 
 @contextmanager
 def reporting_unsupported() -> Iterator[None]:
-    """Converts the errors by which the native engine refuses an instance to Unable."""
+    """Converts the errors by which the native engine refuses an instance to UnsupportedError."""
     try:
         yield
     except Exception as why:
@@ -34,19 +34,20 @@ def reporting_unsupported() -> Iterator[None]:
 def explore_with(
     instance: Instance, limits: Limits, deadlock: bool, grows: bool = True
 ) -> Iterator[tuple[Exploration, Result]]:
-    """Explores natively, and keeps the states until the block ends.  grows: retry with more room if
-    needed; the instance must then come unchanged from `bind`.  Raises UnsupportedError.
+    """Explores natively, and keeps the states until the block ends. grows: retry with larger
+    capacities if needed; the instance must then come unchanged from `bind`. Raises
+    UnsupportedError.
     """
     from spectrace.engines.native.run import Exploration
 
     with ExitStack() as open_:
-        found: list[Exploration] = []
+        latest: list[Exploration] = []
 
         def explore(instance: Instance, limits: Limits, _: bool = False) -> Result:
             open_.close()
-            found[:] = [Exploration(instance, deadlock=deadlock)]
-            open_.callback(found[0].close)
-            return found[0].run(limits)
+            latest[:] = [Exploration(instance, deadlock=deadlock)]
+            open_.callback(latest[0].close)
+            return latest[0].run(limits)
 
         with reporting_unsupported():
             result = (
@@ -54,4 +55,4 @@ def explore_with(
                 if grows
                 else explore(instance, limits)
             )
-        yield found[0], result
+        yield latest[0], result

@@ -1,4 +1,4 @@
-"""Finds rooms by a short search, for the solver, which cannot widen them while it runs."""
+"""Finds capacities by a short search, for the solver, which cannot widen them while it runs."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ MAX_MASK_BITS = 4096  # up to this many possible elements, the solver encodes a 
 
 
 def _masks(t: Type) -> Iterator[Capacity]:
-    """The rooms of the sets that can be bitmasks, and so need no capacity."""
+    """The capacities of the sets that can be bitmasks, and so need no capacity."""
     if isinstance(t, Set) and isinstance(t.cap, Capacity) and card(t.elem) <= MAX_MASK_BITS:
         yield t.cap
     for part in children(t):
@@ -30,8 +30,8 @@ def _masks(t: Type) -> Iterator[Capacity]:
 SIZING_LIMITS = Limits(max_states=20_000, time_limit=3.0)
 
 
-def _narrowed(instance: Instance, needed: Capacities) -> tuple[Instance, bool]:
-    """Like `with_trial_capacities`, but starts from rooms just above `needed`.  Values within a
+def _shrink_capacities(instance: Instance, needed: Capacities) -> tuple[Instance, bool]:
+    """Like `with_trial_capacities`, but starts from capacities just above `needed`. Values within a
     step may need more, so it searches again.
     """
 
@@ -50,13 +50,13 @@ def _narrowed(instance: Instance, needed: Capacities) -> tuple[Instance, bool]:
 
 
 def with_trial_capacities(instance: Instance) -> tuple[Instance, bool]:
-    """The same instance with the rooms that a short search needs, for an engine that ranges over
-    all values of a type.  Also returns whether these rooms are known to suffice for all reachable
-    states.
+    """The same instance with the capacities that a short search needs, for an engine that ranges
+    over all values of a type. Also returns whether these capacities are known to suffice for all
+    reachable states.
     """
 
     if masks := {
-        room.name: MAX_MASK_BITS for v in instance.vars.values() for room in _masks(v.type)
+        capacity.name: MAX_MASK_BITS for v in instance.vars.values() for capacity in _masks(v.type)
     }:
         instance = rebind(instance, {**instance.model.capacities, **masks})
     if capacities_of(instance):
@@ -66,6 +66,6 @@ def with_trial_capacities(instance: Instance) -> tuple[Instance, bool]:
         ):
             if result.stopped_by not in (None, "event"):
                 return exploration.instance, False
-            return _narrowed(exploration.instance, measure_usage(exploration, result)[0])
+            return _shrink_capacities(exploration.instance, measure_usage(exploration, result)[0])
         return instance, False
     return instance, True

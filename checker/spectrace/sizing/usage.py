@@ -1,7 +1,7 @@
 """Measures how large the values of open sizes (core/typed/capacities.py) have become in the
 explored states.
 
-Reads the packed rows of a search (core/lower/layout.py) with vectorized operations on columns.  It
+Reads the packed rows of a search (core/lower/layout.py) with vectorized operations on columns. It
 descends into a part of a value only for the rows in which that part is present.
 """
 
@@ -23,7 +23,7 @@ CHUNK = 1 << 16
 
 
 def measure_sizes(where: StateLayout, blocks: Sequence[Rows]) -> dict[str, int]:
-    """The largest value for each room (the smallest for a lower bound), by name."""
+    """The largest value for each capacity (the smallest for a lower bound), by name."""
     collector = SizeCollector()
     for rows in blocks:
         share = MAX_ROWS // 2 // len(blocks)
@@ -43,13 +43,13 @@ def measure_sizes(where: StateLayout, blocks: Sequence[Rows]) -> dict[str, int]:
 class SizeCollector:
     """Collects sizes.
 
-    found: by name of the room, the largest value seen (the smallest for a lower bound).
+    found: by name of the capacity, the largest value seen (the smallest for a lower bound).
     """
 
     def __init__(self) -> None:
         self.found: dict[str, int] = {}
-        # Rooms of bitmask sets that were seen empty, and not empty.  A set that is always empty is
-        # better stored as a list.
+        # Capacities of bitmask sets that were seen empty, and not empty. A set that is always empty
+        # is better stored as a list.
         self.empty = set[str]()
         self.filled = set[str]()
 
@@ -95,7 +95,7 @@ class SizeCollector:
     def _at_selected(
         self, rows: Rows, chosen: NDArray[np.bool_], t: types.Type, slot: Slot
     ) -> None:
-        """`at` for the chosen rows.  Only the words of the value are copied."""
+        """`at` for the chosen rows. Only the words of the value are copied."""
         if _is_open(t):
             own = rows[:, slot.word : slot.word + max(1, layout(t).words)]
             self.at(

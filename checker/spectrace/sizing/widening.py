@@ -1,8 +1,8 @@
-"""Widening: repeats a search with larger rooms until every size that the spec leaves out is large
-enough (core/typed/capacities.py).
+"""Widening: repeats a search with larger capacities until every size that the spec leaves out is
+large enough (core/typed/capacities.py).
 
-A room is the capacity assumed for such a size.  Breadth-first search finds most overflows early, in
-small levels, where a restart is cheap.  After a later overflow, the finished levels are carried
+Breadth-first search finds most overflows early, in
+small levels, where a restart is cheap. After a later overflow, the finished levels are carried
 over (engines/native/carry.py).
 """
 
@@ -49,19 +49,21 @@ Capacities = Mapping[str, int]
 
 
 def capacities_of(instance: Instance) -> dict[str, int]:
-    """The current room of each size that the spec leaves out, by name."""
+    """The current capacity of each size that the spec leaves out, by name."""
     return {
-        room.name: int(room) for v in instance.vars.values() for room in capacities_in(v.type)
+        capacity.name: int(capacity)
+        for v in instance.vars.values()
+        for capacity in capacities_in(v.type)
     } | instance.depths
 
 
 def has_overflowed(result: Result) -> bool:
-    """Did the search end because a value overflowed its room?"""
+    """Did the search end because a value overflowed its capacity?"""
     return result.verdict is Verdict.SPEC_FAULT and result.error_kind is ErrorKind.OVERFLOW
 
 
 def needed_capacities(instance: Instance, result: Result) -> dict[str, int]:
-    """The sizes needed by the rooms that overflowed; empty if the search ended for another
+    """The sizes needed by the capacities that overflowed; empty if the search ended for another
     reason.
     """
     if not has_overflowed(result):
@@ -71,13 +73,13 @@ def needed_capacities(instance: Instance, result: Result) -> dict[str, int]:
     if result.trace is None:  # not even the initial states fit
         return {name: 2 * n + 1 for name, n in capacities_of(instance).items()}
     state: State = result.trace.states[-1]
-    found: dict[str, int] = {}
+    needed: dict[str, int] = {}
     for fault in _faults(instance, state):
-        found = {
-            name: max(n, found.get(name, n), key=abs)
-            for name, n in {**found, **(fault.needs or {})}.items()
+        needed = {
+            name: max(n, needed.get(name, n), key=abs)
+            for name, n in {**needed, **(fault.needs or {})}.items()
         }
-    return found or {name: 2 * n + 1 for name, n in capacities_of(instance).items()}
+    return needed or {name: 2 * n + 1 for name, n in capacities_of(instance).items()}
 
 
 def _faults(instance: Instance, state: State) -> Iterator[EvaluationError]:
@@ -112,7 +114,7 @@ MAX_MAGNITUDE = 1 << 62  # likewise for the magnitude of a number
 
 @dataclass(frozen=True)
 class BindArguments:
-    """The arguments from which an instance was bound, to bind it again with other rooms.
+    """The arguments from which an instance was bound, to bind it again with other capacities.
 
     bind: None after unpickling.
     """
@@ -139,11 +141,11 @@ class BindArguments:
             **({"": json.dumps(capacities, sort_keys=True)} if capacities else {}),
         }
         assert self.bind
-        found = model_cache.instance_of(
+        instance = model_cache.instance_of(
             self.source, self.instance, sizes, partial(self.bind, capacities)
         )
-        vars(found)["_asked"] = self
-        return found
+        vars(instance)["_asked"] = self
+        return instance
 
 
 def bind_with_cached_capacities(
@@ -152,23 +154,23 @@ def bind_with_cached_capacities(
     sizes: Mapping[str, int | bool | str],
     bind: Callable[[Capacities], Instance],
 ) -> Instance:
-    """Binds an instance with the rooms cached from earlier runs."""
+    """Binds an instance with the capacities cached from earlier runs."""
     asked = BindArguments(source, instance, dict(sizes), bind)
     known = cache.read(asked.name)
     return asked.with_capacities(json.loads(known) if known else {})
 
 
 def widen(instance: Instance, needed: Capacities, times: float = 1.5) -> Instance:
-    """The same instance with `times` as much room as is needed."""
-    return _with_larger_rooms(
+    """The same instance with `times` the capacities that are needed."""
+    return _with_larger_capacities(
         instance, {**instance.model.capacities, **capacities_of(instance)}, needed, times
     )
 
 
-def _with_larger_rooms(
+def _with_larger_capacities(
     instance: Instance, capacities: Capacities, needed: Capacities, times: float = 1.5
 ) -> Instance:
-    return _rebound_and_cached(
+    return _rebind_and_cache(
         instance,
         round_capacities(
             enlarge_capacities(capacities, needed, times),
@@ -178,11 +180,12 @@ def _with_larger_rooms(
     )
 
 
-def _rebound_and_cached(instance: Instance, capacities: Capacities) -> Instance:
-    """The same instance with these rooms, which are cached for later runs."""
+def _rebind_and_cache(instance: Instance, capacities: Capacities) -> Instance:
+    """The same instance with these capacities, which are cached for later runs."""
     asked: BindArguments | None = vars(instance).get("_asked")
     if asked and asked.bind and get_cache_key(instance):
-        # under a view, results may depend on the rooms, so every run must start from the same ones
+        # under a view, results may depend on the capacities, so every run must start from the same
+        # ones
         if not instance.view:
             cache.write(asked.name, json.dumps(capacities).encode())
         return asked.with_capacities(capacities)
@@ -190,8 +193,8 @@ def _rebound_and_cached(instance: Instance, capacities: Capacities) -> Instance:
 
 
 def with_unlimited_capacities(instance: Instance) -> Instance:
-    """The same instance with ample room, for code that steps by the definition and does not pack
-    states.
+    """The same instance with ample capacities, for code that steps by the reference interpreter and
+    does not pack states.
     """
     # A scenario may call a recursive definition that nothing else calls.
     limited = _has_open_sizes(instance) or find_recursive_definitions(instance.model.defs)
@@ -211,36 +214,36 @@ def _has_open_sizes(instance: Instance) -> bool:
 
 
 def with_finite_capacities(instance: Instance, state: State | None = None) -> Instance:
-    """The same instance for an engine that packs states: with small rooms, but large enough for
-    `state`.
+    """The same instance for an engine that packs states: with small capacities, but large enough
+    for `state`.
     """
     if DEFAULT_KEY not in instance.model.capacities:
         return instance
-    found: dict[str, int] = {}
+    needed: dict[str, int] = {}
     for name, v in (state or {}).items():
-        record_needs(v, instance.vars[name].type, found)
-    return rebind(instance, enlarge_capacities({}, found))
+        record_needs(v, instance.vars[name].type, needed)
+    return rebind(instance, enlarge_capacities({}, needed))
 
 
 def rebind(instance: Instance, capacities: Capacities) -> Instance:
-    """The same instance with these rooms."""
+    """The same instance with these capacities."""
     from spectrace.core.instantiate.bind import bind
 
-    found = bind(replace(instance.model, capacities=capacities), instance.name, instance.sizes)
+    rebound = bind(replace(instance.model, capacities=capacities), instance.name, instance.sizes)
     kept: dict[str, Any] = {
         part: tuple(
-            x for x in getattr(found, part) if x.name in {y.name for y in getattr(instance, part)}
+            x for x in getattr(rebound, part) if x.name in {y.name for y in getattr(instance, part)}
         )
         for part in ("properties", "temporal", "refinements")
     }
-    return replace(found, expect=instance.expect, scenarios=instance.scenarios, **kept)
+    return replace(rebound, expect=instance.expect, scenarios=instance.scenarios, **kept)
 
 
 def measure_usage(
     exploration: Exploration, result: Result
 ) -> tuple[dict[str, int], dict[str, int]]:
     """The values that the open sizes have reached and, if a limit ended the search, those that
-    still grow.  A size counts as growing if it does not reach its final value within the first
+    still grow. A size counts as growing if it does not reach its final value within the first
     quarter of the states.
     """
     from spectrace.engines.native.searching.search import MemorySearch
@@ -252,14 +255,14 @@ def measure_usage(
 
     where = exploration.compiled.layout
     blocks = list(exploration.search.states())
-    found = measure_sizes(where, blocks)
+    sizes = measure_sizes(where, blocks)
     if result.verdict is not Verdict.UNKNOWN:
-        return found, {}
+        return sizes, {}
     before = measure_sizes(where, [rows[: len(rows) // 4] for rows in blocks])
-    return found, {name: n for name, n in found.items() if n != before.get(name)}
+    return sizes, {name: n for name, n in sizes.items() if n != before.get(name)}
 
 
-# limits of the first search, whose generous rooms are only a guess
+# limits of the first search, whose generous capacities are only a guess
 TRIAL = Limits(max_states=1 << 17, max_memory=1 << 28)
 
 
@@ -269,20 +272,21 @@ Explore = Callable[["Instance", Limits, bool], Result]
 def explore_with_widening(
     instance: Instance, limits: Limits, explore: Explore, small: bool = True
 ) -> tuple[Instance, Result]:
-    """Runs `explore`, widening the instance until nothing overflows.  Returns the final instance
+    """Runs `explore`, widening the instance until nothing overflows. Returns the final instance
     and the result.
 
-    The first rooms are generous, which costs a small search little.  If that search exceeds TRIAL,
-    it restarts with the sizes needed so far plus a margin.  small: allow this trial search.  The
-    third argument of `explore` is true on a restart.
+    The first capacities are generous, which costs a small search little. If that search exceeds
+    TRIAL, it restarts with the sizes needed so far plus a margin. small: allow this trial search.
+    The third argument of `explore` is true on a restart.
     """
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
     first = small and bool(capacities_of(instance)) and not instance.model.capacities
     again = False
-    narrow: tuple[Instance, Result] | None = None  # the last search that had too little room
+    # the last search that had too small a capacity
+    overflowed: tuple[Instance, Result] | None = None
     while True:
         try:
-            result = explore(instance, _capped(limits, TRIAL) if first else limits, again)
+            result = explore(instance, _cap_limits(limits, TRIAL) if first else limits, again)
         except InitialOverflowError as why:
             result = Result(
                 Verdict.SPEC_FAULT,
@@ -301,16 +305,16 @@ def explore_with_widening(
                 "place": None,
                 "trace": None,
             }
-            if endless := {
+            if unbounded := {
                 n: k
                 for n, k in needed.items()
                 if abs(k)
                 > (MAX_MAGNITUDE if n.startswith((LOWER_PREFIX, UPPER_PREFIX)) else MAX_ELEMENTS)
             }:
-                return instance, result.with_(**unknown, stopped_by="size", growing=endless)
-            narrow = instance, result.with_(**unknown, stopped_by="time", growing=needed)
+                return instance, result.with_(**unknown, stopped_by="size", growing=unbounded)
+            overflowed = instance, result.with_(**unknown, stopped_by="time", growing=needed)
             if limits.time_limit == 0:
-                return narrow
+                return overflowed
             instance = (
                 widen(instance, needed, 4.0)
                 if first
@@ -320,23 +324,25 @@ def explore_with_widening(
             if limits.time_limit == 0:
                 return instance, result.with_(stopped_by="time")
             first = False
-            instance = _with_larger_rooms(instance, instance.depths, result.needed)
+            instance = _with_larger_capacities(instance, instance.depths, result.needed)
         elif (
-            narrow
+            overflowed
             and result.verdict is Verdict.UNKNOWN
             and result.stopped_by in ("time", "memory", "disk")
         ):
             # Report the search that got further, unless this one has a message, which names the
             # saved levels.
-            if result.distinct_states < narrow[1].distinct_states and not result.message:
-                return narrow[0], narrow[1].with_(stopped_by=result.stopped_by)
-            return instance, result if result.needed else result.with_(growing=narrow[1].growing)
+            if result.distinct_states < overflowed[1].distinct_states and not result.message:
+                return overflowed[0], overflowed[1].with_(stopped_by=result.stopped_by)
+            return instance, result if result.needed else result.with_(
+                growing=overflowed[1].growing
+            )
         else:
             return instance, result
 
 
 def _nearly_full(instance: Instance, used: Capacities) -> dict[str, int]:
-    """The sizes that are close to their rooms.
+    """The sizes that are close to their capacities.
 
     They are widened too, or they would soon end the next search.
     """
@@ -361,7 +367,7 @@ def _hit_trial_limit(result: Result, limits: Limits) -> bool:
     return of_trial is not None and (given is None or given > of_trial)
 
 
-def _capped(a: Limits, b: Limits) -> Limits:
+def _cap_limits(a: Limits, b: Limits) -> Limits:
     """The limits `a`, with states and memory capped by `b`."""
 
     def least(*both: int | None) -> int | None:
@@ -375,7 +381,7 @@ def _capped(a: Limits, b: Limits) -> Limits:
 
 
 def with_saved_capacities(instance: Instance, folder: Path) -> Instance:
-    """The instance with the rooms of the search that is saved in `folder`."""
+    """The instance with the capacities of the search that is saved in `folder`."""
     from spectrace.engines.native.searching.checkpoint import read_capacities
 
     paths = {Path(name).name: name for name in _source_names(instance.model)}
@@ -386,7 +392,7 @@ def with_saved_capacities(instance: Instance, folder: Path) -> Instance:
     return (
         instance
         if capacities == instance.model.capacities
-        else _rebound_and_cached(instance, capacities)
+        else _rebind_and_cache(instance, capacities)
     )
 
 

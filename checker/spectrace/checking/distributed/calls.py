@@ -18,7 +18,7 @@ POLL_SECONDS = 0.5  # between checks of the time limits
 @dataclass(frozen=True)
 class RemoteCall:
     """A module-level function, its arguments (which may be Ray object references), and its time
-    limit in seconds.  `key` identifies the call among the results.
+    limit in seconds. `key` identifies the call among the results.
     """
 
     key: Any
@@ -29,7 +29,7 @@ class RemoteCall:
 
 @dataclass(frozen=True)
 class CallFailure:
-    """A call that gave no result.  late: it overran its time limit."""
+    """A call that gave no result. late: it overran its time limit."""
 
     seconds: float
     late: bool
@@ -38,7 +38,7 @@ class CallFailure:
 
 @dataclass
 class CallPool:
-    """The calls in progress.  most: the maximum number of concurrent calls."""
+    """The calls in progress. most: the maximum number of concurrent calls."""
 
     cluster: RayCluster
     most: int
@@ -48,7 +48,7 @@ class CallPool:
         """Yields the key of each call with its result or Failure, in order of completion."""
         ray = self.cluster.ray
         waiting = deque(calls)
-        remote = ray.remote(num_cpus=1, max_retries=0, scheduling_strategy="SPREAD")(_called)
+        remote = ray.remote(num_cpus=1, max_retries=0, scheduling_strategy="SPREAD")(_call)
         try:
             while waiting or self.running:
                 while waiting and len(self.running) < self.most:
@@ -89,7 +89,7 @@ class CallPool:
         self.cluster.ray.cancel(ref, force=True)
 
 
-def _called(function: Callable[..., Any], *args: Any) -> Any:
+def _call(function: Callable[..., Any], *args: Any) -> Any:
     return function(*args)
 
 

@@ -1,7 +1,7 @@
 """A connection to a Ray cluster: an existing one, or a private one started on this machine.
 
 Ray sends usage reports, and its head node queries cloud metadata services even if reports are off.
-The dashboard process does both, so a private cluster is started without that process.  It listens
+The dashboard process does both, so a private cluster is started without that process. It listens
 on 127.0.0.1 only.
 """
 
@@ -36,8 +36,8 @@ _CONNECTION_LOCK = threading.RLock()  # a process has one connection to Ray, so 
 
 @dataclass(frozen=True)
 class WorkerPlacement:
-    """Where a worker runs.  node, name: Ray's id of the machine, and its host name.  store: the
-    bytes of memory that Ray's object store takes there.  sharing: how many workers the machine
+    """Where a worker runs. node, name: Ray's id of the machine, and its host name. store: the
+    bytes of memory that Ray's object store takes there. sharing: how many workers the machine
     has.
     """
 
@@ -50,7 +50,7 @@ class WorkerPlacement:
 
 @dataclass(frozen=True)
 class RayCluster:
-    """An open connection.  ray: the imported module `ray`.  places: one for each worker."""
+    """An open connection. ray: the imported module `ray`. places: one for each worker."""
 
     ray: Any
     places: list[WorkerPlacement]
@@ -74,18 +74,18 @@ class RayCluster:
 @contextmanager
 def connect(address: str, workers: int) -> Iterator[RayCluster]:
     """Connects to HOST:PORT, or with `local` starts a private cluster of `workers` workers (at
-    least 2).  Raises UsageError.
+    least 2). Raises UsageError.
     """
     ray = _ray(address)
     workers = max(MIN_WORKERS, workers)
     with _CONNECTION_LOCK:
         if ray.is_initialized():  # by the program that calls the library
-            yield _checked(ray, 0)
+            yield _check_machines(ray, 0)
             return
         folder = _short_folder() if address == LOCAL else None
         try:
             _start(ray, address, workers, folder)
-            yield _checked(ray, workers if folder else 0)
+            yield _check_machines(ray, workers if folder else 0)
         finally:
             ray.shutdown()
             if folder:
@@ -110,7 +110,7 @@ def _short_folder() -> str:
 
 
 def _start(ray: Any, address: str, workers: int, folder: str | None) -> None:
-    """Connects to a cluster, or starts one with its files in a folder.  Raises UsageError."""
+    """Connects to a cluster, or starts one with its files in a folder. Raises UsageError."""
     quiet = {"logging_level": "CRITICAL", "log_to_driver": False}
     # else Ray reports dead workers on stdout
     setattr(import_module("ray._private.worker"), "print_to_stdstream", _nothing)
@@ -143,11 +143,11 @@ def _line(why: Exception) -> str:
 
 
 def _ray(address: str) -> Any:
-    """Imports Ray with the settings for this address.  Raises UsageError."""
+    """Imports Ray with the settings for this address. Raises UsageError."""
     host, _, port = address.rpartition(":")
     if address != LOCAL and (not host or not port.isdigit() or "/" in host):
         raise UsageError(
-            f"{address!r} is no address of a Ray cluster", "it is HOST:PORT, or `local`"
+            f"{address!r} is not the address of a Ray cluster", "it is HOST:PORT, or `local`"
         )
     os.environ["RAY_USAGE_STATS_ENABLED"] = "0"
     # else Ray looks for an address that others can reach
@@ -188,9 +188,9 @@ def without_reports(node: Any) -> Iterator[None]:
             setattr(node, name, method)
 
 
-def _checked(ray: Any, workers: int) -> RayCluster:
-    """The cluster, after checking that all machines have this version of spectrace.  workers: the
-    number of workers of a private cluster; 0 for any other, which gets one on each machine.  Raises
+def _check_machines(ray: Any, workers: int) -> RayCluster:
+    """The cluster, after checking that all machines have this version of spectrace. workers: the
+    number of workers of a private cluster; 0 for any other, which gets one on each machine. Raises
     UsageError.
     """
     nodes = [node for node in ray.nodes() if node["Alive"] and node["Resources"].get("CPU", 0) >= 1]
@@ -216,14 +216,14 @@ def _checked(ray: Any, workers: int) -> RayCluster:
     mine = installed.installed_version()
     for place, answer in answers.items():
         try:
-            found = ray.get(answer, timeout=READY_SECONDS)
+            version = ray.get(answer, timeout=READY_SECONDS)
         except ray.exceptions.GetTimeoutError:
             raise UsageError(
                 f"{place.name} does not answer", "`ray status` shows what it does"
             ) from None
-        if found != mine:
-            has = f"spectrace {found[0]}" if found[0] else "no spectrace"
-            has += " with other code" if found[0] == mine[0] else ""
+        if version != mine:
+            has = f"spectrace {version[0]}" if version[0] else "no spectrace"
+            has += " with other code" if version[0] == mine[0] else ""
             raise UsageError(
                 f"{place.name} has {has}, and this machine has {mine[0]}",
                 "all need the same version",

@@ -1,7 +1,7 @@
 """Copies of the checkpoints of all shares (see share.py), in a folder that every machine can
 access.
 
-Each share works on its machine's local disk and copies the new data after each checkpoint.  So the
+Each share works on its machine's local disk and copies the new data after each checkpoint. So the
 search survives the loss of a machine, and can be resumed later, even with a different number of
 machines.
 """
@@ -34,7 +34,7 @@ class ShareCopy:
         self._copied = dict.fromkeys(APPEND_ONLY, 0)
 
     def update(self, source: Path) -> None:
-        """Copies what was added since the last call.  Raises OSError."""
+        """Copies what was added since the last call. Raises OSError."""
         self.path.mkdir(parents=True, exist_ok=True)
         for name, done in self._copied.items():
             target = os.open(self.path / name, os.O_WRONLY | os.O_CREAT, 0o666)
@@ -48,11 +48,13 @@ class ShareCopy:
         replace(self.path / MANIFEST, (source / MANIFEST).read_bytes())
 
     def verify(self, words: int, places: str, count: int) -> None:
-        """Raises Unusable, naming the file of the copy, if its first `count` levels are damaged."""
+        """Raises CheckpointError, naming the file of the copy, if its first `count` levels are
+        damaged.
+        """
         reopen_levels(_folder(self.path), words, places, count).close()
 
     def fetch(self, target: Path) -> None:
-        """Copies all files to `target`.  Raises OSError."""
+        """Copies all files to `target`. Raises OSError."""
         for name in (*APPEND_ONLY, MANIFEST):
             shutil.copyfile(self.path / name, target / name)
 
@@ -61,8 +63,8 @@ def repartition(
     folder: Path, before: int, words: int, places: str, count: int, me: int, owners: int
 ) -> Iterator[Iterator[Rows]]:
     """Repartitions copies saved by `before` shares: for each of the first `count` levels, the
-    states that now belong to share `me` out of `owners`.  `words`, `places`: the size of a state,
-    and the hash of its layout.  Raises Unusable, OSError.
+    states that now belong to share `me` out of `owners`. `words`, `places`: the size of a state,
+    and the hash of its layout. Raises CheckpointError, OSError.
     """
     old = [
         reopen_levels(_folder(folder / f"{k}-of-{before}"), words, places, count)
@@ -92,7 +94,7 @@ def _owned_rows(old: list[DiskLevels], level: int, me: int, owners: int) -> Iter
 def remove_stale_copies(folder: Path, owners: int | None = None) -> None:
     """Removes all copies except those made for `owners` shares."""
     for path in folder.glob("*-of-*"):
-        if (found := re.fullmatch(r"\d+-of-(\d+)", path.name)) and int(found[1]) != owners:
+        if (match := re.fullmatch(r"\d+-of-(\d+)", path.name)) and int(match[1]) != owners:
             with suppress(OSError):  # a folder that also holds the user's files stays
                 for name in (MANIFEST, *APPEND_ONLY):
                     (path / name).unlink(missing_ok=True)

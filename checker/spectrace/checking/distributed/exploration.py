@@ -40,7 +40,7 @@ class DistributedExploration(Exploration):
     def in_memory(self) -> bool:  # type: ignore[override]
         return not isinstance(self.search, DistributedSearch)
 
-    def _searched(
+    def _run_search(
         self,
         limits: Limits,
         threads: int,
@@ -79,7 +79,7 @@ class DistributedExploration(Exploration):
             limits,
             threads,
             progress,
-            (self.compiled.break_even_seconds, self._improved),
+            (self.compiled.break_even_seconds, self._optimise),
         )
         return search
 
@@ -118,9 +118,9 @@ class DistributedExploration(Exploration):
             self.search = search
             outcome = search.run(() if saved else first.hand_over())
         except ShareLost as why:
-            said = str(why) or "a worker ended before it had saved anything"
+            reason = str(why) or "a worker ended before it had saved anything"
             raise StatesLost(
-                said, "if their memory was full: --max-memory SIZE is for each worker"
+                reason, "if their memory was full: --max-memory SIZE is for each worker"
             ) from None
         if search.recorded and folder:
             self._saved = folder.path
@@ -141,12 +141,12 @@ class DistributedExploration(Exploration):
         remove_stale_copies(folder.path, owners)
 
     def _result(self, o: SearchOutcome) -> Result:
-        found = super()._result(o)
+        result = super()._result(o)
         name = self._graph_property
-        if self.in_memory or name is None or found.verdict is not Verdict.HOLDS:
-            return found
-        why = f"{name} is asked of all states at once, which takes one machine, without --ray"
-        return found.with_(
+        if self.in_memory or name is None or result.verdict is not Verdict.HOLDS:
+            return result
+        why = f"{name} needs all states on one machine, without --ray"
+        return result.with_(
             verdict=Verdict.UNKNOWN, exhaustive=False, stopped_by="memory", message=why
         )
 

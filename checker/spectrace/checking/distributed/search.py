@@ -1,8 +1,8 @@
-"""Coordinates a search whose states are partitioned among machines.  It is independent of the
+"""Coordinates a search whose states are partitioned among machines. It is independent of the
 transport and of specs.
 
-It starts from the levels of an in-memory search.  If a share is lost, all roll back to the last
-level that all had saved.  Invariant: counts, events and path lengths equal those of a search on one
+It starts from the levels of an in-memory search. If a share is lost, all roll back to the last
+level that all had saved. Invariant: counts, events and path lengths equal those of a search on one
 machine.
 """
 
@@ -54,10 +54,10 @@ class Shares(Protocol):
     def count(self) -> int: ...
 
     def all(self, step: str, *args: Any, meanwhile: Callable[[], None] | None = None) -> list[Any]:
-        """Calls a method on all shares in parallel, and returns the results.  Raises ShareLost."""
+        """Calls a method on all shares in parallel, and returns the results. Raises ShareLost."""
 
     def one(self, owner: int, step: str, *args: Any) -> Any:
-        """Calls a method on one share.  Raises ShareLost."""
+        """Calls a method on one share. Raises ShareLost."""
 
     def restore(self, levels: int) -> None:
         """Replaces the lost shares, and rolls all back to their first `levels` levels."""
@@ -78,7 +78,7 @@ class Rollback:
 
 
 class DistributedSearch(StateStore):
-    """The search.  Call `run` once; then the states can be read until `close`."""
+    """The search. Call `run` once; then the states can be read until `close`."""
 
     def __init__(
         self,
@@ -91,7 +91,7 @@ class DistributedSearch(StateStore):
         sizes: Iterable[int] = (),
         record: Callable[[list[int], SearchCounters], None] | None = None,
     ) -> None:
-        """sizes: the sizes of the levels that the shares already have.  record: called after a
+        """sizes: the sizes of the levels that the shares already have. record: called after a
         checkpoint with the level sizes and counters, to store what is needed to resume.
         """
         super().__init__(kernel, OWN_MEMORY)
@@ -128,7 +128,7 @@ class DistributedSearch(StateStore):
     # -- running
 
     def run(self, first: Iterable[Iterable[Rows]]) -> SearchOutcome:
-        """Explores.  first: levels to begin with; their rows may be sorted in place."""
+        """Explores. first: levels to begin with; their rows may be sorted in place."""
         try:
             for level in first:
                 self._distribute(level)
@@ -177,22 +177,24 @@ class DistributedSearch(StateStore):
         )
 
     def _level(self) -> str | None:
-        """Explores a level.  Returns the reason to stop, or None."""
+        """Explores a level. Returns the reason to stop, or None."""
         self._each("expand", self._found.want)
         self._each("exchange")
-        found: list[LevelFindings] = self._each("end_level")
+        findings: list[LevelFindings] = self._each("end_level")
         now = self._now
         level = len(self._now.sizes) - 1
-        now.transitions += sum(one.transitions for one in found)
-        now.cut += sum(one.cut for one in found)
-        now.stats = now.stats + np.sum([one.stats for one in found], axis=0)
-        self._collect_events(found, level)
+        now.transitions += sum(one.transitions for one in findings)
+        now.cut += sum(one.cut for one in findings)
+        now.stats = now.stats + np.sum([one.stats for one in findings], axis=0)
+        self._collect_events(findings, level)
         now.witnesses = dict(self._found.witnesses)
-        new = sum(one.new for one in found)
+        new = sum(one.new for one in findings)
         self._exhausted = not new
         if new:
             now.sizes.append(new)
-        return "event" if self._found.events else "done" if self._exhausted else None
+        if self._found.events:
+            return "event"
+        return "done" if self._exhausted else None
 
     def _each(self, step: str, *args: Any) -> list[Any]:
         """Calls a method of all shares, with the seconds left as its last argument.
@@ -202,11 +204,11 @@ class DistributedSearch(StateStore):
         left = None if self._end is None else self._end - time.perf_counter()
         if left is not None and left <= 0:
             raise DistributedLimitReached("time")
-        found = self.shares.all(step, *args, left, meanwhile=self._report)
-        whys = [one.stopped if isinstance(one, LevelFindings) else one for one in found]
+        replies = self.shares.all(step, *args, left, meanwhile=self._report)
+        whys = [one.stopped if isinstance(one, LevelFindings) else one for one in replies]
         if any(whys):
             raise DistributedLimitReached(next(filter(None, whys)))
-        return found
+        return replies
 
     def _collect_events(self, found: list[LevelFindings], level: int) -> None:
         """Turns what the shares recorded in this level into events and witnesses."""
@@ -250,7 +252,7 @@ class DistributedSearch(StateStore):
         level = len(self._now.sizes)
         self._losses = [*self._losses[-ATTEMPTS:], level]
         if self._losses.count(level) > ATTEMPTS:
-            raise ShareLost(f"workers end again and again in level {level}")
+            raise ShareLost(f"workers keep dying in level {level}")
         self._now = copy.deepcopy(self._saved)
         self._found = Findings(self.kernel.stop, self.kernel.watch)
         self._exhausted = False
@@ -326,10 +328,10 @@ class DistributedSearch(StateStore):
 
     def path(self, state_id: int) -> Rows:
         def least(level: int, row: Rows) -> Rows:
-            found: list[Rows] = [
+            predecessors: list[Rows] = [
                 one for one in self._query("source", level, row) if one is not None
             ]
-            return min(found, key=tuple)
+            return min(predecessors, key=tuple)
 
         self._halt.clear()
         return path_backwards(

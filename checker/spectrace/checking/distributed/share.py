@@ -1,7 +1,7 @@
 """A share: the hash partition of the states that one machine owns.
 
 A level has three phases with a barrier after each: `expand` finds the successors of the last level,
-`exchange` sends them to their owners, and `end_level` keeps the new ones.  Invariant: only its
+`exchange` sends them to their owners, and `end_level` keeps the new ones. Invariant: only its
 owner stores a state, and all shares have the same number of levels.
 """
 
@@ -52,8 +52,8 @@ def split_by_owner(rows: Rows, owners: int) -> list[Rows]:
 
 
 def reopen_levels(folder: SearchFolder, words: int, places: str, count: int) -> DiskLevels:
-    """The first `count` levels that a share has saved in a folder.  `words`, `places`: the size of
-    a state, and the hash of its layout.  Raises Unusable, OSError.
+    """The first `count` levels that a share has saved in a folder. `words`, `places`: the size of
+    a state, and the hash of its layout. Raises CheckpointError, OSError.
     """
     saved = replace(folder, resumes=True).read(places)
     assert saved
@@ -92,7 +92,7 @@ class ShareLoad:
 
 
 class Share(DiskSearch):
-    """Share `me` out of `owners`.  known: one state that was found already, such as an initial one;
+    """Share `me` out of `owners`. known: one state that was found already, such as an initial one;
     the caches of recent states are filled with it at first.
     """
 
@@ -169,7 +169,7 @@ class Share(DiskSearch):
                 self.send(owner, pack_rows(owned))
 
     def receive(self, packet: Packet) -> None:
-        """Accepts states from any share, including this one.  Thread-safe."""
+        """Accepts states from any share, including this one. Thread-safe."""
         self._arrived.append(self._received.add(*packet))
 
     def end_level(self, seconds: float | None) -> LevelFindings:
@@ -198,11 +198,11 @@ class Share(DiskSearch):
         return LevelFindings(events=self._event_rows)
 
     def save(self) -> None:
-        """Commits all levels to a checkpoint.  Raises OSError."""
+        """Commits all levels to a checkpoint. Raises OSError."""
         self.levels.commit(vars(SearchCounters()))
 
     def load(self) -> ShareLoad:
-        """Progress and resource usage.  Thread-safe."""
+        """Progress and resource usage. Thread-safe."""
         new = self._merged
         transitions = int((self._counters() - self._counted)[0])
         used = self._runs.size + self._received.size + self.levels.used_bytes
@@ -222,8 +222,8 @@ class Share(DiskSearch):
 
     def depth(self, row: Rows) -> int | None:
         """The level of a state, if it is here."""
-        found = self.find(row)
-        return None if found is None else self._rows_by_id[found][1]
+        state_id = self.find(row)
+        return None if state_id is None else self._rows_by_id[state_id][1]
 
     def piece(self, number: int) -> Rows | None:
         """The chunk of states with this index, or None after the last."""

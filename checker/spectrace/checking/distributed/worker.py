@@ -1,6 +1,6 @@
 """Runs the shares of a search as Ray actors.
 
-A worker is an actor with one share.  It sends states to the workers that own them, which receive
+A worker is an actor with one share. It sends states to the workers that own them, which receive
 them on separate threads.
 """
 
@@ -43,8 +43,8 @@ WATCH = "watch"
 
 @dataclass(frozen=True)
 class WorkerTask:
-    """The configuration of the workers.  instance: the pickled Instance.  known: one state that was
-    found already (see Share).  owners: the number of shares.  name: of the spec.  copies: the
+    """The configuration of the workers. instance: the pickled Instance. known: one state that was
+    found already (see Share). owners: the number of shares. name: of the spec. copies: the
     shared folder for copies of checkpoints.
     """
 
@@ -94,8 +94,8 @@ class ShareExploration(Exploration):
         """
         words = self.compiled.layout.words
         places = self.places
-        better = (self.compiled.break_even_seconds, self._improved)
-        found = (
+        better = (self.compiled.break_even_seconds, self._optimise)
+        stored = (
             reopen_levels(folder, words, places, levels)
             if levels
             else DiskLevels(folder, words, places)
@@ -104,7 +104,7 @@ class ShareExploration(Exploration):
         settings = (
             worker.threads,
             worker.memory,
-            found,
+            stored,
             worker.me,
             task.owners,
             task.known,
@@ -116,7 +116,7 @@ class ShareExploration(Exploration):
 
 
 class ShareWorker:
-    """An actor.  `open` makes its share."""
+    """An actor. `open` makes its share."""
 
     @with_deep_stack
     def __init__(self, task: WorkerTask, me: int, place: WorkerPlacement) -> None:
@@ -141,7 +141,7 @@ class ShareWorker:
     @with_deep_stack
     def open(self, path: str | None, levels: int, before: int) -> str:
         """Opens the share with the first `levels` levels in `path` or, if that is gone, in the
-        copies saved by `before` shares.  Returns the path of its folder.  Raises CheckpointError,
+        copies saved by `before` shares. Returns the path of its folder. Raises CheckpointError,
         OSError.
         """
         if self.share:
@@ -177,7 +177,7 @@ class ShareWorker:
         return str(folder.path)
 
     def set_peers(self, peers: list[Any], epoch: int) -> None:
-        """Sets the peers and starts a new epoch.  Packets from earlier epochs are dropped."""
+        """Sets the peers and starts a new epoch. Packets from earlier epochs are dropped."""
         self.peers = peers
         self.epoch = epoch
         self.sent = deque()
@@ -185,11 +185,11 @@ class ShareWorker:
     @with_deep_stack
     def step(self, name: str, *args: Any) -> Any:
         """Calls a method of the share."""
-        found = getattr(self.share, name)(*args)
+        result = getattr(self.share, name)(*args)
         self._wait(0)
         if name == "save" and self.copy and self.folder:
             self.copy.update(self.folder.path)
-        return found
+        return result
 
     def _send(self, owner: int, packet: Packet) -> None:
         if owner == self.me:
@@ -201,7 +201,7 @@ class ShareWorker:
         self._wait(MAX_IN_FLIGHT)
 
     def _wait(self, most: int) -> None:
-        """Waits until at most `most` packets are in flight.  Thread-safe."""
+        """Waits until at most `most` packets are in flight. Thread-safe."""
         while len(self.sent) > most:
             with suppress(IndexError):
                 self.ray.get(self.sent.popleft())
@@ -267,8 +267,10 @@ class Workers:
         """Starts worker `me` on its machine, or elsewhere if that machine is lost."""
         place = self.cluster.places[me]
         settings = {"num_cpus": cores, "max_restarts": 0, "concurrency_groups": {POST: 4, WATCH: 1}}
-        made = self.cluster.ray.remote(**settings, **self.cluster.at(place, soft=True))(ShareWorker)
-        return made.remote(self.task, me, place)
+        actor_class = self.cluster.ray.remote(**settings, **self.cluster.at(place, soft=True))(
+            ShareWorker
+        )
+        return actor_class.remote(self.task, me, place)
 
     def _check_started(self) -> None:
         """Raises UsageError if a machine is busy with other work."""
@@ -287,7 +289,7 @@ class Workers:
         self._answers([actor.set_peers.remote(self.actors, self.epochs) for actor in self.actors])
 
     def _answers(self, asked: list[Any], meanwhile: Callable[[], None] | None = None) -> list[Any]:
-        """Waits for the results of remote calls.  Raises ShareLost as soon as a worker has died."""
+        """Waits for the results of remote calls. Raises ShareLost as soon as a worker has died."""
         ray = self.cluster.ray
         waiting = list(asked)
         try:
@@ -326,10 +328,10 @@ class Workers:
         for actor in self.actors:
             actor.halt.options(concurrency_group=WATCH).remote()
         for me, path in enumerate(self.paths):
-            self.paths[me] = self._reopened(me, path, levels)
+            self.paths[me] = self._reopen(me, path, levels)
         self._start_epoch()
 
-    def _reopened(self, me: int, path: str, levels: int) -> str:
+    def _reopen(self, me: int, path: str, levels: int) -> str:
         name = self.cluster.places[me].name
         for _ in range(ATTEMPTS):
             try:

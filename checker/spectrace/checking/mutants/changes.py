@@ -1,7 +1,7 @@
-"""Small changes (mutants) of a spec.  They are made in the Model, so each is typed and bound like
+"""Small changes (mutants) of a spec. They are made in the Model, so each is typed and bound like
 any other spec.
 
-Only the protocol is changed: actions, and the definitions and quorums that they use.  Properties
+Only the protocol is changed: actions, and the definitions and quorums that they use. Properties
 keep the original definitions.
 """
 
@@ -36,9 +36,9 @@ KINDS = {  # the important ones first
 class SpecMutant:
     """A changed spec.
 
-    where: the action, definition or process.  actions: the indices of the declared actions that may
-    have changed.  faults: may the crash actions have changed?  claims: the spec with the quorum
-    changed everywhere, to check its claims that quorums intersect.  conditions: may properties, the
+    where: the action, definition or process. actions: the indices of the declared actions that may
+    have changed. faults: may the crash actions have changed? claims: the spec with the quorum
+    changed everywhere, to check its claims that quorums intersect. conditions: may properties, the
     bound or other actions have changed, because they ask
     whether a changed action is `enabled`?
     """
@@ -55,7 +55,7 @@ class SpecMutant:
 def generate_mutants(model: Model, instance: InstanceDecl) -> list[SpecMutant]:
     """All changes of a spec, the important kinds first, each kind in the order of the text."""
     spec = _Spec(model, instance)
-    found = [
+    mutants = [
         *spec.actions(),
         *spec.restarts(),
         *spec.definitions(),
@@ -64,11 +64,11 @@ def generate_mutants(model: Model, instance: InstanceDecl) -> list[SpecMutant]:
     ]
     order = list(KINDS)
     # Only the spec's own text, not imported or generated code.
-    found = [c for c in found if c.edit.span.line < LINES_PER_MODULE and not c.edit.span.empty]
+    mutants = [c for c in mutants if c.edit.span.line < LINES_PER_MODULE and not c.edit.span.empty]
     asked = _asked_actions(model, instance)
-    found = [replace(c, conditions=True) if c.actions & asked else c for c in found]
+    mutants = [replace(c, conditions=True) if c.actions & asked else c for c in mutants]
     return sorted(
-        found, key=lambda c: (order.index(c.edit.kind), c.edit.span.line, c.edit.span.column)
+        mutants, key=lambda c: (order.index(c.edit.kind), c.edit.span.line, c.edit.span.column)
     )
 
 
@@ -170,7 +170,7 @@ class _Spec:
         for d in self.model.defs.values():
             if d.name not in self.model.quorums and self._is_used(d):
                 for body, edit in self.editor.expression(d.body):
-                    yield self._redefined(edit, d, body)
+                    yield self._redefine(edit, d, body)
 
     def quorums(self) -> Iterator[SpecMutant]:
         claimed = any(q.meets for q in self.model.quorums.values())
@@ -178,7 +178,7 @@ class _Spec:
             d = self.model.defs[q.name]
             if q.span and self._is_used(d):
                 body = _with_smaller(d.body)
-                change = self._redefined(
+                change = self._redefine(
                     Edit("quorum", f"each `{q.name}` may lack a member", q.span), d, body
                 )
                 claims = replace(
@@ -191,13 +191,13 @@ class _Spec:
     @cached_property
     def _calls(self) -> list[set[str]]:
         """The definitions that each action uses, directly or not."""
-        return [_used(a.body, self.model.defs) for a in self.model.actions]
+        return [_called_definitions(a.body, self.model.defs) for a in self.model.actions]
 
     @cached_property
     def _restart_calls(self) -> set[str]:
         """The definitions that `on restart` uses, if the instance has crashes."""
         crashing = {f.target for f in self.instance.faults if f.kind == "crash"}
-        return _used(
+        return _called_definitions(
             tuple(
                 s for p in self.model.processes.values() if p.name in crashing for s in p.on_restart
             ),
@@ -211,8 +211,8 @@ class _Spec:
         """The indices of the actions that use a definition."""
         return frozenset(i for i, calls in enumerate(self._calls) if d.name in calls)
 
-    def _redefined(self, edit: Edit, d: Def, body: ir.Expr) -> SpecMutant:
-        """The spec whose actions use a changed definition.  Actions call copies of all definitions,
+    def _redefine(self, edit: Edit, d: Def, body: ir.Expr) -> SpecMutant:
+        """The spec whose actions use a changed definition. Actions call copies of all definitions,
         since any of them may call the changed one; properties keep the originals.
         """
 
@@ -239,23 +239,23 @@ class _Spec:
             edit, d.name, model, self._users(d), faults=d.name in self._restart_calls
         )
         guards = tuple(a.body[0] for a in m.actions if a.receive and a.receive.discard is not None)
-        return self._discarding(change) if d.name in _used(guards, m.defs) else change
+        return self._discarding(change) if d.name in _called_definitions(guards, m.defs) else change
 
 
-def _used(body: Block, defs: dict[str, Def]) -> set[str]:
+def _called_definitions(body: Block, defs: dict[str, Def]) -> set[str]:
     """The definitions that a block uses, directly or not."""
-    found: set[str] = set()
+    names: set[str] = set()
 
     def look(e: ir.Expr) -> ir.Expr:
-        if isinstance(e, ir.Call) and e.name not in found:
-            found.add(e.name)
+        if isinstance(e, ir.Call) and e.name not in names:
+            names.add(e.name)
             look(defs[e.name].body)
         for part in parts(e) if not isinstance(e, ir.Call) else e.args:
             look(part)
         return e
 
     map_expressions(body, look)
-    return found
+    return names
 
 
 def _with_smaller(family: ir.Expr) -> ir.Expr:

@@ -20,7 +20,7 @@ Block = tuple[ir.Stmt, ...]
 
 @dataclass(frozen=True)
 class Edit:
-    """Describes a change.  kind: a key of `changes.KINDS`.  text: the description for the user."""
+    """Describes a change. kind: a key of `changes.KINDS`. text: the description for the user."""
 
     kind: str
     text: str
@@ -170,10 +170,10 @@ def _with_part(e: ir.Expr, at: int, new: ir.Expr) -> ir.Expr:
 
 def map_expressions(body: Block, f: Callable[[ir.Expr], ir.Expr]) -> Block:
     """A block with `f` applied to all its expressions."""
-    return tuple(_mapped(s, f) for s in body)
+    return tuple(_map_statement(s, f) for s in body)
 
 
-def _mapped(s: ir.Stmt, f: Callable[[ir.Expr], ir.Expr]) -> ir.Stmt:
+def _map_statement(s: ir.Stmt, f: Callable[[ir.Expr], ir.Expr]) -> ir.Stmt:
     def optional(e: ir.Expr | None) -> ir.Expr | None:
         return None if e is None else f(e)
 

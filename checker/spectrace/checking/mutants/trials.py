@@ -28,8 +28,8 @@ class MutantOutcome:
     """The outcome of a change.
 
     verdict: "noticed", "unnoticed" (all properties hold, but the behaviour differs), "same" (the
-    behaviour is unchanged) or "undecided" (a limit was hit).  by: what noticed it.  more, less:
-    does it reach new states, does it miss old ones?  steps: the labels of a shortest behaviour to a
+    behaviour is unchanged) or "undecided" (a limit was hit). by: what noticed it. more, less:
+    does it reach new states, does it miss old ones? steps: the labels of a shortest behaviour to a
     new state.
     """
 
@@ -42,8 +42,9 @@ class MutantOutcome:
 
 
 class MutantRunner:
-    """Tries changes of an instance.  max_states: the limit for each changed instance.  end: the
-    deadline.  Raises Late, KeyboardInterrupt, TooWide, and Mistake if there is no initial state.
+    """Tries changes of an instance. max_states: the limit for each changed instance. end: the
+    deadline. Raises TimeLimitExceeded, KeyboardInterrupt, TooWide, and UsageError if there is no
+    initial state.
     """
 
     def __init__(
@@ -89,12 +90,12 @@ class MutantRunner:
     def _check_other_properties(self, instance: Instance, seen: VariantFindings) -> None:
         """Also checks liveness, refinements and scenarios, and adds their violations to `seen`."""
         if not instance.temporal and not instance.refinements:
-            found = [follow_scenario(instance, s, self._limits()) for s in instance.scenarios]
+            outcomes = [follow_scenario(instance, s, self._limits()) for s in instance.scenarios]
             seen.false += [
-                f.scenario.name for f in found if f.status != "unknown" and not f.expected
+                f.scenario.name for f in outcomes if f.status != "unknown" and not f.expected
             ]
             seen.stopped = next(
-                (f.stopped_by or "event" for f in found if f.status == "unknown"), None
+                (f.stopped_by or "event" for f in outcomes if f.status == "unknown"), None
             )
         else:
             result = explore(instance, self._limits(), deadlock=self.deadlock)
@@ -129,11 +130,11 @@ class MutantRunner:
             )
             variant = self.variants.variant(instance, changed)
         try:
-            return self._judged(change, variant)
+            return self._classify(change, variant)
         finally:
             variant.close()
 
-    def _judged(self, change: SpecMutant, variant: Variant) -> MutantOutcome:
+    def _classify(self, change: SpecMutant, variant: Variant) -> MutantOutcome:
         seen = variant.look(self._limits())
         if seen.false:
             return MutantOutcome(change, "noticed", seen.false)

@@ -1,8 +1,8 @@
-"""Carries the finished levels of a search over to an instance with more room: machine code that
-converts their rows.
+"""Carries the finished levels of a search over to an instance with larger capacities: machine code
+that converts their rows.
 
-No value has outgrown its room in a step that led to these levels, or in a property of their states.
-So the instance with more room has the same first levels (core/typed/capacities.py).
+No value has outgrown its capacity in a step that led to these levels, or in a property of their
+states. So the instance with larger capacities has the same first levels (core/typed/capacities.py).
 """
 
 from __future__ import annotations
@@ -42,15 +42,15 @@ class PreviousSearch:
     layout: StateLayout
 
     def carried(self, program: Program, layout: StateLayout) -> CarriedLevels | None:
-        """These levels for the program of an instance with more room; None if it is better to start
-        over.
+        """These levels for the program of an instance with larger capacities; None if it is better
+        to start over.
         """
         saved = self.levels.saved
         if saved.transitions < MIN_TRANSITIONS or [a.name for a in program.actions] != [
             a.name for a in self.program.actions
         ]:
             return None
-        # Fault predicates depend on the rooms.
+        # Fault predicates depend on the capacities.
         bits = {(p.kind, p.name): bit for bit, p in enumerate(merge_properties(program).predicates)}
         old = merge_properties(self.program).predicates
         witnesses = {

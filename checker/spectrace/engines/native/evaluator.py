@@ -17,14 +17,14 @@ from spectrace.engines.native.codegen.property_bits import has_shared_bits
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.results import State
 
-FIRST_ROOM = 64  # initial capacity of the successor buffer
+FIRST_CAPACITY = 64  # initial capacity of the successor buffer
 
 
 @dataclass(frozen=True)
 class NativeEvaluation:
     """`hits`: is each predicate true?
 
-    `enabled`: has each action a step?  `faulty`: does some action run into a spec fault?
+    `enabled`: has each action a step? `faulty`: does some action run into a spec fault?
     """
 
     hits: list[bool]
@@ -52,7 +52,7 @@ class NativeEvaluator:
         self._expand = ctypes.CFUNCTYPE(word, pointer, pointer, word, pointer, pointer)(
             self.compiled.addresses["expand"]
         )
-        self._room = FIRST_ROOM
+        self._capacity = FIRST_CAPACITY
         self._shared_bits = exploration.shared_bits if has_shared_bits(program) else None
 
     def __call__(self, state: State) -> NativeEvaluation:
@@ -67,13 +67,17 @@ class NativeEvaluator:
         event = np.zeros(4, np.int64)
         while True:
             # successors that do not fit overwrite the last row
-            out = np.zeros((self._room + 1, len(row)), np.uint64)
+            out = np.zeros((self._capacity + 1, len(row)), np.uint64)
             n = self._expand(
-                row.ctypes.data, out.ctypes.data, self._room, counts.ctypes.data, event.ctypes.data
+                row.ctypes.data,
+                out.ctypes.data,
+                self._capacity,
+                counts.ctypes.data,
+                event.ctypes.data,
             )
-            if n <= self._room:
+            if n <= self._capacity:
                 break
-            self._room = n
+            self._capacity = n
             event[:] = 0
         return NativeEvaluation(
             [bool(hits >> k & 1) for k in range(self.predicates)],
@@ -84,7 +88,7 @@ class NativeEvaluator:
 
 def sample_states(exploration: Exploration, found: int, most: int) -> Iterator[State]:
     """Up to `most` states, evenly spread over the search; none if a limit was hit before the search
-    began.  found: the number of states that the search has found.
+    began. found: the number of states that the search has found.
     """
     if exploration.search is None:
         return

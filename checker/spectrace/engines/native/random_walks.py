@@ -1,7 +1,8 @@
 """Random walks by machine code (kernels/random_steps.py), for instances that are too large to
 explore.
 
-Only a walk's number is kept.  To show a walk, it is run again and replayed by the definition.
+Only a walk's number is kept. To show a walk, it is run again and replayed by the reference
+interpreter.
 """
 
 from __future__ import annotations
@@ -46,7 +47,8 @@ RESULT_FIELDS = (k.TAKEN, k.STATS_UNION, k.LEAST_STEPS)  # the buffers with resu
 FIRST_CAP = 1 << 8  # initial capacity for the successors of one state
 # most walks per call of the kernel; the first calls take fewer, since walks may be long
 CHUNK = 1 << 14
-# the draft runs for this share of `Compiled.worthwhile` first: most violations are found at once
+# unoptimised code runs for this share of `break_even_seconds` first: most violations are found at
+# once
 HEAD_START = 0.1
 TOTAL_WEIGHT = 1 << 20  # the weights of all actions are scaled to this sum
 # up to this depth, a walk is recorded without measuring its length first
@@ -62,8 +64,8 @@ Rows = NDArray[np.uint64]
 class NativeWalker(Exploration):
     """Random walks through one instance, without symmetry.
 
-    depth: the most steps of a walk.  drawn: returns a sample of the initial states; called if they
-    cannot all be listed.  weights: relative weights of actions by name (default 1).
+    depth: the most steps of a walk. drawn: returns a sample of the initial states; called if they
+    cannot all be listed. weights: relative weights of actions by name (default 1).
     """
 
     walking = True
@@ -98,7 +100,7 @@ class NativeWalker(Exploration):
         )
 
     def explore(self, number: int, limits: Limits) -> tuple[Result, int]:
-        """Runs `number` walks, stopping early at a finding or a limit.  Returns the result and the
+        """Runs `number` walks, stopping early at a finding or a limit. Returns the result and the
         number of walks run.
         Raises TooWide, TimeLimitExceeded, Full.
         """
@@ -187,8 +189,8 @@ class NativeWalker(Exploration):
         return self._replayed([r.tobytes() for r in self._rows(number)])
 
     def last_row(self, state_id: int) -> Rows:
-        found: Rows = self._rows(state_id)[-1]
-        return found
+        row: Rows = self._rows(state_id)[-1]
+        return row
 
     def trace(self, state_id: int) -> Trace:
         """The walk with this number, shortened: from each state it goes to the latest state of the
@@ -243,7 +245,7 @@ class NativeWalker(Exploration):
 
 
 class WalkKernel:
-    """The fields and buffers of the kernel.  `number`: the first walk."""
+    """The fields and buffers of the kernel. `number`: the first walk."""
 
     def __init__(self, walker: NativeWalker, number: int) -> None:
         compiled = walker.compiled
@@ -264,7 +266,7 @@ class WalkKernel:
         for field in (k.STATS, k.SUMS, k.TAKEN, k.STATS_UNION):
             self._keep(field, np.zeros(max(1, actions), np.int64))
         self._keep(k.LEAST_STEPS, np.full(64, NEVER, np.int64))
-        self._room(FIRST_CAP)
+        self._allocate(FIRST_CAP)
         given = {
             k.WORDS: self.words,
             k.ACTIONS: actions,
@@ -291,14 +293,14 @@ class WalkKernel:
     def _keep(self, field: int, buffer: NDArray[Any]) -> None:
         self.buffers[field], self.q[field] = buffer, address_of(buffer)
 
-    def _room(self, successors: int) -> None:
+    def _allocate(self, successors: int) -> None:
         self._keep(k.OUT, np.zeros((successors + 1) * self.words, np.uint64))
         self.q[k.CAP] = successors
 
     def run(self, last: int) -> int:
         """Runs the walks before number `last`; returns why it stopped."""
         while (status := KERNELS.run_walks(self.q, last)) == k.BUFFER_FULL:
-            self._room(2 * int(self.q[k.NEED]))
+            self._allocate(2 * int(self.q[k.NEED]))
         return status
 
     def successors(self, row: Rows) -> Rows:
@@ -315,7 +317,7 @@ class WalkKernel:
             )
             if n <= self.q[k.CAP]:
                 return out[: n * self.words].reshape(n, self.words)
-            self._room(2 * n)
+            self._allocate(2 * n)
 
     def least_steps(self, predicates: Sequence[int]) -> dict[int, int]:
         """The fewest steps to each predicate that was reached.

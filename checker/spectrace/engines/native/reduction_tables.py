@@ -23,7 +23,7 @@ _ALL = (1 << WORD) - 1
 
 
 class ReductionTables:
-    """The arrays for one instance.  `address` is valid as long as this object lives."""
+    """The arrays for one instance. `address` is valid as long as this object lives."""
 
     def __init__(self, instance: Instance, places: StateLayout, forgetting: Reduction) -> None:
         self.instance = instance
@@ -38,16 +38,16 @@ class ReductionTables:
             for name in sorted(forgetting.networks)
             if (table := self._list_record(name, forgetting))
         ]
-        found = [self._process_record(p) for p in forgetting.processes]
-        room = places.words + -(-len(self.numbers) // WORD)
-        keeps = [self._message_mask(messages, room) for messages in self._masks]
+        records = [self._process_record(p) for p in forgetting.processes]
+        mask_words = places.words + -(-len(self.numbers) // WORD)
+        keeps = [self._message_mask(messages, mask_words) for messages in self._masks]
         fields = (
             places.words,
-            len(found),
-            self._keep_alive(np.array(found, np.int64)),
+            len(records),
+            self._keep_alive(np.array(records, np.int64)),
             self._keep_alive(np.array(keeps, np.uint64)),
             self._keep_alive(np.array(network, np.uint64)),
-            room,
+            mask_words,
             len(lists),
             self._keep_alive(np.array(lists, np.int64)),
         )
@@ -65,8 +65,8 @@ class ReductionTables:
         t = self.instance.vars[m.var].type
         return isinstance(t, Set) and t.elem == m.full and is_mask(t)
 
-    def _message_mask(self, messages: Iterable[Rec], room: int) -> list[int]:
-        words = [0] * room
+    def _message_mask(self, messages: Iterable[Rec], mask_words: int) -> list[int]:
+        words = [0] * mask_words
         for x in messages:
             if x in self.numbers:
                 at = self.numbers[x]
@@ -80,9 +80,9 @@ class ReductionTables:
         return words
 
     def _list_record(self, name: str, forgetting: Reduction) -> tuple[int, ...] | None:
-        """The record (kernels/forget_fields.py) of a network that is stored as a list.  None if it
-        is not a list, if some kind of its messages may not be removed, or if the masks have no room
-        for a bit per message.
+        """The record (kernels/forget_fields.py) of a network that is stored as a list. None if it
+        is not a list, if some kind of its messages may not be removed, or if the masks have no
+        space for a bit per message.
         """
         t = self.places.types[name]
         place = self.places.slots[name]

@@ -1,7 +1,7 @@
 """Checks refinements over the states that a search has found (see kernels/refinement.py).
 
 The refinement mapping is compiled to a function that appends the abstract state to a concrete one.
-Abstract steps are computed only from the abstract states that occur.  With symmetry, the steps from
+Abstract steps are computed only from the abstract states that occur. With symmetry, the steps from
 one state of each orbit suffice, because the mapping commutes with permutations.
 """
 
@@ -55,14 +55,14 @@ def check_refinements(exploration: Exploration, result: Result, limits: Limits |
 
     def within() -> Result:
         with enforce_deadline(None if seconds is None else started + seconds):
-            return _judged(exploration, result)
+            return _check_all(exploration, result)
 
-    found = run_refinement_check(exploration.instance.refinements, result, within)
-    found.seconds["refinement"] = time.perf_counter() - started
-    return found
+    checked = run_refinement_check(exploration.instance.refinements, result, within)
+    checked.seconds["refinement"] = time.perf_counter() - started
+    return checked
 
 
-def _judged(exploration: Exploration, result: Result) -> Result:
+def _check_all(exploration: Exploration, result: Result) -> Result:
     for r in refinements_to_check(exploration.instance, result):
         check = RefinementChecker(exploration, r)
         try:
@@ -105,11 +105,11 @@ class RefinementChecker:
         """A shortest behaviour whose last step the abstract spec does not allow."""
         parts = self.search.partitions
         with self.search.halting(), ThreadPoolExecutor(len(parts)) as pool:
-            found = [x for x in pool.map(self._first_violation, parts) if x]
-        if not found:
+            violations = [x for x in pool.map(self._first_violation, parts) if x]
+        if not violations:
             return None
         way, first = min(
-            ((self.exploration.trace(n), first) for n, first in found),
+            ((self.exploration.trace(n), first) for n, first in violations),
             key=lambda x: len(x[0]) + (not x[1]),
         )
         return way if first else append_wrong_step(self.exploration.instance, self.refinement, way)
@@ -117,7 +117,7 @@ class RefinementChecker:
     def _first_violation(self, part: Partition) -> tuple[int, bool] | None:
         """The id of the first state of a partition that violates the refinement, with True if it is
         an initial state that the abstract spec does not allow, and False if it is the source of a
-        forbidden step.  None if there is none.
+        forbidden step. None if there is none.
         """
         f = RefinementFunctions(self)
         n = part.parts
@@ -174,8 +174,8 @@ class RefinementFunctions:
         self.q[k.ABSTRACT] = abstract.addresses["expand"]
         self.q[k.MAP] = mapping.addresses["expand"]
         self.q[k.WIDTH] = mapping.layout.words
-        self._room(k.OUT, k.CAP, self.words, FIRST_CAP)
-        self._room(k.ABSTRACT_OUT, k.ABSTRACT_CAP, self.width, FIRST_CAP)
+        self._allocate(k.OUT, k.CAP, self.words, FIRST_CAP)
+        self._allocate(k.ABSTRACT_OUT, k.ABSTRACT_CAP, self.width, FIRST_CAP)
         self.slots = np.zeros(2 * FIRST_STEPS, np.int32)
         self._keep(k.STEPS, np.zeros(2 * FIRST_STEPS * self.width, np.uint64))
         for field, buffer in self.buffers.items():
@@ -184,16 +184,16 @@ class RefinementFunctions:
     def _keep(self, field: int, buffer: Any) -> None:
         self.buffers[field], self.q[field] = buffer, address_of(buffer)
 
-    def _room(self, out: int, cap: int, words: int, successors: int) -> None:
+    def _allocate(self, out: int, cap: int, words: int, successors: int) -> None:
         self._keep(out, np.zeros((successors + 1) * words, np.uint64))
         self.q[cap] = successors
 
     def enlarge(self, status: int, at: Any, part: Partition) -> None:
         """Enlarges the buffer or table that `status` reports as full."""
         if status == k.BUFFER_FULL:
-            self._room(k.OUT, k.CAP, self.words, 2 * int(at[2]))
+            self._allocate(k.OUT, k.CAP, self.words, 2 * int(at[2]))
         elif status == k.ABSTRACT_FULL:
-            self._room(k.ABSTRACT_OUT, k.ABSTRACT_CAP, self.width, 2 * int(at[2]))
+            self._allocate(k.ABSTRACT_OUT, k.ABSTRACT_CAP, self.width, 2 * int(at[2]))
         else:
             steps = self.buffers[k.STEPS]
             self._keep(k.STEPS, np.concatenate([steps, np.zeros(3 * len(steps), np.uint64)]))
@@ -216,7 +216,7 @@ def build_mapping_program(program: Program, r: BoundRefinement) -> tuple[Program
     places = StateLayout(
         base.words + behind.words, {**base.slots, **slots}, {**base.types, **behind.types}
     )
-    found = replace(
+    mapped = replace(
         program,
         vars=places.types,
         actions=(ProgramAction("map", body),),
@@ -225,4 +225,4 @@ def build_mapping_program(program: Program, r: BoundRefinement) -> tuple[Program
         bound=None,
         initial=(),
     )
-    return found, places
+    return mapped, places

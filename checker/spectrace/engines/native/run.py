@@ -1,9 +1,9 @@
 """Instance → Result by native exploration: compile, search, and replay the counterexample.
 
-The search stores rows of words.  A trace is replayed from the rows on the path to a state:
-`meaning` computes the successors, and the replay takes one that has the next row (with symmetry: as
-its canonical form).  So every trace is a behaviour of the definition, whatever the machine code
-did.
+The search stores rows of words. A trace is replayed from the rows on the path to a state:
+the reference interpreter computes the successors, and the replay takes one that has the next row
+(with symmetry: as its canonical form). So every trace is a behaviour of the reference interpreter,
+whatever the machine code did.
 """
 
 from __future__ import annotations
@@ -105,7 +105,7 @@ MIN_REPETITION_BYTES = 1 << 24
 
 
 class Exploration:
-    """One native exploration of an instance.  It keeps the states until closed."""
+    """One native exploration of an instance. It keeps the states until closed."""
 
     walking = False  # see `generate_ir` in codegen/compile.py
     in_memory = True  # are the states available for liveness and refinement checks?
@@ -129,7 +129,7 @@ class Exploration:
         self._held = ExitStack()  # the folders that are in use
         self._saved: Path | None = None  # the folder from which a later search can resume
         self.outcome: SearchOutcome | None = None
-        # the levels of a search with less room, from which `run` continues
+        # the levels of a search with smaller capacities, from which `run` continues
         self.earlier: PreviousSearch | None = None
 
     @property
@@ -165,7 +165,7 @@ class Exploration:
 
     @cached_property
     def compiled(self) -> MachineCode:
-        """The machine code.  Raises TooWide."""
+        """The machine code. Raises TooWide."""
         started = time.perf_counter()
         symmetry = self.symmetry
 
@@ -173,10 +173,10 @@ class Exploration:
         def write() -> list[str]:
             return self._prepared(symmetry=symmetry)[1]
 
-        found = self._cached.recipe.kept(write) if self._cached else None
-        if found is None:
+        code = self._cached.recipe.kept(write) if self._cached else None
+        if code is None:
             recipe, modules = self._prepared(unoptimised=True)
-            found = recipe.compiled([load_module(ir, unoptimised=True) for ir in modules], write)
+            code = recipe.compiled([load_module(ir, unoptimised=True) for ir in modules], write)
             if not self.forgetting:
                 program_cache.write(
                     self.instance,
@@ -184,7 +184,7 @@ class Exploration:
                     program_cache.CachedProgram(self.program, self.antecedents, recipe),
                 )
         self.compile_seconds = time.perf_counter() - started
-        return found
+        return code
 
     def _prepared(
         self, unoptimised: bool = False, symmetry: bool | None = None
@@ -229,9 +229,9 @@ class Exploration:
         folder: SearchFolder | None = None,
         disk: Callable[[], SearchFolder] | None = None,
     ) -> Result:
-        """Explores; the result has traces and warnings.  folder: where finished levels are saved.
-        disk: gives the folder in which the search continues when memory is full.  Raises TooWide,
-        Unusable.
+        """Explores; the result has traces and warnings. folder: where finished levels are saved.
+        disk: gives the folder in which the search continues when memory is full. Raises TooWide,
+        CheckpointError.
         """
         self.limits = limits = limits or Limits()
         started = time.perf_counter()
@@ -241,7 +241,7 @@ class Exploration:
                 self.end, None if limits.max_memory is None else limits.max_memory + memory_in_use()
             ):
                 self.compiled  # noqa: B018
-                carried = self._carried()
+                carried = self._carry_levels()
             rest = None if self.end is None else seconds_left(self.end)
         except (TimeLimitExceeded, MemoryLimitExceeded) as over:
             seconds = {
@@ -259,7 +259,7 @@ class Exploration:
             )
         bounds = replace(limits, time_limit=rest)
         try:
-            outcome = self._searched(bounds, threads, progress, folder, disk, carried)
+            outcome = self._run_search(bounds, threads, progress, folder, disk, carried)
             self.outcome = self.identify_properties(outcome, bounds, threads)
         except BaseException:
             self._held.close()
@@ -277,7 +277,7 @@ class Exploration:
     ) -> SearchOutcome:
         """The outcome of the search with indices of the program's properties in place of the
         kernel's
-        bits.  limits: those that the search had.
+        bits. limits: those that the search had.
         """
         if not has_shared_bits(self.program):
             return outcome
@@ -303,17 +303,17 @@ class Exploration:
 
         return RepeatedSearch(self.shared_bits, self.search, repeat).resolve(outcome)
 
-    def _carried(self) -> CarriedLevels | None:
+    def _carry_levels(self) -> CarriedLevels | None:
         earlier = self.earlier
         self.earlier = None
-        found = earlier.carried(self.program, self.compiled.layout) if earlier else None
-        if earlier and not found:
+        carried = earlier.carried(self.program, self.compiled.layout) if earlier else None
+        if earlier and not carried:
             earlier.levels.close()
-        return found
+        return carried
 
     def finished_levels(self) -> PreviousSearch | None:
-        """The finished levels that this search leaves for one with more room; None if the states
-        are not in memory.  They stay valid after `close`.
+        """The finished levels that this search leaves for one with larger capacities; None if the
+        states are not in memory. They stay valid after `close`.
         """
         from spectrace.engines.native.carry import PreviousSearch
 
@@ -328,7 +328,7 @@ class Exploration:
         ]
         return names[0] if names else None
 
-    def _searched(
+    def _run_search(
         self,
         limits: Limits,
         threads: int,
@@ -339,7 +339,7 @@ class Exploration:
     ) -> SearchOutcome:
         """Searches in memory, and then from disk if that is necessary and allowed."""
         places = self._layout_hash()
-        better = (self.compiled.break_even_seconds, self._improved)
+        better = (self.compiled.break_even_seconds, self._optimise)
         if folder:
             self._held.callback(folder.hold())
         saved = folder.read(places) if folder else None
@@ -374,7 +374,7 @@ class Exploration:
             carried.levels.close()
             search.close()
             self._held.close()
-            return self._searched(
+            return self._run_search(
                 replace(limits, time_limit=self._seconds_left()),
                 threads,
                 progress,
@@ -423,8 +423,8 @@ class Exploration:
             Callable[[Progress], None] | None, tuple[float, Callable[[], Kernel]] | None
         ],
     ) -> DiskSearch:
-        """A search from disk.  saved: the data of the checkpoint to resume from, if any.  settings:
-        the kernel, the limits, the number of threads, and the bytes of memory.  callbacks:
+        """A search from disk. saved: the data of the checkpoint to resume from, if any. settings:
+        the kernel, the limits, the number of threads, and the bytes of memory. callbacks:
         `progress` and `better`, as for `MemorySearch`.
         """
         from spectrace.engines.native.searching.external import DiskSearch, SearchClock
@@ -443,12 +443,12 @@ class Exploration:
             self._held.callback(folder.remove)
         return outcome
 
-    def _improved(self) -> Kernel:
+    def _optimise(self) -> Kernel:
         self.compiled.optimise()
         return self._kernel()
 
     def _layout_hash(self) -> str:
-        """A hash of the state layout and of the version of canonical forms.  Saved states can be
+        """A hash of the state layout and of the version of canonical forms. Saved states can be
         read only under the same hash.
         """
         layout = self.compiled.layout
@@ -502,60 +502,69 @@ class Exploration:
 
     # results
 
-    def _result(self, o: SearchOutcome) -> Result:
+    def _result(self, outcome: SearchOutcome) -> Result:
         assert self.search
         result = Result(
-            Verdict.HOLDS, stopped_by=o.stopped_by, symmetry=self.symmetry, depth=o.depth
+            Verdict.HOLDS,
+            stopped_by=outcome.stopped_by,
+            symmetry=self.symmetry,
+            depth=outcome.depth,
         )
-        result.distinct_states = o.distinct
-        result.transitions = o.transitions
-        result.cut = o.cut
-        result.excluded = o.outside
+        result.distinct_states = outcome.distinct
+        result.transitions = outcome.transitions
+        result.cut = outcome.cut
+        result.excluded = outcome.outside
         result.viewed = bool(self.search.kernel.compared)
-        result.exhaustive = o.exhausted and not o.cut and not o.outside and not result.viewed
-        result.cpu_seconds = o.cpu_seconds
-        result.peak_memory_bytes = o.peak_memory_bytes
-        result.bytes_per_state = round(o.bytes_per_state)
+        result.exhaustive = (
+            outcome.exhausted and not outcome.cut and not outcome.outside and not result.viewed
+        )
+        result.cpu_seconds = outcome.cpu_seconds
+        result.peak_memory_bytes = outcome.peak_memory_bytes
+        result.bytes_per_state = round(outcome.bytes_per_state)
         result.levels = self.search.finished_levels
         result.seconds = {
             "compile": self.compile_seconds,
-            "explore": o.seconds,
-            "total": self.compile_seconds + o.seconds,
+            "explore": outcome.seconds,
+            "total": self.compile_seconds + outcome.seconds,
         }
-        result.fired = self._fired(o)
+        result.fired = self._count_firings(outcome)
         predicates = self.program.predicates
-        result.witnesses = {predicates[k].name: depth for k, (_, depth) in o.witnesses.items()}
-        self._witness_ids = {predicates[k].name: state for k, (state, _) in o.witnesses.items()}
-        if o.stopped_by not in (None, "event") and self._saved:
-            result.message = f"--resume {self._saved} goes on from there"
-        elif o.stopped_by == "memory" and self._graph_property:
-            result.message = (
-                f"{self._graph_property} is asked of all states at once, so they have to fit"
-            )
-        if site := next((self.compiled.sites[e.which] for e in o.events if e.state_id < 0), None):
+        result.witnesses = {
+            predicates[k].name: depth for k, (_, depth) in outcome.witnesses.items()
+        }
+        self._witness_ids = {
+            predicates[k].name: state for k, (state, _) in outcome.witnesses.items()
+        }
+        if outcome.stopped_by not in (None, "event") and self._saved:
+            result.message = f"--resume {self._saved} continues the search"
+        elif outcome.stopped_by == "memory" and self._graph_property:
+            result.message = f"{self._graph_property} needs all states in memory"
+        if site := next(
+            (self.compiled.sites[e.which] for e in outcome.events if e.state_id < 0), None
+        ):
             if site.kind is not ErrorKind.OVERFLOW:
                 raise self._initial_fault(site)
             return result.with_(
                 verdict=Verdict.SPEC_FAULT,
                 message=site.text,
                 error_kind=site.kind,
-                growing=self._initial_rooms(),
+                growing=self._initial_overflows(),
             )
-        found = [self._finding(e) for e in o.events]
-        if found:  # an overflow comes first
+        findings = [self._finding(e) for e in outcome.events]
+        if findings:  # an overflow comes first
             return self._report(
-                result, min(found, key=lambda f: (f.error_kind is not ErrorKind.OVERFLOW, f.key))
+                result, min(findings, key=lambda f: (f.error_kind is not ErrorKind.OVERFLOW, f.key))
             )
         # reduction might falsify the warnings
-        if o.exhausted and o.distinct and not self.forgetting:
+        if outcome.exhausted and outcome.distinct and not self.forgetting:
             with suppress(TimeLimitExceeded), enforce_deadline(self.end):
                 result.warnings = self.warnings(result)
         return result.concluded(p.name for p in predicates if p.kind == "reachable")
 
-    def _fired(self, o: SearchOutcome) -> dict[str, int]:
+    def _count_firings(self, outcome: SearchOutcome) -> dict[str, int]:
         fired: dict[str, int] = {}
         # the statistics have at least one entry
-        for a, n in zip(self.program.actions, o.stats, strict=False):
+        for a, n in zip(self.program.actions, outcome.stats, strict=False):
             fired[a.name] = fired.get(a.name, 0) + int(n)
         return fired
 
@@ -601,15 +610,17 @@ class Exploration:
         return f"{name}:{span.line}" if span else name
 
     def _report(self, result: Result, f: Finding) -> Result:
-        # no trace is shown: the search will continue with more room
+        # no trace is shown: the search will continue with larger capacities
         if f.error_kind is ErrorKind.OVERFLOW:
-            found = Trace(self.compiled.layout.unpack([int(w) for w in self.last_row(f.state)]))
+            last_state = Trace(
+                self.compiled.layout.unpack([int(w) for w in self.last_row(f.state)])
+            )
             return result.with_(
                 verdict=Verdict.SPEC_FAULT,
                 message=f.text,
                 place=f.place,
                 error_kind=f.error_kind,
-                trace=found,
+                trace=last_state,
             )
         trace = self.trace(f.state)
         if f.rank == Finding.RANKS["deadlock"]:
@@ -628,7 +639,7 @@ class Exploration:
         return self._faulty(result, trace, last, f)
 
     def _initial_fault(self, site: ErrorSite) -> BindError:
-        """The error for a spec fault in an initial value.  It names the last variable that is
+        """The error for a spec fault in an initial value. It names the last variable that is
         declared on or before the line of the fault.
         """
         line = site.span.line if site.span else 0
@@ -636,9 +647,9 @@ class Exploration:
         v = max(declared, key=lambda v: (v.span.line <= line, v.span.line))  # type: ignore[union-attr]
         return initial_value_error(self.instance, v, site.text)
 
-    def _initial_rooms(self) -> dict[str, int]:
-        """The rooms that are too small for an initial value; empty if the first MAX_INITIAL states
-        fit.
+    def _initial_overflows(self) -> dict[str, int]:
+        """The capacities that are too small for an initial value; empty if the first MAX_INITIAL
+        states fit.
         """
         try:
             deque(islice(initial_states(self.instance), MAX_INITIAL), 0)
@@ -657,11 +668,13 @@ class Exploration:
                 and evaluate_property(self.instance, prop, last, outcome.state) is False
             ):
                 return Trace(trace.initial, (*trace.steps, as_step(action, outcome)))
-        raise AssertionError("the native engine and the definition disagree about a step property")
+        raise AssertionError(
+            "the native engine and the reference interpreter disagree about a step property"
+        )
 
     def _faulty(self, result: Result, trace: Trace, last: State, f: Finding) -> Result:
-        """The result for a spec fault, with the definition's message, which shows the values
-        involved.
+        """The result for a spec fault, with the reference interpreter's message, which shows the
+        values involved.
         """
         errors = self._faults(last, f.index)
         overflows = [error for error in errors if error.kind is ErrorKind.OVERFLOW]
@@ -670,7 +683,7 @@ class Exploration:
         return result.with_error(candidates[0], trace)
 
     def _faults(self, state: State, index: int) -> list[LocatedError]:
-        """The spec faults in a state.  index: that of a `Finding`; 0 for actions, STEP_RANK + i for
+        """The spec faults in a state. index: that of a `Finding`; 0 for actions, STEP_RANK + i for
         step
         property i, otherwise a state property.
         """
@@ -703,12 +716,13 @@ class Exploration:
     def trace(self, state_id: int) -> Trace:
         """A shortest behaviour to a state of the search."""
         assert self.search
-        return self._replayed([r.tobytes() for r in self.search.path(state_id)])
+        return self._replay([r.tobytes() for r in self.search.path(state_id)])
 
-    def _replayed(self, rows: list[bytes]) -> Trace:
-        """The behaviour of the definition through these rows."""
+    def _replay(self, rows: list[bytes]) -> Trace:
+        """The behaviour of the reference interpreter through these rows."""
         start = self._initial_state(rows[0])
-        state, steps = start, list[Step]()
+        state = start
+        steps: list[Step] = []
         for wanted in rows[1:]:
             action, outcome = next(
                 (a, o)
@@ -725,10 +739,10 @@ class Exploration:
         the unpacked row.
         """
         initial = initial_states(self.instance)
-        vast = any(map(_has_vast, self.program.vars.values()))
+        is_sparse_state = any(map(_has_sparse_map, self.program.vars.values()))
         quick = sum(estimate_work(v.init) for v in self.instance.vars.values()) < MAX_INITIAL
-        some = initial if vast else islice(initial, MAX_INITIAL if quick else 0)
-        found = next((s for s in some if self.row(s) == row), None)
+        candidates = initial if is_sparse_state else islice(initial, MAX_INITIAL if quick else 0)
+        found = next((s for s in candidates if self.row(s) == row), None)
         if found is not None:
             return found
         state = self.compiled.layout.unpack([int(w) for w in np.frombuffer(row, np.uint64)])
@@ -738,14 +752,14 @@ class Exploration:
 
     def trace_through(self, states: list[State]) -> Trace | None:
         """A shortest behaviour to the first of these states, continued through the others; None if
-        the search has not found the first.  With symmetry, identities may be renamed.
+        the search has not found the first. With symmetry, identities may be renamed.
         """
         assert self.search
-        found = self.search.find(np.array(self.compiled.layout.pack(states[0]), dtype=np.uint64))
-        if found is None:
+        state_id = self.search.find(np.array(self.compiled.layout.pack(states[0]), dtype=np.uint64))
+        if state_id is None:
             return None
         later = [self.row(undo_restore(state)) for state in states[1:]]
-        return self._replayed([*(r.tobytes() for r in self.search.path(found)), *later])
+        return self._replay([*(r.tobytes() for r in self.search.path(state_id)), *later])
 
     def count_canonical(self, rows: NDArray[np.uint64]) -> int:
         """The number of distinct canonical forms of these rows."""
@@ -756,7 +770,7 @@ class Exploration:
             search.close()
 
     def needs_stuttering_steps(self, depth: int | None) -> bool:
-        """Could stuttering steps, which an inexact reduction drops, change the verdict?  A step
+        """Could stuttering steps, which an inexact reduction drops, change the verdict? A step
         property may be false of such a step, and a state whose only steps are such is no deadlock.
         depth: the last level in which to look for such states.
         """
@@ -780,9 +794,9 @@ class Exploration:
         """Actions that never happened, although the instance does not switch them off, and
         invariants that hold vacuously.
         """
-        within = (
-            "" if result.exhaustive else "under the view" if result.viewed else "within the bound"
-        )
+        within = ""
+        if not result.exhaustive:
+            within = "under the view" if result.viewed else "within the bound"
         never = [name for name, count in result.fired.items() if count == 0]
         result.switched_off = find_disabled_actions(self.instance, never) if never else {}
         dead = [name for name in never if name not in result.switched_off]
@@ -828,14 +842,14 @@ def _false_of_no_change(p: StepCheck) -> Expr:
     """The condition that a step property is false or undefined for a step from a state to
     itself.
     """
-    found = apply("not", p.expr)
+    is_false = apply("not", p.expr)
     for c in reversed(p.checks):
-        found = If(BOOL, c.cond, found, TRUE)
-    return rewrite(found, lambda e: replace(e, primed=False) if isinstance(e, Read) else e)
+        is_false = If(BOOL, c.cond, is_false, TRUE)
+    return rewrite(is_false, lambda e: replace(e, primed=False) if isinstance(e, Read) else e)
 
 
-def _has_vast(t: Type) -> bool:
-    return (isinstance(t, MapOf) and is_sparse(t)) or any(map(_has_vast, children(t)))
+def _has_sparse_map(t: Type) -> bool:
+    return (isinstance(t, MapOf) and is_sparse(t)) or any(map(_has_sparse_map, children(t)))
 
 
 def _dead_action_warning(action: str, guard: ActionGuard | None, within: str) -> str:
@@ -860,7 +874,7 @@ def explore(
     deadlock: bool = True,
     progress: Callable[[Progress], None] | None = None,
 ) -> Result:
-    """Explores an instance natively.  Raises TooWide."""
+    """Explores an instance natively. Raises TooWide."""
     exploration = Exploration(instance, symmetry, deadlock)
     try:
         result = exploration.run(limits, threads, progress)

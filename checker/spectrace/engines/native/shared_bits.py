@@ -1,6 +1,6 @@
 """Tells apart the properties that have no bit of their own (codegen/property_bits.py).
 
-The search is repeated for each word of them, as far as the first one went.  That is necessary only
+The search is repeated for each word of them, as far as the first one went. That is necessary only
 after a violation of one of them, and for more than 61 `reachable` properties.
 """
 
@@ -94,7 +94,7 @@ class SharedBits:
 
 
 class RepeatedSearch:
-    """Repeats a search with other properties.  `make_search(kernel, max_depth)` prepares one."""
+    """Repeats a search with other properties. `make_search(kernel, max_depth)` prepares one."""
 
     def __init__(
         self,

@@ -1,4 +1,4 @@
-"""Did an instance pass only because nothing was checked?  Finds the false guards of actions that
+"""Did an instance pass only because nothing was checked? Finds the false guards of actions that
 never happened, and the conditions of invariants `A implies B`, which hold vacuously if A is never
 true.
 """

@@ -1,8 +1,8 @@
 """Explores many variants of an instance, each with a few actions changed.
 
 For each variant only the changed actions are compiled, without optimisation, which takes
-milliseconds: small state spaces need no fast code.  The other functions are those of the original,
-called by their addresses.  So the state layout, the properties and the initial states must be those
+milliseconds: small state spaces need no fast code. The other functions are those of the original,
+called by their addresses. So the state layout, the properties and the initial states must be those
 of the original; a variant with other properties is compiled as a whole.
 """
 
@@ -45,7 +45,7 @@ class VariantFindings:
     """The findings of a whole exploration.
 
     false: what failed: violated properties, `reachable` ones that were not reached, "deadlock" or
-    "spec fault".  stopped: the limit that ended it early, if any.
+    "spec fault". stopped: the limit that ended it early, if any.
     """
 
     states: int
@@ -79,40 +79,42 @@ class Variant(Exploration):
         self.search = MemorySearch(
             replace(kernel, stop=0, watch=kernel.stop | kernel.watch), limits
         )
-        found = self.identify_properties(self.search.run(), limits)
-        if found.stopped_by == "interrupt":
+        outcome = self.identify_properties(self.search.run(), limits)
+        if outcome.stopped_by == "interrupt":
             raise KeyboardInterrupt
-        if found.stopped_by == "time":
+        if outcome.stopped_by == "time":
             raise TimeLimitExceeded
-        narrow = [e for e in found.events if self._lacks_room(e)]
-        false = [self._event_name(e) for e in found.events if e not in narrow]
+        narrow = [e for e in outcome.events if self._is_overflow(e)]
+        false = [self._event_name(e) for e in outcome.events if e not in narrow]
         for k, p in enumerate(self.program.predicates):
             if (
                 p.kind == "fault"
-                and k in found.witnesses
-                and self._property_lacks_room(found.witnesses[k][0])
+                and k in outcome.witnesses
+                and self._property_overflows(outcome.witnesses[k][0])
             ):
-                return VariantFindings(found.distinct, [], "size")
-            missing = k not in found.witnesses and found.stopped_by is None
-            if missing if p.kind == "reachable" else k in found.witnesses:
+                return VariantFindings(outcome.distinct, [], "size")
+            missing = k not in outcome.witnesses and outcome.stopped_by is None
+            if missing if p.kind == "reachable" else k in outcome.witnesses:
                 false.append("spec fault" if p.kind == "fault" else p.name)
-        stopped = found.stopped_by if found.stopped_by != "event" else "size" if narrow else None
-        return VariantFindings(found.distinct, list(dict.fromkeys(false)), stopped)
+        stopped = (
+            outcome.stopped_by if outcome.stopped_by != "event" else "size" if narrow else None
+        )
+        return VariantFindings(outcome.distinct, list(dict.fromkeys(false)), stopped)
 
-    def _lacks_room(self, event: SearchEvent) -> bool:
-        """Has a value merely outgrown its room?  That is not a fault of the spec."""
+    def _is_overflow(self, event: SearchEvent) -> bool:
+        """Has a value merely outgrown its capacity? That is not a fault of the spec."""
         if event.kind != "fault":
             return False
         if event.state_id < 0:  # in an initial value
             return self.compiled.sites[event.which].kind is ErrorKind.OVERFLOW
-        found = find_errors(
+        errors = find_errors(
             self.instance,
             self.compiled.layout.unpack([int(w) for w in self.last_row(event.state_id)]),
         )
-        return bool(found) and all(error.kind is ErrorKind.OVERFLOW for error in found)
+        return bool(errors) and all(error.kind is ErrorKind.OVERFLOW for error in errors)
 
-    def _property_lacks_room(self, state_id: int) -> bool:
-        """Does a property fault in this state only for lack of room?"""
+    def _property_overflows(self, state_id: int) -> bool:
+        """Does a property fault in this state only for an overflow?"""
         world = EvaluationScope(
             self.instance, self.compiled.layout.unpack([int(w) for w in self.last_row(state_id)])
         )
@@ -135,8 +137,8 @@ class Variant(Exploration):
     def rows(self) -> dict[bytes, int]:
         """All states found, packed, each with its number, in the order of the search."""
         assert self.search
-        (found,) = self.search.states()
-        return {row.tobytes(): i for i, row in enumerate(found)}
+        (blocks,) = self.search.states()
+        return {row.tobytes(): i for i, row in enumerate(blocks)}
 
 
 class _Functions(ProgramCompiler):
@@ -150,10 +152,10 @@ class _Functions(ProgramCompiler):
     def original(self) -> list[str]:
         """All modules, with the functions of actions exported."""
         main, *rest = self.build()
-        return [_exported(main), *rest]
+        return [_export_functions(main), *rest]
 
     def changed(self, numbers: Collection[int], addresses: dict[str, int]) -> str:
-        """A module with the actions of these numbers, and `expand` for all actions.  addresses:
+        """A module with the actions of these numbers, and `expand` for all actions. addresses:
         those of the original's functions, which it calls for the other actions.
         """
         if estimate_step_property_cost(self.program.steps, self.costs) > STEP_BUDGET:
@@ -168,16 +170,16 @@ class _Functions(ProgramCompiler):
                 found[0] if int(found[1]) in numbers else f"call i64 inttoptr (i64 {known} to ptr)("
             )
 
-        return ACTION.sub(called, _exported(self._text()))
+        return ACTION.sub(called, _export_functions(self._text()))
 
 
-def _exported(text: str) -> str:
+def _export_functions(text: str) -> str:
     """Exports the functions of actions, so that they can be found by name."""
     return text.replace("define internal i64 @act", "define i64 @act")
 
 
 class Variants:
-    """The original, and what its variants share with it.  Raises TooWide."""
+    """The original, and what its variants share with it. Raises TooWide."""
 
     def __init__(self, instance: Instance, deadlock: bool = True) -> None:
         self.instance = instance
@@ -248,7 +250,7 @@ class Variants:
     def same_steps(self, variant: Variant) -> bool:
         """Does the variant have the same steps from all states of the original?
 
-        Steps that change nothing do not count.
+        Stuttering steps do not count.
         """
         actions = [f"act{i}" for i in variant.changed]
         doubtful = {
@@ -282,9 +284,9 @@ class _Successors:
         # The fourth argument: `stats` for `expand`; for an action, the number of successors that
         # are already written.
         self.given = self.stats.ctypes.data if name == "expand" else 0
-        self._make_room(first_cap(self.words))
+        self._allocate(first_cap(self.words))
 
-    def _make_room(self, cap: int) -> None:
+    def _allocate(self, cap: int) -> None:
         self.cap, self.out = cap, np.zeros((cap + 1) * self.words, np.uint64)
 
     def __call__(self, row: bytes) -> set[bytes]:
@@ -299,14 +301,14 @@ class _Successors:
             )
             if n <= self.cap:
                 break
-            self._make_room(2 * n)
-        found = self.out[: n * self.words].tobytes()
+            self._allocate(2 * n)
+        data = self.out[: n * self.words].tobytes()
         width = 8 * self.words
-        return {found[i : i + width] for i in range(0, len(found), width)}
+        return {data[i : i + width] for i in range(0, len(data), width)}
 
 
 def _load(ir: str) -> Any:
-    """An engine with the unoptimised machine code of a module.  It is not cached."""
+    """An engine with the unoptimised machine code of a module. It is not cached."""
     engine = create_engine(compile_ir(ir, thorough=False))
     assert engine is not None
     return engine

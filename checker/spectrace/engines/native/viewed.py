@@ -1,9 +1,9 @@
 """A native exploration of an instance with a view (core/typed/view.py).
 
-The first words of a row hold the value of the view, and only they tell rows apart.  The rest is the
-first state that had this value.  With symmetry the first words are made canonical and the state is
-not renamed, so the orbits of the view are exact.  Which state is the first depends on the order of
-the search.  So there is one thread, and no draft of the code that might have another order of
+The first words of a row hold the value of the view, and only they tell rows apart. The rest is the
+first state that had this value. With symmetry the first words are made canonical and the state is
+not renamed, so the orbits of the view are exact. Which state is the first depends on the order of
+the search. So there is one thread, and no unoptimised code that might have another order of
 steps.
 """
 
@@ -50,7 +50,7 @@ CANON = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 3)
 
 class ViewSearch(MemorySearch):
     """A search that calls `look(row, out, how)` in place of `canonical`, to write the view into
-    each row.  `how` points to the addresses of `canonical` and of its plan.
+    each row. `how` points to the addresses of `canonical` and of its plan.
     """
 
     def use_view(self, look: int, how: int, halts: tuple[int, ...]) -> None:
@@ -58,14 +58,14 @@ class ViewSearch(MemorySearch):
         self.halt_with(halts)
 
     def _canonical(self, rows: Rows) -> Rows:
-        found = np.array(rows, np.uint64)
+        viewed = np.array(rows, np.uint64)
         p = self.partition.p
         look = CANON(int(p[k.CANON]))
-        for row in found:
+        for row in viewed:
             if self._halt.cell[0]:
                 break
             look(address_of(row), address_of(row), int(p[k.PLAN]))
-        return found
+        return viewed
 
     def path(self, state_id: int) -> Rows:
         """Follows the parents: a step from another predecessor may lead to the same view, but not
@@ -120,8 +120,8 @@ class ViewExploration(Exploration):
 
     @cached_property
     def compiled(self) -> MachineCode:
-        found = super().compiled
-        self._look = self._loaded(found.layout, unoptimised=True)
+        code = super().compiled
+        self._look = self._compile_view(code.layout, unoptimised=True)
         if self.symmetry:
             self._renaming = compile_program(bare_program(self.program, self._view), True)
             at = self._renaming.addresses
@@ -130,9 +130,9 @@ class ViewExploration(Exploration):
             )
             self._how[:] = get_kernels("canon").address("canonical"), self._plan.address
         # the rest may be optimised already
-        if self._drafts or (self.symmetry and self._renaming.break_even_seconds < math.inf):
-            found.break_even_seconds = min(found.break_even_seconds, IMPROVED_AFTER)
-        return found
+        if self._is_unoptimised or (self.symmetry and self._renaming.break_even_seconds < math.inf):
+            code.break_even_seconds = min(code.break_even_seconds, IMPROVED_AFTER)
+        return code
 
     def _search(self, *settings: Any) -> MemorySearch:
         search = ViewSearch(*settings)
@@ -147,27 +147,27 @@ class ViewExploration(Exploration):
             (*halts, *(self._renaming.halts if self.symmetry else ())),
         )
 
-    def _improved(self) -> Kernel:
+    def _optimise(self) -> Kernel:
         assert isinstance(self.search, ViewSearch)
-        self._look = self._loaded(self.compiled.layout, unoptimised=False)
+        self._look = self._compile_view(self.compiled.layout, unoptimised=False)
         if self.symmetry:
             self._renaming.optimise()
             self._plan.use(
                 *(self._renaming.addresses[name] for name in ("refine", "permute", "key"))
             )
         self._use(self.search)
-        return super()._improved()
+        return super()._optimise()
 
-    def _loaded(self, layout: StateLayout, unoptimised: bool) -> int:
+    def _compile_view(self, layout: StateLayout, unoptimised: bool) -> int:
         """Compiles `look`, and returns its address."""
         engine, optimised = load_module(self._look_text(layout), unoptimised)
         self._engines.append(engine)
-        self._drafts = not optimised
+        self._is_unoptimised = not optimised
         return int(engine.get_function_address("look"))
 
     def _look_text(self, layout: StateLayout) -> str:
         """The IR of `look(src, out, how)`, which writes the view and then the state of `src` to
-        `out`.  `src` and `out` may be the same address.
+        `out`. `src` and `out` may be the same address.
         """
         fn = FunctionBuilder(
             "look", [("ptr", "src"), ("ptr", "out"), ("ptr", "how")], "i64", "nounwind"

@@ -25,9 +25,9 @@ from spectrace.engines.reduction.representatives import representatives
 
 @dataclass(frozen=True)
 class Analysis:
-    """The bisimulation classes of each process's local states.  `chosen`: for each process, the
-    representative of each class.  `kinds`: the kinds of messages that are dropped once no process
-    can use them.  `obstacles`: reasons that prevent further reduction.
+    """The bisimulation classes of each process's local states. `chosen`: for each process, the
+    representative of each class. `kinds`: the kinds of messages that are dropped once no process
+    can use them. `obstacles`: reasons that prevent further reduction.
     """
 
     classes: list[BisimulationClasses]
@@ -42,14 +42,14 @@ def build_reduction(instance: Instance, strict: bool = False) -> tuple[Reduction
     `strict`: keep stuttering steps, so that deadlocks are preserved.
     """
     strict = strict or instance.network != "set"
-    found = analyse(instance, strict)
+    analysis = analyse(instance, strict)
     processes = tuple(
         p
-        for c, chosen in zip(found.classes, found.chosen, strict=True)
+        for c, chosen in zip(analysis.classes, analysis.chosen, strict=True)
         for p in _reductions(c, chosen)
     )
-    networks = frozenset(instance.messages[n].var for n in found.kinds)
-    return Reduction(processes, found.kinds, strict, networks), found.obstacles
+    networks = frozenset(instance.messages[n].var for n in analysis.kinds)
+    return Reduction(processes, analysis.kinds, strict, networks), analysis.obstacles
 
 
 def analyse(instance: Instance, strict: bool = False) -> Analysis:
@@ -113,34 +113,34 @@ def _foreign_kinds(instance: Instance, isolated: Collection[str]) -> set[str]:
 def _refine_to_fixpoint(
     instance: Instance, graphs: list[BisimulationClasses], kinds: frozenset[str]
 ) -> list[dict[int, Local]]:
-    """Refines the classes of each graph to a fixpoint, and returns their representatives.  `kinds`:
+    """Refines the classes of each graph to a fixpoint, and returns their representatives. `kinds`:
     the kinds of messages that are dropped once no process can use them.
 
-    The classes and the set of dead messages depend on each other.  The iteration starts with all
+    The classes and the set of dead messages depend on each other. The iteration starts with all
     messages dead and the coarsest classes.
     """
     dead = frozenset(m for g in graphs for m in g.graph.sent if m.name in kinds)
     while True:
-        seen = _discarded(instance, graphs, kinds)
-        more = [g.split(some, dead) for g, some in zip(graphs, seen, strict=True)]
+        seen = _observable_discards(instance, graphs, kinds)
+        more = [g.split(of_graph, dead) for g, of_graph in zip(graphs, seen, strict=True)]
         now = dead.difference(*(g.used for g in graphs))
         if now != dead or any(more):
             dead = now
             continue
-        found = [representatives(g.graph.states, g.of, instance.sorts, g.graph.me) for g in graphs]
-        if all(c in some for g, some in zip(graphs, found, strict=True) for c in g.of):
-            return found
-        for g, some in zip(graphs, found, strict=True):
-            g.split([n if c not in some else None for n, c in enumerate(g.of)], dead)
+        chosen = [representatives(g.graph.states, g.of, instance.sorts, g.graph.me) for g in graphs]
+        if all(c in of_graph for g, of_graph in zip(graphs, chosen, strict=True) for c in g.of):
+            return chosen
+        for g, of_graph in zip(graphs, chosen, strict=True):
+            g.split([n if c not in of_graph else None for n, c in enumerate(g.of)], dead)
 
 
-def _discarded(
+def _observable_discards(
     instance: Instance, graphs: list[BisimulationClasses], kinds: frozenset[str]
 ) -> list[list[Hashable]]:
     """For each local state, the discards that other processes can observe.
 
     A message of `kinds` that the state cannot use is dropped anyway, so discarding it is
-    unobservable.  The exception is a kind of broadcast of which some state discards a message that
+    unobservable. The exception is a kind of broadcast of which some state discards a message that
     it could still use.
     """
     lost = {

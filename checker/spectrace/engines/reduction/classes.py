@@ -1,7 +1,7 @@
 """Bisimulation classes of local states, and the messages that each class can still use.
 
 Two local states are in one class if they look the same from outside and allow the same steps, with
-the same messages and with targets in the same classes.  A step within a class that sends nothing
+the same messages and with targets in the same classes. A step within a class that sends nothing
 new is a stuttering step and is ignored: it leaves the representative unchanged.
 """
 
@@ -22,8 +22,8 @@ Step = tuple[int, Messages, Messages, int]
 
 
 class BisimulationClasses:
-    """The current partition of one graph's states.  `of`: the class of each state; `useful`: the
-    messages that each class can still use.  `strict`: stuttering steps count too.  `lasting`: kinds
+    """The current partition of one graph's states. `of`: the class of each state; `useful`: the
+    messages that each class can still use. `strict`: stuttering steps count too. `lasting`: kinds
     of messages that are never removed from the network.
     """
 
@@ -52,11 +52,11 @@ class BisimulationClasses:
         self.useful: list[frozenset[Rec]] = [frozenset()] * (max(self.of) + 1)
 
     def _mask(self, messages: Iterable[Rec | None]) -> Messages:
-        found = 0
+        mask = 0
         for m in messages:
             if m is not None:
-                found |= self.bits.setdefault(m, 1 << len(self.bits))
-        return found
+                mask |= self.bits.setdefault(m, 1 << len(self.bits))
+        return mask
 
     def _sent_on_all_paths(self, lasting: Messages) -> list[Messages]:
         """For each state, the `lasting` messages that were sent on every path to it."""
@@ -79,9 +79,9 @@ class BisimulationClasses:
         return mine.union(*(map(exchange(me, x), mine) for x in others))
 
     def split(self, seen: Iterable[Hashable], dead: frozenset[Rec]) -> bool:
-        """Partition refinement: splits the classes until they are stable.  `seen`: an observation
+        """Partition refinement: splits the classes until they are stable. `seen`: an observation
         for each state, which must be equal within a class; `dead`: messages that no process can
-        use.  Returns whether any class was split.
+        use. Returns whether any class was split.
         """
         before = max(self.of)
         useless = self._mask(dead)
@@ -99,7 +99,9 @@ class BisimulationClasses:
             self.of = finer
         mine = dict(zip(self.of, steps, strict=True))
         after = [{to for *_, to in mine[c] if to >= 0} for c in range(len(mine))]
-        self.useful = self._receivable(after, [_received(mine[c]) for c in range(len(mine))])
+        self.useful = self._receivable(
+            after, [_received_messages(mine[c]) for c in range(len(mine))]
+        )
         return max(self.of) > before
 
     def _non_stuttering(self, n: int, old: Messages) -> Iterator[Step]:
@@ -114,8 +116,8 @@ class BisimulationClasses:
                 yield name, received, new, to
 
     def _receivable(self, after: list[set[int]], now: list[Messages]) -> list[frozenset[Rec]]:
-        """For each class, the messages that it or a class reachable from it receives.  `after`: the
-        successors of each class.  `now`: the messages that each class receives itself.
+        """For each class, the messages that it or a class reachable from it receives. `after`: the
+        successors of each class. `now`: the messages that each class receives itself.
         """
         before: list[list[int]] = [[] for _ in after]
         for n, targets in enumerate(after):
@@ -132,11 +134,11 @@ class BisimulationClasses:
         return [sets[x] for x in now]
 
 
-def _received(steps: Iterable[Step]) -> Messages:
-    found = 0
+def _received_messages(steps: Iterable[Step]) -> Messages:
+    mask = 0
     for _, received, _, _ in steps:
-        found |= received
-    return found
+        mask |= received
+    return mask
 
 
 def _numbers(keys: Iterable[Hashable]) -> list[int]:

@@ -1,6 +1,6 @@
 """What a step does to the rest of the system, beyond the set of messages that it sends.
 
-Two local states may be merged only if their steps have equal effects.  Effects do not depend on the
+Two local states may be merged only if their steps have equal effects. Effects do not depend on the
 order in which a `for` visits its elements: the language refuses loops in which that order matters.
 """
 
@@ -45,7 +45,7 @@ def order_by_channel(messages: Sequence[Rec]) -> Hashable:
 
 
 def count_ghost_updates(notes: Sequence[Rec]) -> Hashable:
-    """How often each assignment to a ghost runs with the same values.  A note names its statement,
+    """How often each assignment to a ghost runs with the same values. A note names its statement,
     so
     their order follows from the text.
     """

@@ -32,15 +32,15 @@ def estimate_gain(exploration: Exploration) -> str:
         return ""
     try:
         with enforce_limits(time.perf_counter() + ADVICE_SECONDS, None):
-            found, _ = build_reduction(instance)
-            other = Exploration(instance, exploration.symmetry, False, forgetting=found)
+            reduction, _ = build_reduction(instance)
+            other = Exploration(instance, exploration.symmetry, False, forgetting=reduction)
             rows = next(search.states())[:SAMPLE]
             left = other.count_canonical(rows)
     except (TimeLimitExceeded, MemoryLimitExceeded):
         return ""
     times = len(rows) / max(1, left)
     return (
-        f"--reduce would look at {times:.0f} times fewer states, or still fewer"
+        f"--reduce would explore {times:.0f} times fewer states, or fewer still"
         if times >= 2
         else ""
     )
@@ -55,22 +55,22 @@ def explore_reduced(
     progress: Callable[[Progress], None] | None,
     disk: Callable[[], SearchFolder] | None = None,
 ) -> tuple[Exploration, Result]:
-    """The exploration, which the caller must close, and its result.  disk: as for
-    `Exploration.run`.  Raises TimeLimitExceeded, MemoryLimitExceeded.
+    """The exploration, which the caller must close, and its result. disk: as for
+    `Exploration.run`. Raises TimeLimitExceeded, MemoryLimitExceeded.
 
-    Liveness and refinement need the full state space, so they are not reduced.  The first search
-    also drops stuttering steps.  If those could affect the result, a second search keeps them.
+    Liveness and refinement need the full state space, so they are not reduced. The first search
+    also drops stuttering steps. If those could affect the result, a second search keeps them.
     """
     if instance.temporal or instance.refinements:
         exploration = Exploration(instance, symmetry, deadlock)
         names = [t.name for t in instance.temporal] + [r.name for r in instance.refinements]
-        why = f"{names[0]} is asked of all states"
+        why = f"{names[0]} needs the full state graph"
         return exploration, exploration.run(limits, threads, progress).with_(obstacles=[why])
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
     for exact in (False, True):
         with enforce_limits(end, memory_limit(limits.max_memory)):
-            found, obstacles = build_reduction(instance, exact)
-        exploration = Exploration(instance, symmetry, deadlock, forgetting=found)
+            reduction, obstacles = build_reduction(instance, exact)
+        exploration = Exploration(instance, symmetry, deadlock, forgetting=reduction)
         rest = limits if end is None else replace(limits, time_limit=seconds_left(end))
         result = exploration.run(rest, threads, progress, None, disk)
         depth = len(result.trace.steps) if result.trace else None

@@ -1,7 +1,7 @@
 """The local states that each process can reach, and the steps between them.
 
 The processes are explored together: each may receive any message that some process can send, in any
-order and any number of times.  This over-approximates the protocol, but leaves out messages that
+order and any number of times. This over-approximates the protocol, but leaves out messages that
 are never sent.
 """
 
@@ -34,7 +34,7 @@ MAX_STEPS = 150_000
 
 @dataclass(frozen=True)
 class LocalStep:
-    """A step.  `what`: the action and its choices; `sent`: the messages, including notes for ghost
+    """A step. `what`: the action and its choices; `sent`: the messages, including notes for ghost
     updates (see local.py).
     """
 
@@ -89,29 +89,29 @@ def explore_processes(
 ) -> list[LocalGraph]:
     """The graphs of these processes.
 
-    `unknown`: kinds of messages that may arrive with any content.  Raises TooManyLocalStates.
+    `unknown`: kinds of messages that may arrive with any content. Raises TooManyLocalStates.
     """
     first = next(initial_states(instance), None)
     if first is None:
         return []
     base = _without_faults(instance, first)
-    found = [one for p in processes for one in _explorers(instance, p, base)]
+    explorers = [one for p in processes for one in _explorers(instance, p, base)]
     known = set[Rec]()
 
     def send(messages: Iterable[Rec]) -> None:
         for x in messages:
             if x not in known:
                 known.add(x)
-                for one in found:
+                for one in explorers:
                     one.offer(x)
 
     for kind in sorted(unknown):
-        receivers = [one for one in found if kind in one.handled]
+        receivers = [one for one in explorers if kind in one.handled]
         if receivers:
             send(_contents(instance, kind, receivers[0].graph.process.name))
-    while any(one.advance(send) for one in found):
+    while any(one.advance(send) for one in explorers):
         pass
-    return [one.graph for one in found]
+    return [one.graph for one in explorers]
 
 
 def _without_faults(instance: Instance, s: State) -> State:
@@ -125,7 +125,7 @@ def _without_faults(instance: Instance, s: State) -> State:
 
 
 def _contents(instance: Instance, kind: str, receiver: str) -> Iterator[Rec]:
-    """All messages of a kind.  Raises TooManyLocalStates."""
+    """All messages of a kind. Raises TooManyLocalStates."""
     full = instance.messages[kind].full
     if card(full) > MAX_CONTENTS:
         raise TooManyLocalStates(
@@ -154,7 +154,7 @@ def _explorers(instance: Instance, p: IsolatedProcess, base: State) -> Iterator[
 
 
 def _starts(instance: Instance, p: IsolatedProcess) -> list[State]:
-    """The initial values of the variables of a process.  Raises TooManyLocalStates."""
+    """The initial values of the variables of a process. Raises TooManyLocalStates."""
     # one process stands for all, and any may be a parameter
     instance = with_free_parameters(instance)
     names = set[str]()
@@ -163,15 +163,15 @@ def _starts(instance: Instance, p: IsolatedProcess) -> list[State]:
         if (v := todo.pop()) not in names:
             names.add(v)
             todo += reads(instance.vars[v].init)
-    some = replace(instance, vars={n: v for n, v in instance.vars.items() if n in names})
-    found = list(islice(initial_states(some), MAX_LOCAL + 1))
-    if len(found) > MAX_LOCAL:
+    restricted = replace(instance, vars={n: v for n, v in instance.vars.items() if n in names})
+    states = list(islice(initial_states(restricted), MAX_LOCAL + 1))
+    if len(states) > MAX_LOCAL:
         raise TooManyLocalStates(p.name, f"{p.name} has more than {MAX_LOCAL:,} initial states")
-    return found
+    return states
 
 
 def _grows(t: Type) -> bool:
-    """Does the type contain a collection whose size the spec leaves out?  In isolation it may grow
+    """Does the type contain a collection whose size the spec leaves out? In isolation it may grow
     without end, as only the other processes keep it small, and steps cost more as it grows.
     """
     return isinstance(getattr(t, "cap", None), Capacity) or any(map(_grows, children(t)))
@@ -277,14 +277,14 @@ class _ProcessExplorer:
             for x in received:
                 if x.name in self.tests and (answer := self._discards(s, x)) is not None:
                     g.discarded[n][x] = answer
-            found = dict[LocalStep, None]()
+            edges = dict[LocalStep, None]()
             for what, message, sent, after in self._steps(s, received, first < 0):
                 target = -1 if after is None else self._add(self._local(after))
-                found[
+                edges[
                     LocalStep(what, message, frozenset(sent), effect(self.instance, sent), target)
                 ] = None
-            g.edges[n] += found
-            fresh = {m for e in found for m in e.sent if m.name in self.instance.messages}
+            g.edges[n] += edges
+            fresh = {m for e in edges for m in e.sent if m.name in self.instance.messages}
             send(fresh)
             for renamed in self.others:
                 send(map(renamed, fresh))
@@ -324,7 +324,7 @@ class _ProcessExplorer:
 
     def _steps(self, s: State, messages: list[Rec], first: bool) -> Iterator[Found]:
         """Yields for each step: the action with its choices, the received message, what is sent,
-        and the next state (None: a spec fault).  `first`: include the actions that receive
+        and the next state (None: a spec fault). `first`: include the actions that receive
         nothing.
         """
         given = {} if self.graph.me is None else {"self": self.graph.me}
@@ -338,9 +338,9 @@ class _ProcessExplorer:
             self._count_steps(len(received))
             for x in received:
                 if step.chooses or len(a.params) > len(self.own):
-                    for o in self.compiled.successors(a, s, given, x):
+                    for outcome in self.compiled.successors(a, s, given, x):
                         self._count_steps(1)
-                        yield (a.name, o.choices), x, o.sent, o.state
+                        yield (a.name, outcome.choices), x, outcome.sent, outcome.state
                     continue
                 try:
                     result = self._run(step, s, x)

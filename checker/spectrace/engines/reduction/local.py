@@ -2,7 +2,7 @@
 of them.
 
 A process reads only its own variables, its parameters and the received message, so its steps can be
-enumerated without the other processes, for every message that may arrive.  An assignment to a ghost
+enumerated without the other processes, for every message that may arrive. An assignment to a ghost
 becomes a pseudo-message (a "note") with the values that it reads, which keeps those values
 observable.
 """
@@ -26,8 +26,8 @@ OWN_KINDS = ("action", "handler", "crash")
 
 @dataclass(frozen=True)
 class IsolatedProcess:
-    """A process that can be analysed in isolation.  `discards`: the discard conditions of its
-    handlers, as guarded actions.  `visible`: its variables that are fully observable.
+    """A process that can be analysed in isolation. `discards`: the discard conditions of its
+    handlers, as guarded actions. `visible`: its variables that are fully observable.
     `conditions`: the state predicates that read its variables.
     """
 
@@ -123,7 +123,7 @@ class ReadClassifier:
 
 @dataclass(frozen=True)
 class Surroundings:
-    """What properties and other processes observe.  `visible`: fully observable variables;
+    """What properties and other processes observe. `visible`: fully observable variables;
     `conditions`: the state predicates; `queried_messages`: kinds of messages queried with
     `sent`.
     """
@@ -134,7 +134,7 @@ class Surroundings:
 
 
 def surroundings(instance: Instance, forged: bool) -> Surroundings:
-    """What is observed of the processes.  `forged`: include the `sent` queries of Byzantine
+    """What is observed of the processes. `forged`: include the `sent` queries of Byzantine
     actions, which forge only messages that were not sent yet.
     """
     steps = [p.expr for p in instance.properties if p.kind == "step"]
@@ -181,7 +181,7 @@ def discard_condition(instance: Instance, a: Transition) -> ir.Expr | None:
 
 
 def isolate_process(instance: Instance, name: str, around: Surroundings) -> IsolatedProcess:
-    """A process of an instance.  Raises NotIsolated."""
+    """A process of an instance. Raises NotIsolated."""
     reader = ReadClassifier(instance, name)
     notes = dict[str, MessageType]()
     mine = [v for v in instance.vars.values() if v.process == name and not v.ghost and not v.hidden]
@@ -300,20 +300,20 @@ class _Body:
         """A note with the local values that the statement reads, not counting nested statements."""
         if any(self.total.uncertain(e) for e in expressions(s)) or self._may_index_sequence(s):
             self.may_have_faulted = "an assignment to a ghost that may fault"
-        found = dict.fromkeys(x for e in expressions(s) for x in self.reader.owned(e))
+        parts_read = dict.fromkeys(x for e in expressions(s) for x in self.reader.owned(e))
         for e in expressions(s):
             names = free_names(e) - {"", "self"}
-            found |= dict.fromkeys(
+            parts_read |= dict.fromkeys(
                 x for x in subexpressions(e) if isinstance(x, ir.Local) and x.name in names
             )
-        values = tuple(found)
+        values = tuple(parts_read)
         name = f"ghost {len(self.notes)}"
         record = types.Record(name, tuple((str(i), e.type) for i, e in enumerate(values)))
         self.notes[name] = MessageType(name, record, record, None, None, "")
         return ir.Send(name, values, span=s.span)
 
     def _may_index_sequence(self, s: ir.Stmt) -> bool:
-        """May the statement assign to an element of a sequence?  Its index can be out of range."""
+        """May the statement assign to an element of a sequence? Its index can be out of range."""
         if not isinstance(s, ir.Assign):
             return False
         outer = [self.reader.instance.vars[s.var].type]

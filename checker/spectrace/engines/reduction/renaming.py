@@ -32,8 +32,8 @@ def exchange(a: Id, b: Id) -> Renaming:
 
 def transpositions(sorts: dict[str, int], fixed: Value) -> list[Renaming]:
     """All transpositions of two identities other than `fixed`."""
-    found = (list(_others(s, n, fixed)) for s, n in sorts.items())
-    return [exchange(a, b) for ids in found for a, b in combinations(ids, 2)]
+    by_sort = (list(_others(s, n, fixed)) for s, n in sorts.items())
+    return [exchange(a, b) for ids in by_sort for a, b in combinations(ids, 2)]
 
 
 def all_renamings(sorts: dict[str, int], fixed: Value) -> list[Renaming]:

@@ -1,7 +1,7 @@
 """Chooses a representative for each class of local states.
 
-Every permutation of identities that maps the class to itself must fix the representative.  Then
-choosing representatives commutes with renaming, so symmetric states stay symmetric.  A class
+Every permutation of identities that maps the class to itself must fix the representative. Then
+choosing representatives commutes with renaming, so symmetric states stay symmetric. A class
 without such a state cannot be merged.
 """
 
@@ -21,7 +21,7 @@ def representatives(
 ) -> dict[int, Local]:
     """The representative of each class that has one.
 
-    `of`: the class of each state.  `me`: the identity of the process.
+    `of`: the class of each state. `me`: the identity of the process.
     """
     members: dict[int, list[Local]] = {}
     for s, c in zip(states, of, strict=True):
@@ -29,15 +29,15 @@ def representatives(
     number = dict(zip(states, of, strict=True))
     large = prod(factorial(n) for n in sorts.values()) * len(states) > MAX_RENAMED
     renamings = transpositions(sorts, me) if large else all_renamings(sorts, me)
-    found = {c: mine[0] for c, mine in members.items() if len(mine) == 1}
+    chosen = {c: mine[0] for c, mine in members.items() if len(mine) == 1}
     for c, mine in members.items():
-        if c not in found:
+        if c not in chosen:
             fixed = (
                 s for s in mine if all(number.get(x := r(s)) != c or x == s for r in renamings)
             )
             if (best := next(fixed, None)) is not None:
-                found[c] = best
+                chosen[c] = best
                 for x in (r(best) for r in renamings):
                     if x in number:
-                        found.setdefault(number[x], x)
-    return found
+                        chosen.setdefault(number[x], x)
+    return chosen

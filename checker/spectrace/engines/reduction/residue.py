@@ -1,8 +1,8 @@
 """Partial evaluation of a property for the local state of one process.
 
 If two local states leave the same residue, the property cannot distinguish them, whatever the other
-processes do.  A quantifier over processes gives a process a role: in `forall s: Server. …` each
-server has the role `s`.  Roles are evaluated separately.  This also covers a process with several
+processes do. A quantifier over processes gives a process a role: in `forall s: Server. …` each
+server has the role `s`. Roles are evaluated separately. This also covers a process with several
 roles at once, because the residues for one role are equal whoever has the others.
 """
 
@@ -29,12 +29,12 @@ def cell(e: ir.Expr) -> tuple[str, str] | None:
 def inline_lets(e: ir.Expr) -> ir.Expr:
     """Inlines each `let` that binds a name or a constant."""
 
-    def inlined(x: ir.Expr) -> ir.Expr:
+    def inline(x: ir.Expr) -> ir.Expr:
         if isinstance(x, ir.Let) and isinstance(x.value, ir.Local | ir.Const):
             return subst(x.body, {x.name: x.value})
         return x
 
-    return rewrite(e, inlined)
+    return rewrite(e, inline)
 
 
 def wholly_read(
@@ -43,8 +43,8 @@ def wholly_read(
     """The variables in `mine` that are read other than as `variable[name]` with a quantified
     name.
     """
-    found = cell(e)
-    if found and found[1] in bound:
+    read = cell(e)
+    if read and read[1] in bound:
         return
     if isinstance(e, ir.Read) and e.var in mine:
         yield e.var
@@ -67,8 +67,8 @@ def roles(e: ir.Expr, mine: frozenset[str]) -> Iterator[tuple[str, ir.Expr]]:
 
 
 def cells(e: ir.Expr) -> Iterator[tuple[str, str]]:
-    if found := cell(e):
-        yield found
+    if read := cell(e):
+        yield read
     for p in parts(e):
         yield from cells(p)
 
@@ -79,17 +79,17 @@ def residue(e: ir.Expr, role: str | None, me: Value, values: dict[str, Value]) -
     """
 
     def known(x: ir.Expr) -> ir.Expr:
-        found = cell(x)
-        if found and found[1] == role and found[0] in values:
-            return ir.Const(x.type, values[found[0]])
+        read = cell(x)
+        if read and read[1] == role and read[0] in values:
+            return ir.Const(x.type, values[read[0]])
         if role is None and isinstance(x, ir.Read) and not x.primed and x.var in values:
             return ir.Const(x.type, values[x.var])
         return x
 
-    def named(x: ir.Expr) -> ir.Expr:
+    def substitute_names(x: ir.Expr) -> ir.Expr:
         return ir.Const(x.type, me) if isinstance(x, ir.Local) and x.name == role else x
 
-    return rewrite(rewrite(rewrite(e, known), named), fold_constants)
+    return rewrite(rewrite(rewrite(e, known), substitute_names), fold_constants)
 
 
 def fold_constants(e: ir.Expr) -> ir.Expr:

@@ -1,7 +1,7 @@
 """Checks the fairness conditions of abstract specs over the states that a search has found.
 
-There are far fewer abstract states and steps than concrete ones, so the definition can evaluate the
-fairness conditions once for each distinct one.
+There are far fewer abstract states and steps than concrete ones, so the reference interpreter can
+evaluate the fairness conditions once for each distinct one.
 """
 
 from __future__ import annotations
@@ -81,11 +81,11 @@ class AbstractFairnessChecker:
         self.conditions = AbstractFairness(r)
         check = RefinementChecker(edges.exploration, r)
         f = RefinementFunctions(check)
-        found = [
+        images = [
             check.images(part, f, np.arange(part.count, dtype=np.int64))
             for part in edges.partitions
         ]
-        rows, self.image = np.unique(np.concatenate(found), axis=0, return_inverse=True)
+        rows, self.image = np.unique(np.concatenate(images), axis=0, return_inverse=True)
         self.image = self.image.reshape(-1)
         self.states = [check.abstract.layout.unpack([int(w) for w in row]) for row in rows]
         sources = np.repeat(self.image, np.diff(edges.ends))
@@ -113,11 +113,11 @@ class AbstractFairnessChecker:
 
     def _lasso(self, p: FairnessCondition, possible: Any, met: Any) -> Trace | None:
         """A fair behaviour that violates the abstract fairness condition p by never taking a step
-        that fulfils it.  possible: for each abstract state, whether p is enabled.  met: for each
+        that fulfils it. possible: for each abstract state, whether p is enabled. met: for each
         abstract step, whether it fulfils p.
         """
         enabled = possible[self.image]
         stays = np.ones(len(enabled), bool) if p.strong else enabled
         marks = (stays * (g.BEGINS | g.STAYS) | enabled * g.VISITS).astype(np.uint8)
-        found = LassoFinder(self.edges).find(marks, left_out=met[self.pair])
-        return found[1].trace(found[0]) if found else None
+        lasso = LassoFinder(self.edges).find(marks, left_out=met[self.pair])
+        return lasso[1].trace(lasso[0]) if lasso else None

@@ -22,7 +22,7 @@ CYCLE_KERNELS = get_kernels("cycles")
 FAIR = "fair#"
 WAY = "way#"
 FIRST_CAP = 4 * g.BATCH  # initial capacity of the successor buffer
-FIRST_ROOM = 1 << 10  # initial capacity of the tables of ways and of permutations
+FIRST_TABLE_ROWS = 1 << 10  # initial capacity of the tables of ways and of permutations
 RECENT_ROWS = 1 << 12  # size of a cache of successors, to avoid canonising one repeatedly
 
 Array = NDArray[Any]
@@ -34,15 +34,15 @@ class RowTable:
     def __init__(self, words: int) -> None:
         self.words = words
         self.count = 0
-        self.rows, self.slots = self._room(FIRST_ROOM)
+        self.rows, self.slots = self._allocate(FIRST_TABLE_ROWS)
 
-    def _room(self, rows: int) -> tuple[Array, Array]:
+    def _allocate(self, rows: int) -> tuple[Array, Array]:
         return np.zeros((rows, self.words), np.int64), np.zeros(4 * rows, np.int64)
 
     def grow(self, used: int | None = None) -> None:
-        """Enlarges the table.  `used`: the number of rows in use; None: all."""
+        """Enlarges the table. `used`: the number of rows in use; None: all."""
         old = self.rows[:used]
-        self.rows, self.slots = self._room(4 * len(self.rows))
+        self.rows, self.slots = self._allocate(4 * len(self.rows))
         GRAPH_KERNELS.rehash(old, self.rows, self.slots)
 
     def merge(self, other: RowTable) -> Array:
@@ -58,7 +58,7 @@ class RowTable:
 
 class LabelledActions:
     """The actions of a labelled program as the kernels call them, with buffers for one thread.
-    `words`: the words of a state without its labels.  `symmetric`: successors are made
+    `words`: the words of a state without its labels. `symmetric`: successors are made
     canonical.
     """
 
@@ -85,7 +85,7 @@ class LabelledActions:
         self.enlarge(FIRST_CAP)
 
     def enlarge(self, cap: int) -> None:
-        """Makes room for `cap` successors."""
+        """Makes space for `cap` successors."""
         self.out = np.zeros((cap + 1) * self.places.words, np.uint64)
         self.looked_up = np.zeros((2, cap), np.uint64)
         self.forms = np.zeros(cap * self.words if self.symmetric else 0, np.uint64)
@@ -98,7 +98,7 @@ class LabelledActions:
 
 
 class EdgeCollector:
-    """The edges from the states of one partition, indexed by global state number.  `most`: an upper
+    """The edges from the states of one partition, indexed by global state number. `most`: an upper
     bound on the number of edges.
     """
 
@@ -112,7 +112,7 @@ class EdgeCollector:
         self.permutations = RowTable(max(1, elements))
 
     def run(self, parts: Array, firsts: Array, part: int, idle: Array) -> None:
-        """Computes the edges.  Ends early if the search is halted."""
+        """Computes the edges. Ends early if the search is halted."""
         at = np.zeros(g.AT_FIELDS, np.int64)
         at[g.AT] = firsts[part]
         while status := GRAPH_KERNELS.find_edges(

@@ -1,7 +1,7 @@
-"""The state graph for liveness checking, rebuilt from the states that a search has found.  See
+"""The state graph for liveness checking, rebuilt from the states that a search has found. See
 kernels/graph.py.
 
-Fairness refers to a "way" of an action: the action with the values of its parameters.  So the
+Fairness refers to a "way" of an action: the action with the values of its parameters. So the
 actions are compiled again as a labelled program, which writes the way into extra variables after
 each successor's state.
 """
@@ -139,13 +139,13 @@ class LivenessGraph:
         self, program: Program, places: StateLayout, extra: dict[str, list[ir.Expr]] | None = None
     ) -> dict[str, int]:
         """The addresses of the functions of a program."""
-        found = compile_program(
+        code = compile_program(
             program, False, extra, places=places, seconds=self.exploration.seconds
         )
-        self.search.halt_with(found.halts)
+        self.search.halt_with(code.halts)
         # kept alive: the search writes to their halt flags
-        self.exploration.compiled.engines += found.engines
-        return found.addresses
+        self.exploration.compiled.engines += code.engines
+        return code.addresses
 
     # ── building the edges ──
 
@@ -163,7 +163,7 @@ class LivenessGraph:
         self.peak = max(self.peak, size)
 
     def _build(self, callers: list[LabelledActions], most: int) -> None:
-        """Builds the edges.  most: an upper bound on their number."""
+        """Builds the edges. most: an upper bound on their number."""
         several = len(callers) > 1
         self.need((9 + 8 * several) * self.count + 4 * (1 + self.symmetric) * (1 + several) * most)
         self.idle = np.zeros(self.count, np.uint8)
@@ -179,14 +179,14 @@ class LivenessGraph:
         self.search.check_halt(True)
         first, *others = surveys
         self.ways = first.ways
-        found = first.permutations
+        permutations = first.permutations
         self.ends = first.ends
         self.targets = first.targets
         self.turns = first.turns
         if others:
             for part, other in enumerate(others, 1):
                 self.ways.merge(other.ways)
-                numbers = found.merge(other.permutations)
+                numbers = permutations.merge(other.permutations)
                 (begin, end) = self.firsts[part : part + 2] + 1
                 self.ends[begin:end] = other.ends[begin:end] + self.ends[begin - 1]
                 other.turns = numbers[other.turns]
@@ -201,7 +201,9 @@ class LivenessGraph:
             if self.symmetric
             else np.zeros(1, np.int64)
         )
-        self.permutations = np.ascontiguousarray(found.rows[: found.count] + offsets, np.int32)
+        self.permutations = np.ascontiguousarray(
+            permutations.rows[: permutations.count] + offsets, np.int32
+        )
 
     @property
     def scratch(self) -> Array:

@@ -44,8 +44,8 @@ class LassoFinder:
         """A short lasso that starts in a node marked BEGINS, then stays in nodes marked STAYS, and
         visits a node marked VISITS infinitely often.
 
-        `marks`: one for each node; modified in place.  `moves`: see kernels/cycles.py.  `left_out`:
-        for each edge, whether the lasso must avoid it once it has begun.  Such an edge still counts
+        `marks`: one for each node; modified in place. `moves`: see kernels/cycles.py. `left_out`:
+        for each edge, whether the lasso must avoid it once it has begun. Such an edge still counts
         as enabled for fairness.
         `may_begin_in_cycle`: see `Shape`.
         """
@@ -72,17 +72,17 @@ class LassoFinder:
 
         stems = self._stems(marks, targets, moves, walk)
         early_stems = self._early_stems(marks, walk) if may_begin_in_cycle else ()
-        found = find_shortest_lasso(
+        lasso = find_shortest_lasso(
             stems, cycle, early_stems, lambda n: bool(marks[walk.node(n)] & g.BEGINS)
         )
-        return None if found is None else (found, walk)
+        return None if lasso is None else (lasso, walk)
 
     # ── fair components ──
 
     @cached_property
     def _exchanged(self) -> tuple[Array, int]:
         """The image of each way of an action under each adjacent transposition, and the number of
-        orbits of ways.  The table has no columns if all orbits are trivial.
+        orbits of ways. The table has no columns if all orbits are trivial.
         """
         if self.edges.symmetric:
             _, exchanged = self.edges.exchanged
@@ -155,11 +155,11 @@ class LassoFinder:
             return
         before = np.zeros(n, np.int32)
         queue = np.empty(n, np.int32)
-        found = np.zeros(MAX_EXHAUSTIVE_STEPS, np.int64)
+        starts = np.zeros(MAX_EXHAUSTIVE_STEPS, np.int64)
         count = CYCLE_KERNELS.nearest(
-            edges.ends, targets, edges.turns, moves, marks, *edges.order, before, queue, found
+            edges.ends, targets, edges.turns, moves, marks, *edges.order, before, queue, starts
         )
-        for end in found[:count]:
+        for end in starts[:count]:
             node, way = int(end), list[int]()  # edges
             while before[node] > 0:
                 last = int(before[node]) - 1
@@ -178,8 +178,8 @@ class LassoFinder:
         they pass on the way.
         """
         order, _ = self.edges.order
-        is_endless = marks.reshape(-1, walk.cases)[order] & g.RECURRENT
-        for position in np.flatnonzero(is_endless)[:MAX_EXHAUSTIVE_STEPS]:
+        is_recurrent = marks.reshape(-1, walk.cases)[order] & g.RECURRENT
+        for position in np.flatnonzero(is_recurrent)[:MAX_EXHAUSTIVE_STEPS]:
             rank, case = divmod(int(position), walk.cases)
             yield self._stem(int(order[rank]) * walk.cases + case, [], walk)
 

@@ -106,7 +106,7 @@ class LivenessChecker:
 
     @cached_property
     def _truths(self) -> tuple[StateLayout, dict[str, int]]:
-        """Compiles the conditions of all properties.  Returns a layout with extra slots for the
+        """Compiles the conditions of all properties. Returns a layout with extra slots for the
         variables of the outer `forall`, and the addresses of the functions.
         """
         base = state_layout(self.exploration.program.vars)
@@ -179,21 +179,21 @@ class LivenessChecker:
 
     def cases(self, t: Temporal) -> Iterator[tuple[list[Env], Array]]:
         """Yields groups of valuations of the outer `forall`, each with its `moves`: how
-        permutations map the valuations to each other (see kernels/cycles.py).  With symmetry a
+        permutations map the valuations to each other (see kernels/cycles.py). With symmetry a
         group is a whole orbit; without, one representative of an orbit.
         """
         if not self.exploration.symmetry:
             yield from (([env], NO_MOVES) for env in representatives(self.instance, t))
             return
         envs = {tuple(env.values()): env for env in quantifier_cases(t)}
-        found, numbers = close_under_renamings(envs, self.edges.neighbours)
+        valuations, numbers = close_under_renamings(envs, self.edges.neighbours)
         for orbit in find_orbits(numbers):
             moves = np.zeros((len(self.edges.permutations), len(orbit)), np.int32)
             exchanged = np.searchsorted(orbit, np.array([numbers[n] for n in orbit])).astype(
                 np.int32
             )
             CYCLE_KERNELS.rename_all(self.edges.permutations, exchanged, self.edges.scratch, moves)
-            yield [envs[found[n]] for n in orbit], moves
+            yield [envs[valuations[n]] for n in orbit], moves
 
     def _violation(self, t: Temporal) -> Trace | None:
         """A short counterexample."""
@@ -202,10 +202,10 @@ class LivenessChecker:
             self.lassos.find(self.marks(t, envs).reshape(-1), moves, may_begin_in_cycle=early)
             for envs, moves in self.cases(t)
         )
-        found = [x for x in every if x is not None]
-        if not found:
+        violations = [x for x in every if x is not None]
+        if not violations:
             return None
-        lasso, walk = min(found, key=lambda x: len(x[0].stem) + len(x[0].cycle))
+        lasso, walk = min(violations, key=lambda x: len(x[0].stem) + len(x[0].cycle))
         return walk.trace(lasso)
 
     # ── recoverable ──

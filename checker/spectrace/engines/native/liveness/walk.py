@@ -1,7 +1,7 @@
 """Walks through the graph of the states that a search has found.
 
 With symmetry a state in the graph stands for its orbit, and identities change their names from step
-to step.  A walk undoes these renamings, so it is a real behaviour.
+to step. A walk undoes these renamings, so it is a real behaviour.
 """
 
 from __future__ import annotations
@@ -27,8 +27,8 @@ Place = tuple[int, tuple[int, ...], int]
 
 
 class GraphWalk:
-    """Follows edges from one `Place` to the next, and numbers the places in the order visited.  Its
-    methods take and return places as these numbers.  `targets`, `moves`: see kernels/graph.py and
+    """Follows edges from one `Place` to the next, and numbers the places in the order visited. Its
+    methods take and return places as these numbers. `targets`, `moves`: see kernels/graph.py and
     kernels/cycles.py.
     """
 
@@ -99,10 +99,12 @@ class GraphWalk:
         for edge, way in self.edges.steps(state):
             yield (
                 None if self.targets[edge] < 0 else self.after(n, edge),
-                self._fulfilled(way, names),
+                self._conditions_met(way, names),
             )
 
-    def _fulfilled(self, way: Rec | None, names: tuple[int, ...]) -> frozenset[FairnessCondition]:
+    def _conditions_met(
+        self, way: Rec | None, names: tuple[int, ...]
+    ) -> frozenset[FairnessCondition]:
         if way is None:
             return frozenset()
         if (way, names) not in self.conditions:
@@ -130,17 +132,17 @@ class GraphWalk:
         return a == b or (self.places[a][0] == self.places[b][0] and self.state(a) == self.state(b))
 
     def trace(self, lasso: Lasso) -> Trace:
-        """The lasso replayed by the definition.
+        """The lasso replayed by the reference interpreter.
 
         Identities are renumbered in the order in which the steps mention them.
         """
-        found = replay_lasso(self.edges.instance, lasso, self.state)
+        trace = replay_lasso(self.edges.instance, lasso, self.state)
         if not self.edges.symmetric:
-            return found
+            return trace
         seen = [
-            x for s in found for x in identities_in((tuple(v for _, v in s.binders), s.received))
+            x for s in trace for x in identities_in((tuple(v for _, v in s.binders), s.received))
         ]
-        names = display_names(self.edges.instance, found.initial, seen)
+        names = display_names(self.edges.instance, trace.initial, seen)
 
         def renamed_condition(p: FairnessCondition) -> FairnessCondition:
             return replace(p, given=rename_identities(p.given, names))

@@ -1,8 +1,8 @@
 """Append-only files of sorted rows, in blocks that can be read independently (see
 kernels/blocks.py).
 
-Invariant: an index that `put` returned stays valid.  Several threads may read and add at the same
-time.  The index has
+Invariant: an index that `put` returned stays valid. Several threads may read and add at the same
+time. The index has
 a checksum of each block, which is verified whenever the block is read.
 """
 
@@ -60,7 +60,7 @@ def sort(rows: Rows) -> None:
 
 
 def merge_rows(pieces: Iterable[Rows], words: int) -> Rows:
-    """Merges sorted lists and removes duplicates.  The result may alias one of the inputs."""
+    """Merges sorted lists and removes duplicates. The result may alias one of the inputs."""
     todo = sorted((rows for rows in pieces if len(rows)), key=len)
     while len(todo) > 1:
         first = todo.pop(0)
@@ -81,13 +81,13 @@ def count_less(rows: Rows, row: Rows) -> int:
 def open_file(path: Path) -> int:
     """Opens a file for reading and writing, creating it if necessary.
 
-    Returns its descriptor.  Raises OSError.
+    Returns its descriptor. Raises OSError.
     """
     return os.open(path, os.O_RDWR | os.O_CREAT, 0o666)
 
 
 def write(file: int, data: NDArray[Any], at: int) -> None:
-    """Writes all of an array at an offset.  Raises OSError."""
+    """Writes all of an array at an offset. Raises OSError."""
     rest = memoryview(data.reshape(-1).view(np.uint8).data)
     while rest:
         written = os.pwrite(file, rest, at)
@@ -123,7 +123,7 @@ def without_checksums(index: Index) -> Index:
 class BlockFile:
     """A file of blocks.
 
-    size: its valid length in bytes; the rest is truncated.  spare: bytes to leave free on the
+    size: its valid length in bytes; the rest is truncated. spare: bytes to leave free on the
     disk.
     """
 
@@ -142,11 +142,11 @@ class BlockFile:
         return self._file
 
     def put(self, rows: Rows) -> Index:
-        """Adds sorted rows; returns the index of their blocks.  Raises OSError."""
+        """Adds sorted rows; returns the index of their blocks. Raises OSError."""
         return self.add(*pack_rows(rows))
 
     def add(self, data: NDArray[np.uint8], index: Index) -> Index:
-        """Adds the result of `pack_rows`; returns the index of these blocks.  Raises OSError."""
+        """Adds the result of `pack_rows`; returns the index of these blocks. Raises OSError."""
         if self.spare and shutil.disk_usage(self.path.parent).free < self.spare + len(data):
             raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), str(self.path))
         with self._lock:
@@ -158,50 +158,50 @@ class BlockFile:
         return placed
 
     def rows(self, index: Index) -> Rows:
-        """The rows of some blocks.  Raises OSError."""
-        found = np.empty((int(index[:, 2 * self.words + b.ROWS].sum()), self.words), np.uint64)
-        self.read(index, address_of(found))
-        return found
+        """The rows of some blocks. Raises OSError."""
+        rows = np.empty((int(index[:, 2 * self.words + b.ROWS].sum()), self.words), np.uint64)
+        self.read(index, address_of(rows))
+        return rows
 
     def read(self, index: Index, address: int) -> int:
-        """Writes the rows of some blocks to an address; returns their number.  Raises OSError."""
+        """Writes the rows of some blocks to an address; returns their number. Raises OSError."""
         n = 0
-        for data, start, some in self._spans(index):
+        for data, start, blocks in self._spans(index):
             to = address + 8 * self.words * n
             n += BLOCK_KERNELS.unpack(
-                address_of(data), start, address_of(some), len(some), self.words, to
+                address_of(data), start, address_of(blocks), len(blocks), self.words, to
             )
         return n
 
     def mark(self, index: Index, rows: Rows, marks: NDArray[np.uint8]) -> None:
-        """Sets `marks` for each of the sorted rows that occurs in these blocks.  Raises OSError."""
-        found = np.empty(len(index), np.int64)
+        """Sets `marks` for each of the sorted rows that occurs in these blocks. Raises OSError."""
+        candidates = np.empty(len(index), np.int64)
         given = address_of(rows), len(rows)
         count = BLOCK_KERNELS.candidate_blocks(
-            address_of(index), len(index), self.words, *given, address_of(found)
+            address_of(index), len(index), self.words, *given, address_of(candidates)
         )
-        room = np.empty((self.most, self.words), np.uint64)
-        for data, start, some in self._spans(index[found[:count]]):
+        scratch = np.empty((self.most, self.words), np.uint64)
+        for data, start, blocks in self._spans(index[candidates[:count]]):
             BLOCK_KERNELS.mark_known(
                 address_of(data),
                 start,
-                address_of(some),
-                len(some),
+                address_of(blocks),
+                len(blocks),
                 self.words,
                 *given,
                 marks,
-                address_of(room),
+                address_of(scratch),
             )
 
     def add_checksums(self, index: Index) -> None:
-        """Completes an index that was read from a file.  Raises OSError, Unusable."""
-        for data, start, some in self._unverified_spans(index):
+        """Completes an index that was read from a file. Raises OSError, CheckpointError."""
+        for data, start, blocks in self._unverified_spans(index):
             BLOCK_KERNELS.checksums(
-                address_of(data), start, address_of(some), len(some), self.words, True
+                address_of(data), start, address_of(blocks), len(blocks), self.words, True
             )
 
     def verify(self, index: Index) -> None:
-        """Raises Unusable if one of these blocks is damaged."""
+        """Raises CheckpointError if one of these blocks is damaged."""
         for _ in self._spans(index):
             pass
 
@@ -210,12 +210,12 @@ class BlockFile:
 
         Yields the bytes, their offset in the file, and the index of their blocks.
         """
-        for data, start, some in self._unverified_spans(index):
+        for data, start, blocks in self._unverified_spans(index):
             if BLOCK_KERNELS.checksums(
-                address_of(data), start, address_of(some), len(some), self.words, False
+                address_of(data), start, address_of(blocks), len(blocks), self.words, False
             ):
                 raise damage_error(self.path)
-            yield data, start, some
+            yield data, start, blocks
 
     def _unverified_spans(self, index: Index) -> Iterator[tuple[NDArray[np.uint8], int, Index]]:
         starts = index[:, 2 * self.words + b.OFFSET].astype(np.int64)

@@ -1,13 +1,14 @@
 """Finished levels of a search in a folder, so that a later search can resume from them.
 
 Files: `states`, the rows, level by level; `parents`, the number of each row's parent; and
-`checkpoint.json`, which records how much of both is valid, and their checksums.  The first two are
+`checkpoint.json`, which records how much of both is valid, and their checksums. The first two are
 append-only; the third is replaced atomically after they
-have been synced.  So however the search ends, the folder holds the last levels that were committed.
+have been synced. So however the search ends, the folder holds the last levels that were committed.
 """
 
 from __future__ import annotations
 
+import errno
 import fcntl
 import json
 import os
@@ -26,6 +27,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from spectrace.base.exits import system_error
 from spectrace.base.files import flush, replace
 from spectrace.engines.native.searching.checksums import (
     CheckpointError,
@@ -38,10 +40,13 @@ from spectrace.engines.native.searching.partition import Partition, Rows
 
 # The formats of a checkpoint: states in the order found; sorted (levels.py); spread over several
 # machines.
-FORMAT, SORTED, SHARED = FORMATS = 4, 5, 6
+FORMAT = 4
+SORTED = 5
+SHARED = 6
+FORMATS = (FORMAT, SORTED, SHARED)
 # earlier formats, which differ in nothing else
 WITHOUT_CHECKSUMS = {1: FORMAT, 2: SORTED, 3: SHARED}
-NEW_SUFFIX = ".new"  # suffix of files that will replace those of a search with less room
+NEW_SUFFIX = ".new"  # suffix of files that will replace those of a search with smaller capacities
 FILES = (
     "checkpoint.json",
     "states",
@@ -64,8 +69,8 @@ Ids = NDArray[np.uint32]
 
 @dataclass
 class SavedLevels:
-    """What a search needs to resume.  ends: the number of states up to the end of each level.
-    witnesses: for each predicate, the number of a state and its depth.  The counters are those of
+    """What a search needs to resume. ends: the number of states up to the end of each level.
+    witnesses: for each predicate, the number of a state and its depth. The counters are those of
     `SearchCounters`.
     """
 
@@ -92,10 +97,10 @@ class SavedLevels:
 
 @dataclass(frozen=True)
 class SearchFolder:
-    """Where a search saves its levels.  resumes: the search starts from the levels that are there.
+    """Where a search saves its levels. resumes: the search starts from the levels that are there.
 
-    about: the settings of the search, by name.  same: hashes of inputs that are too long to show,
-    such as the spec, by name.  Both must be unchanged to resume.  version: that of spectrace, for
+    about: the settings of the search, by name. same: hashes of inputs that are too long to show,
+    such as the spec, by name. Both must be unchanged to resume. version: that of spectrace, for
     messages.
     """
 
@@ -111,7 +116,7 @@ class SearchFolder:
     shared: bool = False  # is the search distributed over several machines?
     # the sizes that the spec leaves out, as used for the stored states
     capacities: dict[str, int] = field(default_factory=dict)
-    # it holds the same search with less room, which stays valid until the next commit
+    # it holds the same search with smaller capacities, which stays valid until the next commit
     replaces: bool = False
 
     @property
@@ -119,8 +124,8 @@ class SearchFolder:
         return self.path / "checkpoint.json"
 
     def read(self, places: str) -> tuple[int, dict[str, Any]] | None:
-        """The format and the data of the saved search; None if a new search begins.  places: a hash
-        of the state layout.  Raises CheckpointError, OSError.
+        """The format and the data of the saved search; None if a new search begins. places: a hash
+        of the state layout. Raises CheckpointError, OSError.
         """
         if self.replaces:
             return None
@@ -151,7 +156,7 @@ class SearchFolder:
                 else ("several machines", "with --ray")
             )
             raise CheckpointError(
-                f"{self.path} was saved by a search on {where[0]}", f"it goes on {where[1]}"
+                f"{self.path} was saved by a search on {where[0]}", f"resume it {where[1]}"
             )
         for name in dict.fromkeys([*about, *self.about]):
             old = about.get(name)
@@ -172,7 +177,7 @@ class SearchFolder:
     def check_unused(self) -> None:
         """Raises CheckpointError if there is a saved search."""
         if self.file.exists():
-            hint = f"--resume {self.path} goes on with it; a new search needs another folder"
+            hint = f"--resume {self.path} continues it; a new search needs another folder"
             raise CheckpointError(f"{self.path} holds a saved search", hint)
 
     def remove(self) -> None:
@@ -189,7 +194,8 @@ class SearchFolder:
         Raises CheckpointError, OSError.
         """
         if self.resumes and not self.path.exists():
-            raise CheckpointError(f"there is no folder {self.path}")
+            missing = FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT), str(self.path))
+            raise system_error(missing, f"there is no folder {self.path}")
         self.path.mkdir(parents=True, exist_ok=True)
         self._mark()
         file = os.open(self.path / "lock", os.O_RDWR | os.O_CREAT, 0o666)
@@ -206,7 +212,7 @@ class SearchFolder:
     def _mark(self) -> None:
         """Marks the folder as belonging to a search.
 
-        Raises OSError, or Unusable if a file of the user would be replaced.
+        Raises OSError, or CheckpointError if a file of the user would be replaced.
         """
         lock = self.path / "lock"
         size = lock.stat().st_size if lock.is_file() else None
@@ -222,7 +228,7 @@ class SearchFolder:
         lock.write_bytes(LOCK_CONTENT)
 
     def write(self, version: int, places: str, search: dict[str, Any]) -> None:
-        """Replaces checkpoint.json.  Raises OSError."""
+        """Replaces checkpoint.json. Raises OSError."""
         data = {
             "format": version,
             "version": self.version,
@@ -247,7 +253,7 @@ def _read_manifest(file: Path) -> dict[str, Any]:
     if version not in FORMATS and version not in WITHOUT_CHECKSUMS:
         raise CheckpointError(
             f"{file} is in format {version}, which is unknown",
-            f"spectrace {data.get('version')} can go on with it",
+            f"spectrace {data.get('version')} can resume it",
         )
     if (version in FORMATS or "checksum" in data) and data["checksum"] != checksum_of_json(data):
         raise damage_error(file)
@@ -273,7 +279,7 @@ def read_capacities(path: Path) -> dict[str, Any]:
 @dataclass(frozen=True)
 class StateNumbering:
     """Maps the local numbers of one partition's states in the last level to their numbers in the
-    checkpoint.  The state with the local number `first` has the number `start`.
+    checkpoint. The state with the local number `first` has the number `start`.
 
     listed: all the numbers, if they are not consecutive because a partition was split.
     """
@@ -291,9 +297,9 @@ class StateNumbering:
 
 
 class Checkpoint:
-    """An open folder with finished levels.  saved: its content when it was opened.
+    """An open folder with finished levels. saved: its content when it was opened.
 
-    A background thread writes while the search continues.  Its errors are raised by the next call
+    A background thread writes while the search continues. Its errors are raised by the next call
     of `due`, `add` or `commit`.
     """
 
@@ -380,11 +386,11 @@ class Checkpoint:
                 new = slice(part.source, part.end)
                 # in chunks, to keep temporary arrays small
                 for at in range(new.start, new.stop, CHUNK):
-                    some = slice(at, min(at + CHUNK, new.stop))
+                    chunk = slice(at, min(at + CHUNK, new.stop))
                     self._in_background(
                         self._append_renumbered,
-                        part.rows()[some],
-                        part.parent_ids()[some],
+                        part.rows()[chunk],
+                        part.parent_ids()[chunk],
                         self._numbers,
                     )
                 numbers.append(StateNumbering(part.source, self.written))
@@ -414,8 +420,8 @@ class Checkpoint:
             yield rows, parents
 
     def renumber(self, new_ids: Ids, first: int, last: int, parts: int) -> None:
-        """Records that the only partition was split into `parts`.  new_ids: the new id of each
-        state, by its old one.  The latest level has the old ids first..last-1.
+        """Records that the only partition was split into `parts`. new_ids: the new id of each
+        state, by its old one. The latest level has the old ids first..last-1.
         """
         latest = new_ids[first:last]
         owners = latest % parts
@@ -436,15 +442,15 @@ class Checkpoint:
         n = len(numbers)
         places = parents // np.uint32(n)
         owners = parents - places * np.uint32(n)
-        found = (
+        renumbered = (
             places
             + np.array([(one.start - one.first) % (1 << 32) for one in numbers], np.uint32)[owners]
         )
         for me, one in enumerate(numbers):
             if one.listed is not None:
                 mine = owners == me
-                found[mine] = one.listed[places[mine] - np.uint32(one.first)]
-        self._append(rows, found)
+                renumbered[mine] = one.listed[places[mine] - np.uint32(one.first)]
+        self._append(rows, renumbered)
 
     def _append(self, rows: Rows, parents: Ids) -> None:
         for name, file, array in zip(self._checksums, self._files, (rows, parents), strict=True):

@@ -47,7 +47,7 @@ def checksum_of_file(path: Path, start: int, end: int, previous: int = 0) -> int
 def verify_file(path: Path, size: int, expected: int | None) -> int:
     """Returns the CRC-32 of the first `size` bytes.
 
-    `expected` is None in earlier formats.  Raises CheckpointError, OSError.
+    `expected` is None in earlier formats. Raises CheckpointError, OSError.
     """
     checksum = checksum_of_file(path, 0, size)
     if expected not in (None, checksum):
@@ -56,6 +56,6 @@ def verify_file(path: Path, size: int, expected: int | None) -> int:
 
 
 def checksum_of_json(data: dict[str, Any]) -> int:
-    """The CRC-32 of an object without its key `checksum`.  Indentation does not matter."""
+    """The CRC-32 of an object without its key `checksum`. Indentation does not matter."""
     content = {key: value for key, value in data.items() if key != "checksum"}
     return zlib.crc32(json.dumps(content).encode())

@@ -1,11 +1,11 @@
 """The search from disk, for states that do not fit into memory.
 
-Each finished level is sorted and stored in blocks (levels.py).  Threads read the last level in
-chunks.  Each inserts successors into its own partition, which holds nothing else, and writes them
-sorted to a file when its memory is full.  At the end of
+Each finished level is sorted and stored in blocks (levels.py). Threads read the last level in
+chunks. Each inserts successors into its own partition, which holds nothing else, and writes them
+sorted to a file when its memory is full. At the end of
 the level all these lists are merged, and states of earlier levels are dropped.
 
-Invariant: counts, events and paths are those of a search in memory.  A path is found backwards,
+Invariant: counts, events and paths are those of a search in memory. A path is found backwards,
 level by level.
 """
 
@@ -120,10 +120,10 @@ class FileRun:
 
 
 class DiskSearch(StateStore):
-    """A search from disk.  Call `run` once; then the states can be read until `close`.
+    """A search from disk. Call `run` once; then the states can be read until `close`.
 
-    memory: its limit in bytes.  known: the counters and witnesses from before the last level was
-    expanded.  better: as for `Search`.
+    memory: its limit in bytes. known: the counters and witnesses from before the last level was
+    expanded. better: as for `Search`.
     """
 
     def __init__(
@@ -191,14 +191,14 @@ class DiskSearch(StateStore):
     # -- running
 
     def take(self, levels: Iterable[Iterable[Rows]]) -> str | None:
-        """Stores the first levels.  Their rows may be sorted in place.  Returns the limit or
+        """Stores the first levels. Their rows may be sorted in place. Returns the limit or
         interrupt that stopped it, or None.
         """
         with self._halt(self._end):
             return self._unless_stopped(partial(self._take, levels))
 
     def run(self) -> SearchOutcome:
-        """Explore.  Never raises for a limit or Ctrl-C: the outcome says what stopped it."""
+        """Explore. Never raises for a limit or Ctrl-C: the outcome says what stopped it."""
         with self._halt(self._end):
             stopped = self._unless_stopped(self._search)
         if stopped not in ("done", "event"):
@@ -250,7 +250,7 @@ class DiskSearch(StateStore):
         return None
 
     def _save(self) -> None:
-        """Saves the finished levels.  Temporary data is removed first, in case the disk is full."""
+        """Saves the finished levels. Temporary data is removed first, in case the disk is full."""
         try:
             self._runs.cut()
             self.levels.tidy()
@@ -291,7 +291,7 @@ class DiskSearch(StateStore):
                 self._explore(part, self.levels.file.read(chunk, part.arena.address))
             sort(part.rows()[self._chunk :])
         except BaseException:
-            self._todo = iter(())  # the other threads need not go on
+            self._todo = iter(())  # the other threads can stop
             raise
 
     def _explore(self, part: Partition, n: int) -> None:
@@ -351,9 +351,9 @@ class DiskSearch(StateStore):
 
     def _merge(self, lists: list[MemoryRun | FileRun]) -> Index:
         """Adds the new states of these lists to the file; returns the index of their blocks."""
-        found = self._in_ranges(lists, self._store_new)
+        indices = self._in_ranges(lists, self._store_new)
         self._runs.cut()
-        return np.concatenate(found)
+        return np.concatenate(indices)
 
     def _in_ranges(
         self,
@@ -491,9 +491,9 @@ class DiskSearch(StateStore):
     def path(self, state_id: int) -> Rows:
         def least(level: int, row: Rows) -> Rows:
             with self._halt(None):  # no time limit: a violation always gets its path
-                found = self._predecessor(level, row)
-            assert found is not None, "a state has no predecessor"
-            return found
+                predecessor = self._predecessor(level, row)
+            assert predecessor is not None, "a state has no predecessor"
+            return predecessor
 
         self._halt.clear()
         return path_backwards(
@@ -515,20 +515,20 @@ class DiskSearch(StateStore):
                 index[i : i + self._blocks]
                 for i in range(first, min(len(index), first + size), self._blocks)
             ]
-            for found in self._pool.map(
+            for predecessor in self._pool.map(
                 partial(self._predecessor_in_chunk, row), self._parts, chunks
             ):
-                if found is not None:
-                    return found
+                if predecessor is not None:
+                    return predecessor
         return None
 
     def _predecessor_in_chunk(self, row: Rows, part: Partition, chunk: Index) -> Rows | None:
         n = self.levels.file.read(chunk, part.arena.address)
-        while (found := KERNELS.predecessor(part.p, n, address_of(row))) == -2:
+        while (position := KERNELS.predecessor(part.p, n, address_of(row))) == -2:
             part.enlarge()
         if self._halt.interrupted:
             raise KeyboardInterrupt
-        return None if found < 0 else np.array(part.rows()[found])
+        return None if position < 0 else np.array(part.rows()[position])
 
     def find(self, row: Rows) -> int | None:
         wanted = np.ascontiguousarray(self._canonical(np.array(row, np.uint64).reshape(1, -1)))
@@ -576,11 +576,11 @@ class DiskSearch(StateStore):
                 index = self.levels.level(level)
                 for i in range(0, len(index), self._blocks):
                     n = self.levels.file.read(index[i : i + self._blocks], part.arena.address)
-                    found = FORGET_KERNELS.first_stuck(
+                    state = FORGET_KERNELS.first_stuck(
                         part.p, 0, n, terminal_address, address_of(stats), address_of(event)
                     )
-                    self.check_halt(found != -2)
-                    if found >= 0:
+                    self.check_halt(state != -2)
+                    if state >= 0:
                         return True
         return False
 

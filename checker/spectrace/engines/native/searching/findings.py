@@ -32,8 +32,8 @@ class SearchEvent:
 class SearchCounters:
     """What a search needs to resume, beside the levels.
 
-    stats: the transitions of each action.  cut: the steps that the bound cut.  outside: the initial
-    states that the bound excludes.  witnesses: for each predicate, the row of a state in which it
+    stats: the transitions of each action. cut: the steps that the bound cut. outside: the initial
+    states that the bound excludes. witnesses: for each predicate, the row of a state in which it
     is true, and its depth.
     """
 

@@ -41,7 +41,7 @@ class FinishedLevels:
         known: SavedLevels,
         took: tuple[float, float],
     ) -> None:
-        """ends[level][p]: how many states partition p has at the end of that level.  known: the
+        """ends[level][p]: how many states partition p has at the end of that level. known: the
         counters and the witnesses, whose states are given by their ids; its own `ends` is ignored.
         took: the wall-clock and CPU seconds of the search.
         """
@@ -98,10 +98,10 @@ class FinishedLevels:
                 self.rows, self.parents, firsts, lasts, strict=True
             ):
                 for at in range(first, last, most):
-                    some = slice(at, min(last, at + most))
-                    ids = parents[some]
+                    chunk = slice(at, min(last, at + most))
+                    ids = parents[chunk]
                     yield (
-                        rows[some],
+                        rows[chunk],
                         ids
                         if offsets is None
                         else ids // np.uint32(n) + offsets[ids % np.uint32(n)],
@@ -110,13 +110,13 @@ class FinishedLevels:
 
 @dataclass
 class CarriedLevels:
-    """Finished levels, and the code that converts them.  saved: their counters, with witnesses
+    """Finished levels, and the code that converts them. saved: their counters, with witnesses
     under the new predicate numbers.
 
-    convert: the address of a function (rows, n, out, canonical, plan, halt).  It writes n rows to
+    convert: the address of a function (rows, n, out, canonical, plan, halt). It writes n rows to
     `out` in the new layout, and calls `canonical(row, row, plan)` on each unless `canonical` is 0.
     It returns n, or the number written so far if a value does not fit its new type or the cell
-    `halt` is set.  code: keeps that function alive.
+    `halt` is set. code: keeps that function alive.
     """
 
     levels: FinishedLevels
@@ -131,12 +131,12 @@ class CarriedLevels:
     def pieces(self, parts: list[Partition]) -> Iterator[tuple[Rows, Ids]]:
         """The pieces of `levels`, converted by one thread per partition.
 
-        Ends early on a halt.  Raises CarryFailed.
+        Ends early on a halt. Raises CarryFailed.
         """
         words = parts[0].words
         convert = CONVERT(self.convert)
 
-        def converted(part: Partition, rows: Rows, out: Rows) -> bool:
+        def convert_rows(part: Partition, rows: Rows, out: Rows) -> bool:
             canonical = int(part.p[k.CANON]), int(part.p[k.PLAN])
             return bool(
                 convert(
@@ -153,7 +153,7 @@ class CarriedLevels:
                 )
                 whole = list(
                     (pool.map if n > 1 else map)(
-                        converted, parts, np.array_split(rows, n), np.array_split(out, n)
+                        convert_rows, parts, np.array_split(rows, n), np.array_split(out, n)
                     )
                 )
                 if parts[0].halt[0]:

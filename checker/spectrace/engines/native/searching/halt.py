@@ -1,6 +1,6 @@
 """Stops machine code at a time limit or at Ctrl-C.
 
-Python handles no signal while a compiled function runs, but another thread can write to memory.  So
+Python handles no signal while a compiled function runs, but another thread can write to memory. So
 compiled loops poll a flag (a "cell"), and return at once if it is 1; their result is then invalid.
 Invariant: a cell stays set until the next `with` block, or until `clear`.
 """
@@ -21,7 +21,7 @@ from numpy.typing import NDArray
 
 
 class HaltFlag:
-    """A context manager that sets the cells at a deadline (in `time.perf_counter`) or on Ctrl-C.  A
+    """A context manager that sets the cells at a deadline (in `time.perf_counter`) or on Ctrl-C. A
     second Ctrl-C raises KeyboardInterrupt.
     """
 
@@ -75,11 +75,11 @@ class HaltFlag:
 
     @property
     def interrupted(self) -> bool:
-        """Was there an interrupt?  Other threads may see one before the main thread does."""
+        """Was there an interrupt? Other threads may see one before the main thread does."""
         return self.handled or self.signalled
 
     def _listen(self) -> None:
-        """Makes Ctrl-C set a flag instead of raising in the middle of an update.  The signal also
+        """Makes Ctrl-C set a flag instead of raising in the middle of an update. The signal also
         writes a byte to a pipe, which wakes the watching thread while this one runs machine
         code.
         """

@@ -1,7 +1,7 @@
 """The finished levels of a search on disk, each sorted, and the checkpoint to resume from.
 
 Files: `sorted`, the states in blocks; `index`, the index of these blocks; and `checkpoint.json`,
-which records how much of both is valid, and their checksums.  The first two are append-only; the
+which records how much of both is valid, and their checksums. The first two are append-only; the
 third is replaced atomically after they have been synced.
 """
 
@@ -32,8 +32,8 @@ FIRST_BLOCKS = 1 << 10  # initial capacity of the index
 
 
 class DiskLevels:
-    """Levels in an open folder.  sizes: the number of states in each.  places: a hash of the state
-    layout.  saved: what `commit` wrote there before, if anything.
+    """Levels in an open folder. sizes: the number of states in each. places: a hash of the state
+    layout. saved: what `commit` wrote there before, if anything.
     """
 
     def __init__(
@@ -64,7 +64,7 @@ class DiskLevels:
     def _load(self, checksums: dict[str, Any]) -> None:
         """Reads the index, and verifies both files if their format has checksums.
 
-        Raises Unusable, OSError.
+        Raises CheckpointError, OSError.
         """
         path = self.folder.path / "index"
         entries = np.fromfile(path, np.uint64, self.index.size)
@@ -120,7 +120,7 @@ class DiskLevels:
         return time.perf_counter() - self._last > self._pause
 
     def commit(self, search: dict[str, Any]) -> None:
-        """Writes a checkpoint with all levels and the search's own data.  Raises OSError."""
+        """Writes a checkpoint with all levels and the search's own data. Raises OSError."""
         began = time.perf_counter()
         new = self._index[self._saved : self._count]
         write(self._index_file, without_checksums(new), self._saved * self._index[0].nbytes)

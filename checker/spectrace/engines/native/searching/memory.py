@@ -23,15 +23,17 @@ class Region:
     """A zeroed array of bytes that grows. Where the system can reserve address space it never
     moves; else it is copied.
 
-    `reserve`: its greatest size in bytes.  `address` may change only in `grow`, and only if address
-    space cannot be reserved.  `scattered`: accesses are random, so huge pages pay once it is large.
+    `reserve`: its greatest size in bytes. `address` may change only in `grow`, and only if address
+    space cannot be reserved. `scattered`: accesses are random, so huge pages pay once it is large.
     """
 
     def __init__(self, reserve: int, size: int = 0, scattered: bool = False) -> None:
         self.reserved = max(mmap.PAGESIZE, reserve)
         self.size = 0
         self._map = _reserve(self.reserved, huge_pages=scattered)
-        self._bytes = _aligned(0) if self._map is None else np.frombuffer(self._map, np.uint8)
+        self._bytes = (
+            _allocate_aligned(0) if self._map is None else np.frombuffer(self._map, np.uint8)
+        )
         self.grow(size)
 
     @property
@@ -48,7 +50,7 @@ class Region:
         if size > self.reserved:
             raise MemoryError(f"{size} bytes wanted of {self.reserved} reserved")
         if self._map is None and size > self.size:
-            grown = _aligned(size)
+            grown = _allocate_aligned(size)
             grown[: self.size] = self._bytes[: self.size]
             self._bytes = grown
         self.size = max(self.size, size)
@@ -61,15 +63,15 @@ class Region:
         return of
 
 
-def _aligned(size: int) -> NDArray[np.uint8]:
+def _allocate_aligned(size: int) -> NDArray[np.uint8]:
     """Zeroed bytes that start at a cache line."""
-    room = np.zeros(size + CACHE_LINE, np.uint8)
-    start = -int(room.ctypes.data) % CACHE_LINE
-    return room[start : start + size]
+    padded = np.zeros(size + CACHE_LINE, np.uint8)
+    start = -int(padded.ctypes.data) % CACHE_LINE
+    return padded[start : start + size]
 
 
 def _reserve(size: int, huge_pages: bool) -> mmap.mmap | None:
-    """Reserves address space without committing it, or returns None.  With `huge_pages`, the part
+    """Reserves address space without committing it, or returns None. With `huge_pages`, the part
     beyond HUGE_PAGE uses them if the system can.
     """
     flags = getattr(mmap, "MAP_PRIVATE", 0) | getattr(mmap, "MAP_ANONYMOUS", 0)
@@ -129,9 +131,9 @@ def _group_memory() -> list[int]:
         root, *names = _GROUP_FILES[controllers == "memory"]
         folder = Path(root + path)
         for group in (folder, *folder.parents):
-            room = _free_in_group(group, *names)
-            if room is not None:
-                capacities.append(room)
+            free = _free_in_group(group, *names)
+            if free is not None:
+                capacities.append(free)
             if str(group) == root:
                 break
     return capacities

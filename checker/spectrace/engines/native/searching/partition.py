@@ -46,17 +46,17 @@ class Kernel:
     is to look for.
 
     stop, watch: masks of predicates; a `stop` predicate ends the search, a `watch` predicate has
-    its first witness recorded.  touched: a function that says which predicates may differ between
+    its first witness recorded. touched: a function that says which predicates may differ between
     two rows.
-    successors, screen: `expand` and `check` with a memo as last argument (codegen/memos.py).  The
+    successors, screen: `expand` and `check` with a memo as last argument (codegen/memos.py). The
     first may leave out successors that equal their source, and writes their number to word 0 of the
     memo.
     suspects: a function that says for which of some rows `screen` has to be called.
-    sorts: the sizes of the symmetric sorts; empty: no symmetry.  faults: the number of fault sites.
+    sorts: the sizes of the symmetric sorts; empty: no symmetry. faults: the number of fault sites.
     forget: the address of the tables for kernels/forget.py.
     halts: addresses of cells that make the functions return at once (see halt.py).
     compared: rows with the same first `compared` words are one state; this needs a single
-    partition.  0: all words.
+    partition. 0: all words.
     """
 
     words: int
@@ -97,7 +97,7 @@ def recent_rows(words: int) -> int:
 
 
 class Partition:
-    """One hash partition of the states.  `p`: the fields that describe it to the kernels."""
+    """One hash partition of the states. `p`: the fields that describe it to the kernels."""
 
     def __init__(
         self,
@@ -204,13 +204,13 @@ class Partition:
         batch.
         """
         self.lanes = np.zeros((parts, k.LANE_WORDS), np.int64)
-        room = max(LANE_BYTES // self._row_bytes, 2 * (self.batch + cap))
-        capacities = [self.batch + cap if cap and t == self.me else room for t in range(parts)]
+        capacity = max(LANE_BYTES // self._row_bytes, 2 * (self.batch + cap))
+        capacities = [self.batch + cap if cap and t == self.me else capacity for t in range(parts)]
         self.lane_rows = [np.zeros(n * self.words, np.uint64) for n in capacities]
         self.lane_parents = [np.zeros(n + k.PARENTS_AT_ONCE, np.uint32) for n in capacities]
         for t in range(parts):
             self.lanes[t] = address_of(self.lane_rows[t]), address_of(self.lane_parents[t]), 0
-        self.put(LANES=address_of(self.lanes), LANE_ROOM=room)
+        self.put(LANES=address_of(self.lanes), LANE_ROOM=capacity)
 
     def make_buffers(self, cap: int) -> None:
         """Buffers for states of up to `cap` successors.
@@ -255,7 +255,7 @@ class Partition:
     def _row_bytes(self) -> int:
         return 8 * self.words + 4
 
-    def _room(self, bits: int, load: float) -> int:
+    def _capacity_for(self, bits: int, load: float) -> int:
         """Rows that fit with a table of this size."""
         return min(int(load * (k.GROUP << bits)), self._max_rows(bits))
 
@@ -268,19 +268,19 @@ class Partition:
         """Resizes the arena and the parents for the current table, and updates the fields with
         their addresses.
         """
-        room = self._room(self.bits, load)
-        self.arena.grow(room * 8 * self.words)
-        self.parents.grow(room * 4)
+        capacity = self._capacity_for(self.bits, load)
+        self.arena.grow(capacity * 8 * self.words)
+        self.parents.grow(capacity * 4)
         self.arenas[self.me] = self.arena.address if self.arena.fixed or self.parts == 1 else 0
         self.put(
             ARENA=self.arena.address,
             PARENTS=self.parents.address,
             TABLE=self.table.address,
-            ROOM=room,
+            ROOM=capacity,
         )
 
     def grow(self, rows: int) -> bool:
-        """Make room for `rows` more; False if the memory or the range of state numbers does not
+        """Make space for `rows` more; False if the memory or the range of state numbers does not
         allow that.
         """
         want = self.count + rows
@@ -304,7 +304,7 @@ class Partition:
         self.grow(self.batch + self.cap)
 
     def keep_rows(self) -> None:
-        """Frees the hash table and the parents.  From now on the rows can only be read."""
+        """Frees the hash table and the parents. From now on the rows can only be read."""
         del self.table, self.parents
 
     def _double_table(self) -> None:
@@ -317,7 +317,11 @@ class Partition:
         full?
         """
         rows = self._max_rows(self.bits + 1)
-        return self.bits < MAX_BITS and rows >= want and rows > self._room(self.bits, MAX_LAST_LOAD)
+        return (
+            self.bits < MAX_BITS
+            and rows >= want
+            and rows > self._capacity_for(self.bits, MAX_LAST_LOAD)
+        )
 
     # -- phases: each returns the kernel's code (ARENA_FULL only if the partition cannot grow)
 
@@ -341,7 +345,7 @@ class Partition:
         return self._unless_halted(status, *before)
 
     def _unless_halted(self, status: int, event_states: Rows, has_event: int) -> int:
-        """Returns `status`.  If the spec's functions were halted, the events of this call are
+        """Returns `status`. If the spec's functions were halted, the events of this call are
         invalid, so the earlier `event_states` and `has_event` are restored.
         """
         if self.halt[0]:
@@ -385,7 +389,7 @@ class Partition:
         if not self.has_event:
             return {}
         places = np.flatnonzero(self.event_states)
-        found = {int(place): int(self.event_states[place]) - 1 for place in places}
+        events = {int(place): int(self.event_states[place]) - 1 for place in places}
         self.event_states[places] = 0
         self.put(HAS_EVENT=0)
-        return found
+        return events

@@ -17,7 +17,7 @@ LIST_MASK_WORDS = 64
 
 class CanonicalPlan:
     """What `canonical` needs: the functions of the spec (addresses; 0 if absent), the sizes of the
-    sorts, scratch.  `forget`: the address of the tables for kernels/forget.py.
+    sorts, scratch. `forget`: the address of the tables for kernels/forget.py.
 
     Raises ValueError if the sorts cannot be canonicalised with the functions given.
     """

@@ -2,15 +2,15 @@
 
 It knows a spec only as addresses of C functions (`Kernel`).
 Invariant: the `SearchOutcome` is the same for any number of threads, unless a limit ended a level
-early.  Events are handled at the end of a level, and of equal events the one with the least row is
+early. Events are handled at the end of a level, and of equal events the one with the least row is
 reported.
 
-Each thread owns a partition of the states, by their hash.  A level is explored in rounds without
+Each thread owns a partition of the states, by their hash. A level is explored in rounds without
 locks: each thread expands states of its partition, inserts the successors that belong there and
-puts the others into lanes; then each empties its incoming lanes.  A search starts with one
+puts the others into lanes; then each empties its incoming lanes. A search starts with one
 partition, which is split when a level is wide enough for threads to pay.
 
-Up to that level a path follows the stored parents.  From there on the stored parent depends on the
+Up to that level a path follows the stored parents. From there on the stored parent depends on the
 threads, so a path takes the predecessor with the least row.
 """
 
@@ -68,7 +68,7 @@ _LIMITS = {k.ARENA_FULL: "memory", k.STATE_LIMIT: "states"}
 
 @dataclass
 class SearchOutcome:
-    """The result of a search.  `stopped_by` is None, "event", "states", "depth", "memory", "time",
+    """The result of a search. `stopped_by` is None, "event", "states", "depth", "memory", "time",
     "disk" or "interrupt".
 
     After a limit, `events` may contain events of the unfinished level.
@@ -99,7 +99,7 @@ class _Totals:
     cut: int
 
 
-def _enlarged(part: Partition) -> int:
+def _enlarge_buffers(part: Partition) -> int:
     return k.BUDGET_SPENT if part.enlarge() else k.ARENA_FULL
 
 
@@ -123,8 +123,8 @@ def path_backwards(
     depth: int,
     least: Callable[[int, Rows], Rows],
 ) -> Rows:
-    """The same path to a row as `Search.path`, for searches without parents.  sizes: the number of
-    states in each level.  least(level, row): finds the least predecessor of a row in that level.
+    """The same path to a row as `Search.path`, for searches without parents. sizes: the number of
+    states in each level. least(level, row): finds the least predecessor of a row in that level.
     """
     path = [row]
     narrow = min(depth, narrow_levels(sizes))
@@ -145,14 +145,14 @@ def _first_path(kernel: Kernel, memory: int, row: Rows, depth: int) -> Rows | No
     again = MemorySearch(kernel, Limits(max_depth=depth, max_memory=memory))
     if again.run().stopped_by == "interrupt":
         raise KeyboardInterrupt
-    found = again.find(row)
-    path = None if found is None else again.path(found)
+    state_id = again.find(row)
+    path = None if state_id is None else again.path(state_id)
     again.close()
     return path
 
 
 class MemorySearch(StateStore):
-    """One search.  Call `run` once; then the states can be read until `close`."""
+    """One search. Call `run` once; then the states can be read until `close`."""
 
     def __init__(
         self,
@@ -165,7 +165,7 @@ class MemorySearch(StateStore):
         carried: CarriedLevels | None = None,
     ) -> None:
         """better: (seconds, function); after this CPU time per thread, the function is called to
-        get a faster kernel.  checkpoint: where finished levels are saved; if it has some already,
+        get a faster kernel. checkpoint: where finished levels are saved; if it has some already,
         the search resumes from them.
         carried: levels of an earlier search to continue from, if the memory allows it.
         """
@@ -263,7 +263,7 @@ class MemorySearch(StateStore):
         part = self._parts[0]
         rows, event = self._initial()
         if rows is None:
-            return self._halted() or "memory"
+            return self._halt_reason() or "memory"
         part.put(WANT=self._found.want, LAST=self._last_level, QUOTA=self._quota(part))
         self._outside = int(event[0])
         if event[1]:
@@ -271,7 +271,7 @@ class MemorySearch(StateStore):
         parents = np.full(len(rows), k.NO_PARENT, np.uint32)
         lane = np.array([address_of(rows), address_of(parents), len(rows)], np.int64)
         if (status := part.absorb(address_of(lane))) != k.RUNNING:
-            return _LIMITS.get(status) or self._halted()
+            return _LIMITS.get(status) or self._halt_reason()
         # a known state; a row of zeros might be a new state
         part.recent[:] = rows[0] if len(rows) else 0
         return self._end_level(-1)
@@ -283,7 +283,7 @@ class MemorySearch(StateStore):
         """
         rows, _ = self._initial()
         if rows is None:
-            return self._halted() or "memory"
+            return self._halt_reason() or "memory"
         if not np.array_equal(
             np.unique(rows, axis=0), np.unique(checkpoint.read(0, saved.ends[0])[0], axis=0)
         ):
@@ -297,8 +297,8 @@ class MemorySearch(StateStore):
         return self._fill(pieces) or self._resume(saved)
 
     def _carry(self, carried: CarriedLevels) -> str | None:
-        """Loads the states of a search with less room, directly into several partitions if these
-        will be needed.
+        """Loads the states of a search with smaller capacities, directly into several partitions if
+        these will be needed.
         """
         saved = carried.saved
         old = self._parts[0]
@@ -315,7 +315,7 @@ class MemorySearch(StateStore):
         new_ids = np.zeros(saved.ends[-1] if shared else 0, np.uint32)
         stopped = (
             self._distribute(pieces, parts, new_ids) if shared else self._fill(pieces)
-        ) or self._halted()
+        ) or self._halt_reason()
         if stopped == "memory":
             raise CarryFailed
         if stopped:
@@ -340,7 +340,7 @@ class MemorySearch(StateStore):
         for rows, parents in pieces:
             lane = np.array([address_of(rows), address_of(parents), len(rows)], np.int64)
             if (status := part.absorb(address_of(lane))) != k.RUNNING:
-                return _LIMITS.get(status) or self._halted()
+                return _LIMITS.get(status) or self._halt_reason()
         if part.count:
             part.recent[:] = part.rows()[0]
         return None
@@ -394,7 +394,7 @@ class MemorySearch(StateStore):
 
     def _initial(self) -> tuple[Rows | None, Cells]:
         """The canonical initial states, maybe with duplicates, and the event array of the spec's
-        code.  If there are more than max_states, only some of them; None if time or memory ran
+        code. If there are more than max_states, only some of them; None if time or memory ran
         out.
         """
         call = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 5)(self.kernel.initial)
@@ -405,7 +405,7 @@ class MemorySearch(StateStore):
             rows = np.zeros((cap + 1, words), np.uint64)
             event = np.zeros(4, np.int64)
             n = call(0, address_of(rows), cap, address_of(stats), address_of(event))
-            if self._halted():
+            if self._halt_reason():
                 return None, event
             if n <= cap or self._too_many(rows[:cap]):
                 return self._canonical(rows[: min(n, cap)]), event
@@ -433,13 +433,13 @@ class MemorySearch(StateStore):
             stopped = _LIMITS.get(status) or (
                 self._end_level(self._depth) if status == k.LEVEL_DONE else None
             )
-            stopped = stopped or self._halted()
+            stopped = stopped or self._halt_reason()
             if stopped:
                 return stopped
             self._improve()
             self._report()
 
-    def _halted(self) -> str | None:
+    def _halt_reason(self) -> str | None:
         if self._halt.interrupted:
             return "interrupt"
         return "time" if self._end is not None and time.perf_counter() >= self._end else None
@@ -491,12 +491,12 @@ class MemorySearch(StateStore):
 
     def _collect_events(self, level: int) -> None:
         """Turn the events that the kernels recorded in `level` into events and witnesses."""
-        found: dict[int, list[tuple[tuple[int, ...], int]]] = {}
+        by_place: dict[int, list[tuple[tuple[int, ...], int]]] = {}
         for part in self._parts:
             for place, state in part.take_events().items():
                 row = tuple(int(word) for word in part.rows()[state])
-                found.setdefault(place, []).append((row, state * len(self._parts) + part.me))
-        for place, candidates in sorted(found.items()):
+                by_place.setdefault(place, []).append((row, state * len(self._parts) + part.me))
+        for place, candidates in sorted(by_place.items()):
             self._found.add(place, min(candidates)[1], level)
         for part in self._parts:
             part.put(WANT=self._found.want)
@@ -512,14 +512,14 @@ class MemorySearch(StateStore):
             part.put(LAST=part.depth if self._checkpoint.due() else self._last_level)
         status = self._explore(part)
         self._ends += part.take_ends()
-        return _enlarged(part) if status == k.BUFFER_FULL else status
+        return _enlarge_buffers(part) if status == k.BUFFER_FULL else status
 
     def _shared_round(self) -> int:
         """With several partitions: expand states, then empty the lanes."""
         statuses = self._each(self._explore)
         statuses += self._each(self._absorb)
         statuses += [
-            _enlarged(part)
+            _enlarge_buffers(part)
             for part, status in zip(self._parts, statuses)
             if status == k.BUFFER_FULL
         ]
@@ -537,7 +537,7 @@ class MemorySearch(StateStore):
     def _explore(self, part: Partition) -> int:
         """Expand up to ROUND_TRANSITIONS transitions, in slices.
 
-        With one thread each slice is a round.  With several threads the length of a round must not
+        With one thread each slice is a round. With several threads the length of a round must not
         depend on time, because that would make the order of the states vary from run to run.
         """
         left = ROUND_TRANSITIONS
@@ -547,7 +547,7 @@ class MemorySearch(StateStore):
             status = part.explore(budget)
             self._adapt_slice(budget, time.perf_counter() - begun)
             left -= budget - part.budget
-            if status != k.BUDGET_SPENT or self.threads == 1 or self._halted():
+            if status != k.BUDGET_SPENT or self.threads == 1 or self._halt_reason():
                 return status
         return k.BUDGET_SPENT
 
@@ -589,7 +589,7 @@ class MemorySearch(StateStore):
         return part.count + max(0, self.limits.max_states - self._distinct)
 
     def _split(self) -> None:
-        """Split the only partition into one for each thread.  The ids of states change."""
+        """Split the only partition into one for each thread. The ids of states change."""
         (old,) = self._parts
         if old.used_bytes > self.memory // 4:  # not enough memory for both
             self.threads = 1
@@ -615,8 +615,8 @@ class MemorySearch(StateStore):
     def _distribute(
         self, pieces: Iterable[tuple[Rows, Ids]], parts: list[Partition], new_ids: Ids
     ) -> str | None:
-        """Distributes states to new partitions; parents are given as positions in `pieces`.  Writes
-        the ids to `new_ids`.  Returns what stopped it, or None.
+        """Distributes states to new partitions; parents are given as positions in `pieces`. Writes
+        the ids to `new_ids`. Returns what stopped it, or None.
         """
         old = self._parts[0]
         counts = np.zeros(len(parts), np.int64)
@@ -641,7 +641,7 @@ class MemorySearch(StateStore):
                         (pool.map if len(rows) >= PARALLEL_LEVEL else map)(absorb, parts)
                     ):
                         if status != k.RUNNING:
-                            return _LIMITS.get(status) or self._halted() or "memory"
+                            return _LIMITS.get(status) or self._halt_reason() or "memory"
         return None
 
     def _adopt(self, old: Partition, parts: list[Partition], new_ids: Ids) -> None:
@@ -713,7 +713,7 @@ class MemorySearch(StateStore):
 
     def _least_predecessor(self, row: Rows, known: int, firsts: list[int], lasts: list[int]) -> int:
         """The id of the least predecessor of a row in a level; of any predecessor if halted.
-        known: the id of one predecessor.  firsts, lasts: where the level begins and ends in each
+        known: the id of one predecessor. firsts, lasts: where the level begins and ends in each
         partition.
         """
         for part, first, last in zip(self._parts, firsts, lasts, strict=True):
@@ -721,9 +721,9 @@ class MemorySearch(StateStore):
             look = partial(
                 KERNELS.least_predecessor, part.p, first, last, address_of(row), address_of(least)
             )
-            while (found := look()) == -2 and part.enlarge():
+            while (position := look()) == -2 and part.enlarge():
                 pass
-            known = known if found < 0 else found * len(self._parts) + part.me
+            known = known if position < 0 else position * len(self._parts) + part.me
         return known
 
     @property
@@ -739,7 +739,7 @@ class MemorySearch(StateStore):
         return bool(self._ends) or bool(self._checkpoint and self._checkpoint.saved)
 
     def hand_over(self) -> Iterator[Iterable[Rows]]:
-        """Yields the states of each finished level, in pieces.  Then frees the memory."""
+        """Yields the states of each finished level, in pieces. Then frees the memory."""
         if self._ends:
             self._keep_rows()
             yield from self._levels_in_memory()

@@ -123,7 +123,7 @@ class StateStore:
 
     def has_deadlock(self, terminal_address: int, depth: int | None) -> bool:
         """Is there an expanded state up to this depth that no step changes and that is not
-        terminal?  Raises TimeLimitExceeded.
+        terminal? Raises TimeLimitExceeded.
         """
         stats = np.zeros_like(self._parts[0].stats)
         event = np.zeros(4, np.int64)
@@ -135,11 +135,11 @@ class StateStore:
         with self.halting():
             for part in self._parts:
                 to = part.source if last is None else min(part.source, last)
-                found = FORGET_KERNELS.first_stuck(
+                state = FORGET_KERNELS.first_stuck(
                     part.p, 0, to, terminal_address, address_of(stats), address_of(event)
                 )
-                self.check_halt(found != -2)
-                if found >= 0:
+                self.check_halt(state != -2)
+                if state >= 0:
                     return True
         return False
 
@@ -152,12 +152,12 @@ class StateStore:
     def _canonical(self, rows: Rows) -> Rows:
         if not self.kernel.merges:
             return rows
-        found = np.array(rows, np.uint64)
+        canonical = np.array(rows, np.uint64)
         for i, row in enumerate(rows):
             if self._halt.cell[0]:
                 break
-            found[i] = self._parts[0].plan(row)
-        return found
+            canonical[i] = self._parts[0].plan(row)
+        return canonical
 
     def _improve(self) -> None:
         """Switches to the optimised functions of the spec, once the search has run long enough to
@@ -179,7 +179,7 @@ class StateStore:
 
     @property
     def partitions(self) -> list[Partition]:
-        """The partitions.  With n of them, state i of partition k has the id i * n + k."""
+        """The partitions. With n of them, state i of partition k has the id i * n + k."""
         return self._parts
 
     @property
@@ -212,8 +212,8 @@ class StateStore:
         self._halt.others.update(cells)
 
     def check_halt(self, done: bool) -> None:
-        """Raises KeyboardInterrupt after Ctrl-C; raises Late at the time limit, or if `done` is
-        false: a loop was cut short.
+        """Raises KeyboardInterrupt after Ctrl-C; raises TimeLimitExceeded at the time limit, or if
+        `done` is false: a loop was cut short.
         """
         if self._halt.interrupted:
             raise KeyboardInterrupt

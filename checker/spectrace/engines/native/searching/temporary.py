@@ -18,8 +18,8 @@ SPARE_DISK = 0.5  # fraction of the free disk space that a search in the cache f
 def make_temporary_folder(
     name: str, about: dict[str, Any], same: dict[str, str], version: str
 ) -> SearchFolder:
-    """A new temporary folder beside the cache.  Also removes the folders that ended processes have
-    left there.  about, same, version: see `SearchFolder`.
+    """A new temporary folder beside the cache. Also removes the folders that ended processes have
+    left there. about, same, version: see `SearchFolder`.
     """
     around = _first_writable(
         [
@@ -53,7 +53,7 @@ def _is_orphan(path: Path) -> bool:
 
 
 def _first_writable(folders: list[Path]) -> Path:
-    """The first of these folders that can be written.  Raises OSError."""
+    """The first of these folders that can be written. Raises OSError."""
     for folder in folders[:-1]:
         with suppress(OSError):
             folder.mkdir(parents=True, exist_ok=True)
