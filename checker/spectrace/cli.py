@@ -43,11 +43,11 @@ COMMANDS = {  # name: (package of its file, first line of its help)
     ),
     "scenario": (
         CHECKER,
-        "Are these steps possible, in this order? If not, which guard forbids them?",
+        "Check whether a sequence of steps is possible, and if not, which guard blocks it.",
     ),
-    "simulate": (CHECKER, "Walk through an instance at random."),
+    "simulate": (CHECKER, "Run random walks through an instance."),
     "sweep": (CHECKER, "Run commands over ranges of sizes, parameters, faults and seeds."),
-    "validate": (CHECKER, "Hold a log of an implementation against a spec."),
+    "validate": (CHECKER, "Check an implementation's log against a spec."),
     "mutate": (
         CHECKER,
         "Score a spec and a binding: how many small changes of an accepted log are noticed.",
@@ -56,28 +56,25 @@ COMMANDS = {  # name: (package of its file, first line of its help)
         CHECKER,
         "Change a spec in small ways, and list the changes that no property notices.",
     ),
-    "extract": (
-        CHECKER,
-        "Make a log that `validate` can read from text logs, by regular expressions.",
-    ),
-    "linearizable": (CHECKER, "Is a history of clients linearizable?"),
+    "extract": (CHECKER, "Convert text logs into input for `validate`, using regular expressions."),
+    "linearizable": (CHECKER, "Check whether a client history is linearizable."),
     "list": (CHECKER, "List the shipped protocols."),
     "show": (CHECKER, "Show the structure of a spec, or the steps of a trace."),
-    "fmt": (CHECKER, "Bring specs into their one proper layout, in place."),
-    "new": (CHECKER, "Write a small working spec to start from, or a binding for a log."),
-    "export": (CHECKER, "Write a state graph, a behaviour, a proof's questions, or a TLA+ module."),
+    "fmt": (CHECKER, "Format specs in place."),
+    "new": (CHECKER, "Write a starter spec, or a starter binding for a log."),
+    "export": (CHECKER, "Export a state graph, a trace, proof obligations, or a TLA+ module."),
     "guide": (CHECKER, "Print the language on one page, with an example."),
-    "lsp": (CHECKER, "Answer an editor in the Language Server Protocol, on stdin and stdout."),
+    "lsp": (CHECKER, "Run the language server on stdin and stdout."),
     "mcp": (
         CHECKER,
-        "Offer tools to language models by the Model Context Protocol, on stdin and stdout.",
+        "Run a Model Context Protocol server for language models on stdin and stdout.",
     ),
     "docs": (CHECKER, "Print a page of the manual, or list its pages."),
     "completion": (
         CHECKER,
-        "Print the script by which a shell completes commands, flags, specs and instances.",
+        "Print a shell completion script for commands, flags, specs and instances.",
     ),
-    "run": (CLUSTER, "Run a spec as a cluster: for real over TCP, or simulated."),
+    "run": (CLUSTER, "Run a spec as a cluster, over TCP or simulated."),
     "compare": (
         CLUSTER,
         "Compare protocols under the same load, on the same simulated machines, network and disks.",
@@ -109,8 +106,9 @@ def _command(name: str) -> Any:
 
 
 def _with_fast_conversion(command: Any, function: Callable[..., Any]) -> Any:
-    """Patches a command to bypass typer's conversion for simple values.  That conversion imports
-    pydantic, which takes as long as exploring a small spec.
+    """Patches a command to bypass typer's conversion of simple values.
+
+    That conversion imports pydantic, which takes as long as exploring a small spec.
     """
     types = get_type_hints(function, include_extras=True)
     params_of = command.get_params
@@ -119,36 +117,36 @@ def _with_fast_conversion(command: Any, function: Callable[..., Any]) -> Any:
         params = params_of(ctx)
         for param in params:
             if "process_value" not in vars(param):
-                param.process_value = _converter(param, types.get(str(param.name)))
+                param.process_value = _make_converter(param, types.get(str(param.name)))
         return params
 
     command.get_params = get_params
     return command
 
 
-def _converter(param: Any, hint: Any) -> Callable[[Any, Any], Any]:
+def _make_converter(param: Any, hint: Any) -> Callable[[Any, Any], Any]:
     convert = param.process_value
     many = param.multiple or param.nargs != 1
     kind, option = get_args(hint)[:2] if get_origin(hint) is Annotated else (hint, None)
 
     def process_value(ctx: Any, value: Any) -> Any:
-        found: Any
+        converted: Any
         if isinstance(value, str) and kind in (str, str | None):
-            found = value
+            converted = value
         elif isinstance(value, str) and kind in (int, int | None) and _is_within(value, option):
-            found = int(value)
+            converted = int(value)
         elif isinstance(value, list | tuple) and value and kind in (list[str], list[str] | None):
-            found = list(value)
+            converted = list(value)
         elif (
             value is param.default
             and not param.required
             and not isinstance(value, str)
             and (value is None or not many)
         ):
-            found = () if many else value
+            converted = () if many else value
         else:
             return convert(ctx, value)
-        return param.callback(ctx, param, found) if param.callback else found
+        return param.callback(ctx, param, converted) if param.callback else converted
 
     return process_value
 
@@ -205,39 +203,31 @@ def run(argv: list[str]) -> int:
         return _complete(argv) if "_SPECTRACE_COMPLETE" in os.environ else _dispatch(argv)
     except (StdoutError, SystemExit):
         raise
-    except BrokenPipeError as why:
-        raise StdoutError(why) from None
-    except BaseException as why:
+    except BrokenPipeError as error:
+        raise StdoutError(error) from None
+    except BaseException as error:
         from spectrace.report.failures import failure_from, wrap_for_terminal
 
-        found = failure_from(why)
+        failure = failure_from(error)
+        brief = "--brief" in argv
         if "--json" in argv:
-            print_json(found.data(brief="--brief" in argv))
-        else:
-            text = (
-                "".join(f"{line}\n" for line in found.brief())
-                if "--brief" in argv
-                else found.text()
-            )
-            sys.stderr.write(
-                wrap_for_terminal(text, os.get_terminal_size(sys.stderr.fileno()).columns or 80)
-                if sys.stderr.isatty()
-                else text
-            )
-        return found.exit
+            print_json(failure.data(brief=brief))
+            return failure.exit
+        text = "".join(f"{line}\n" for line in failure.brief()) if brief else failure.text()
+        if sys.stderr.isatty():
+            columns = os.get_terminal_size(sys.stderr.fileno()).columns or 80
+            text = wrap_for_terminal(text, columns)
+        sys.stderr.write(text)
+        return failure.exit
 
 
 def _complete(argv: list[str]) -> int:
     """Prints the completions of the last word, one a line."""
-    from spectrace.commands.candidates import find_candidates
+    from spectrace.tools.completion import find_candidates
 
     group: Any = typer.main.get_command(app)
-    write_stdout(
-        "".join(
-            f"{found}\n"
-            for found in find_candidates(argv, COMMANDS, lambda name: group.get_command(None, name))
-        )
-    )
+    candidates = find_candidates(argv, COMMANDS, lambda name: group.get_command(None, name))
+    write_stdout("".join(f"{candidate}\n" for candidate in candidates))
     return 0
 
 
@@ -257,17 +247,17 @@ def _dispatch(argv: list[str]) -> int:
         return int(done.exit_code)
     except typer.Abort:
         raise KeyboardInterrupt from None
-    except Exception as why:
+    except Exception as error:
         # a ClickException; typer may bring its own copy of click
-        if hasattr(why, "format_message"):
-            raise _usage(why) from None
+        if hasattr(error, "format_message"):
+            raise _to_usage_error(error) from None
         raise
 
 
-def _usage(why: Any) -> UsageError:
-    """An error of typer as a Mistake."""
-    text = str(why.format_message()).split("\n")[0].rstrip(".")
-    context = getattr(why, "ctx", None)
+def _to_usage_error(error: Any) -> UsageError:
+    """Converts an error of typer to a UsageError."""
+    text = str(error.format_message()).split("\n")[0].rstrip(".")
+    context = getattr(error, "ctx", None)
     return UsageError(
         text[:1].lower() + text[1:],
         f"see `{context.command_path if context else 'spectrace'} --help`",

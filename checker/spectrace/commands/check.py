@@ -18,15 +18,15 @@ def command(
     define: options.Defines = None,
     faults: options.Faults = None,
     no_symmetry: Annotated[
-        bool, Option("--no-symmetry", help="Tell interchangeable identities apart.")
+        bool, Option("--no-symmetry", help="Disable symmetry reduction.")
     ] = False,
     reduce: Annotated[
         bool,
         Option(
             "--reduce",
             help=(
-                "Merge states that differ only in what can no longer matter: other counts, "
-                "same verdict."
+                "Merge states that differ only in data that can no longer matter. "
+                "State counts change; the verdict does not."
             ),
         ),
     ] = False,
@@ -43,48 +43,50 @@ def command(
         Option(
             "--max-memory",
             metavar="SIZE",
-            help="Use this much memory, then go on from disk: 500M, 4G.",
+            help="Use this much memory, then continue on disk: 500M, 4G.",
         ),
     ] = None,
     time_limit: options.TimeLimit = None,
     engine: Annotated[
         str,
-        Option("--engine", metavar="ENGINE", help="native, or python: the slow definition itself."),
+        Option(
+            "--engine", metavar="ENGINE", help="native, or python: the slow reference interpreter."
+        ),
     ] = "native",
     witness: options.Witness = None,
     crosscheck: Annotated[
         bool,
-        Option(
-            "--crosscheck", help="Let the solver judge a sample of the states, too: it must agree."
-        ),
+        Option("--crosscheck", help="Cross-check a sample of the states with the SMT solver."),
     ] = False,
     audit: options.Audit = None,
     every: Annotated[
         bool,
         Option(
-            "--all", help="Go on after the first violation, and show each property that is false."
+            "--all", help="Continue after the first violation, and report every violated property."
         ),
     ] = False,
     watch: Annotated[
         list[str] | None,
-        Option("--watch", metavar="EXPR", help="Show the value of an expression along behaviours."),
+        Option(
+            "--watch",
+            metavar="EXPR",
+            help="Show the value of an expression at each step of a trace.",
+        ),
     ] = None,
     save: Annotated[
         Path | None,
-        Option("--save", metavar="FOLDER", help="Save finished levels here, to go on later."),
+        Option("--save", metavar="FOLDER", help="Save finished levels here, for --resume."),
     ] = None,
     resume: Annotated[
         Path | None,
-        Option(
-            "--resume", metavar="FOLDER", help="Go on with the levels saved here, and save more."
-        ),
+        Option("--resume", metavar="FOLDER", help="Resume the search saved here, and keep saving."),
     ] = None,
     disk: Annotated[
         str | None,
         Option(
             "--disk",
             metavar="FOLDER",
-            help="Go on here when memory is full (default: the cache); `none`: stop.",
+            help="Spill here when memory is full (default: the cache); `none`: stop instead.",
         ),
     ] = None,
     ray: options.Ray = None,
@@ -94,10 +96,9 @@ def command(
 ) -> int:
     """Explore every reachable state of an instance.
 
-    Exit codes: 0 holds, 1 usage, 2 spec is wrong, 10 assumption fails, 11 deadlock, 12 violated, 13
-    liveness violated,
-    20 unknown or a limit was hit, 71 the audit or --crosscheck contradicts the search, 75 spec
-    fault, 130 interrupted.
+    Exit codes: 0 holds, 1 usage, 2 error in the spec, 10 assumption fails, 11 deadlock, 12
+    violated, 13 liveness violated, 20 unknown or a limit was hit, 71 the audit or --crosscheck
+    contradicts the search, 75 spec fault, 130 interrupted.
     """
     max_bytes, seconds = options.parse_limits(max_memory, time_limit)
     return options.run_and_print(
@@ -109,7 +110,7 @@ def command(
             reduce=reduce,
             deadlock=not no_deadlock,
             threads=threads,
-            engine=engine,  # type: ignore[arg-type]  # `check` says which there are
+            engine=engine,  # type: ignore[arg-type]  # `check` validates it
             max_states=max_states,
             max_depth=max_depth,
             max_memory=max_bytes,

@@ -1,7 +1,7 @@
 """`spectrace completion`: shell scripts that complete commands, flags, specs and instances.
 
 The scripts call `spectrace` with the words so far and `_SPECTRACE_COMPLETE` set;
-checker/spectrace/commands/candidates.py answers.
+tools/completion.py finds the candidates.
 """
 
 from __future__ import annotations
@@ -39,7 +39,11 @@ _spectrace() {
         compadd -- ${found:#*[/=]}
     fi
 }
-if [[ "${funcstack[1]}" == _spectrace ]]; then _spectrace "$@"; else compdef _spectrace spectrace; fi
+if [[ "${funcstack[1]}" == _spectrace ]]; then
+    _spectrace "$@"
+else
+    compdef _spectrace spectrace
+fi
 """,
     "fish": r"""function __spectrace
     set -l before (commandline -opc)
@@ -57,9 +61,10 @@ def command(
     ] = None,
     json: options.Json = False,
 ) -> int:
-    """Print the script by which a shell completes commands, flags, specs and instances.
+    """Print a shell completion script for commands, flags, specs and instances.
 
-    `spectrace docs commands#shell-completion` says where it belongs."""
+    `spectrace docs commands#shell-completion` explains how to install it.
+    """
     name = shell or Path(os.environ.get("SHELL", "bash")).name
     if name not in SCRIPTS:
         raise UsageError(

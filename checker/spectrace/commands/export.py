@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import sys
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 from typer import Option
 
@@ -11,12 +11,6 @@ from spectrace.commands import options
 from spectrace.language.settings import parse_definitions, parse_duration
 from spectrace.report.document import print_document
 from spectrace.tools.export import export
-
-if TYPE_CHECKING:
-    pass
-
-
-# ── on the command line ──
 
 
 def command(
@@ -26,8 +20,10 @@ def command(
         Option(
             "--to",
             metavar="FORMAT",
-            help="dot, svg, html: the state graph of a small instance; itf: a behaviour; smt2: a proof's questions for other "
-            "solvers; tla: for TLC.",
+            help=(
+                "dot, svg, html: the state graph of a small instance; itf: a trace; "
+                "smt2: proof obligations for other solvers; tla: a module for TLC."
+            ),
         ),
     ],
     instance: options.Instance = None,
@@ -37,7 +33,7 @@ def command(
         bool,
         Option(
             "--every-state",
-            help="dot, svg, html: do not merge states that look alike to the properties.",
+            help="dot, svg, html: do not merge states that the properties cannot distinguish.",
         ),
     ] = False,
     unbounded: Annotated[bool, Option("--unbounded", help="smt2: the proof for any size.")] = False,
@@ -47,20 +43,20 @@ def command(
             "--time-limit",
             metavar="TIME",
             help=(
-                "smt2: encode and ask our own solver for this time, then write (default: "
-                "ask for 1m)."
+                "smt2: time for encoding and for the built-in solver before writing "
+                "(default: 1m for the solver)."
             ),
         ),
     ] = None,
     output: options.Output = None,
     json: options.Json = False,
 ) -> int:
-    """Write the state graph (dot, svg, html), the counterexample, a witness or a longest behaviour
-    (itf), the questions of a proof by induction (smt2), or a TLA+ module (tla).
+    """Export a state graph, a trace, proof obligations, or a TLA+ module.
 
-    -o names the file, or the folder where there are several.
+    The trace is the counterexample, a witness, or a shortest trace to a deepest state. -o names the
+    output file, or a folder if there are several files.
     """
-    answer = export(
+    result = export(
         spec,
         to,
         instance,
@@ -71,5 +67,5 @@ def command(
         time_limit=parse_duration(time_limit) if time_limit else None,
         output=output,
     )
-    sys.stderr.writelines(f"warning: {warning}\n" for warning in answer.warnings)
-    return print_document(answer, json)
+    sys.stderr.writelines(f"warning: {warning}\n" for warning in result.warnings)
+    return print_document(result, json)

@@ -12,8 +12,6 @@ from spectrace.report.document import print_document
 from spectrace.report.output import is_stdout
 from spectrace.tools.formatting import fmt
 
-# ── on the command line ──
-
 
 def command(
     specs: Annotated[list[str], Argument(metavar="SPEC...", help="Files, or `-`.")],
@@ -26,12 +24,12 @@ def command(
             "-o",
             "--output",
             metavar="FILE",
-            help="Where to write (default: in place; `-`: to stdout).",
+            help="Output file (default: in place; `-`: to stdout).",
         ),
     ] = None,
     json: options.Json = False,
 ) -> int:
-    """Bring specs into their one proper layout, in place."""
+    """Format specs in place."""
     # rejects --json before the work starts
     is_stdout(output or (Path("-") if "-" in specs and not check else None), json)
     return print_document(fmt(specs, write=not check, output=None if check else output), json)

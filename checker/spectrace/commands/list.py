@@ -10,15 +10,15 @@ from spectrace.tools.catalog import shipped
 def command(json: options.Json = False) -> int:
     """List the shipped protocols.
 
-    Wherever a command takes a SPEC, it takes these names, too.  `spectrace show NAME` lists the
-    instances of one.
+    Every command that takes a SPEC accepts these names. `spectrace show NAME` lists the instances
+    of a protocol.
     """
-    known = shipped()
+    protocols = shipped()
     if json:
         print_json(
-            {"protocols": [{"name": name, "description": text} for name, text in known.items()]}
+            {"protocols": [{"name": name, "description": text} for name, text in protocols.items()]}
         )
     else:
-        wide = max(map(len, known), default=0)
-        print_lines([f"{name:{wide}}  {text}" for name, text in known.items()])
+        width = max(map(len, protocols), default=0)
+        print_lines([f"{name:{width}}  {text}" for name, text in protocols.items()])
     return 0

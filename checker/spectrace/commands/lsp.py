@@ -13,18 +13,18 @@ from spectrace.language.settings import parse_duration
 def command(
     time_limit: Annotated[
         str,
-        Option("--time-limit", metavar="TIME", help="Stop a check of an instance after this time."),
+        Option("--time-limit", metavar="TIME", help="Time limit for checking an instance."),
     ] = "60s",
     stdio: Annotated[
-        bool, Option("--stdio", help="Speak on standard input and output; the only way there is.")
+        bool, Option("--stdio", help="Use stdin and stdout (the default and only transport).")
     ] = False,
 ) -> int:
-    """Answer an editor in the Language Server Protocol, on stdin and stdout."""
+    """Run the language server on stdin and stdout."""
     seconds = parse_duration(time_limit)
     try:
         from spectrace.tools.lsp.server import serve
-    except ImportError as why:
-        if why.name not in ("pygls", "lsprotocol"):
+    except ImportError as error:
+        if error.name not in ("pygls", "lsprotocol"):
             raise
         raise UsageError(
             "the language server needs pygls", "python -m pip install 'spectrace[lsp]'"

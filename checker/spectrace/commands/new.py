@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 from typer import Argument, Option
 
@@ -13,25 +13,17 @@ from spectrace.report.document import print_document
 from spectrace.report.output import print_lines
 from spectrace.tools.templates import new
 
-if TYPE_CHECKING:
-    pass
-
-
-# ── on the command line ──
-
 
 def command(
     name: Annotated[
         str | None,
         Argument(
-            metavar="NAME", help="The protocol; the file is NAME.spec, if NAME has no ending."
+            metavar="NAME", help="The protocol; the file is NAME.spec, if NAME has no extension."
         ),
     ] = None,
     binding: Annotated[
         str | None,
-        Option(
-            "--binding", metavar="TRACE", help="Instead, a binding to start from, for this log."
-        ),
+        Option("--binding", metavar="TRACE", help="Write a starter binding for this log instead."),
     ] = None,
     spec: Annotated[
         str | None, Option("--spec", metavar="SPEC", help="The spec of the binding.")
@@ -47,19 +39,14 @@ def command(
     ] = None,
     json: options.Json = False,
 ) -> int:
-    """Write a small working spec to start from, or (--binding) a commented binding for a log."""
-    answer = new(name, write=not binding, binding=binding, spec=spec, output=output)
-    code = print_document(answer, json)
-    if not json and (path := answer.file) and (by := answer.ignored_by):
-        other = (
-            f"or take the ending {ENDINGS[1]}, which nobody else uses: "
-            f"`spectrace new {path.with_suffix(ENDINGS[1])}`"
-        )
-        print_lines(
-            [
-                f"warning: git ignores it, by {by}; `git add -f {path}` adds it all the same,",
-                f"  {other}",
-            ],
-            aside=True,
-        )
+    """Write a starter spec, or a starter binding for a log."""
+    result = new(name, write=not binding, binding=binding, spec=spec, output=output)
+    code = print_document(result, json)
+    path = result.file
+    if not json and path and result.ignored_by:
+        warning = [
+            f"warning: git ignores it, by {result.ignored_by}; add it with `git add -f {path}`,",
+            f"  or use the extension {ENDINGS[1]}: `spectrace new {path.with_suffix(ENDINGS[1])}`",
+        ]
+        print_lines(warning, aside=True)
     return code

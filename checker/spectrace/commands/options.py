@@ -1,4 +1,4 @@
-"""Arguments and flags of several commands, and how their answers are printed."""
+"""Arguments and flags of several commands, and how their results are printed."""
 
 from __future__ import annotations
 
@@ -25,34 +25,34 @@ Spec = Annotated[
 ]
 Instance = Annotated[
     str | None,
-    Option("--instance", "-i", metavar="NAME", help="Which instance (default: the first)."),
+    Option("--instance", "-i", metavar="NAME", help="The instance to use (default: the first)."),
 ]
 Defines = Annotated[
     list[str] | None,
-    Option("-D", metavar="NAME=VALUE", help="Set the size of a sort or a parameter otherwise."),
+    Option("-D", metavar="NAME=VALUE", help="Override a sort size or a parameter."),
 ]
 Faults = Annotated[
     str | None,
     Option(
         "--faults",
         metavar="LIST",
-        help="More faults than the instance has: crash(P) <= 1, stop(P), loss <= 2.",
+        help="Add faults to the instance: crash(P) <= 1, stop(P), loss <= 2.",
     ),
 ]
 Json = Annotated[bool, Option("--json", help="Print one JSON object instead of text.")]
 Brief = Annotated[
-    bool, Option("--brief", help="At most a page: the verdict, the names of the steps, the reason.")
+    bool, Option("--brief", help="Print at most a page: verdict, step names and reason.")
 ]
 Output = Annotated[
     Path | None,
-    Option("-o", "--output", metavar="FILE", help="Where to write (default, or `-`: stdout)."),
+    Option("-o", "--output", metavar="FILE", help="Output file (default, or `-`: stdout)."),
 ]
 Jobs = Annotated[
     int | None,
     Option(
         "--jobs",
         metavar="N",
-        help="How many runs at a time (default: one for each core).",
+        help="Number of parallel runs (default: one per core).",
         min=1,
         max=64,
     ),
@@ -71,23 +71,25 @@ Html = Annotated[
     Option(
         "--html",
         metavar="FILE",
-        help="Also write a page that shows it in a browser (`-`: to stdout).",
+        help="Also write the result as an HTML page (`-`: to stdout).",
     ),
 ]
 Threads = Annotated[
-    int, Option("--threads", metavar="N", help="How many threads.", min=1, max=MAX_THREADS)
+    int, Option("--threads", metavar="N", help="Number of threads.", min=1, max=MAX_THREADS)
 ]
 Witness = Annotated[
     str | None,
-    Option("--witness", metavar="NAME", help="Show how a `reachable` property is reached."),
+    Option(
+        "--witness", metavar="NAME", help="Show a trace that reaches this `reachable` property."
+    ),
 ]
 MaxMemory = Annotated[
-    str | None, Option("--max-memory", metavar="SIZE", help="Stop at this much memory: 500M, 4G.")
+    str | None, Option("--max-memory", metavar="SIZE", help="Memory limit: 500M, 4G.")
 ]
 TimeLimit = Annotated[
     str | None, Option("--time-limit", metavar="TIME", help="Stop after this time: 30s, 2m, 1h.")
 ]
-NoDeadlock = Annotated[bool, Option("--no-deadlock", help="A state without successors is fine.")]
+NoDeadlock = Annotated[bool, Option("--no-deadlock", help="Do not report deadlocks.")]
 Audit = Annotated[
     str | None,
     Option(
@@ -102,63 +104,62 @@ Ray = Annotated[
     Option(
         "--ray",
         metavar="ADDRESS",
-        help="Use the machines of this Ray cluster; `local`: several processes here.",
+        help="Run on this Ray cluster; `local` starts one on this machine.",
     ),
 ]
 
 
 def parse_limits(max_memory: str | None, time_limit: str | None) -> tuple[int | None, float | None]:
-    """The values of --max-memory and --time-limit, in bytes and seconds.  Raises Mistake."""
-    return parse_memory(max_memory) if max_memory else None, parse_duration(
-        time_limit
-    ) if time_limit else None
+    """Parses --max-memory and --time-limit into bytes and seconds. Raises UsageError."""
+    max_bytes = parse_memory(max_memory) if max_memory else None
+    seconds = parse_duration(time_limit) if time_limit else None
+    return max_bytes, seconds
 
 
 def run_and_print(
-    ask: Callable[[ProgressLine], CommandResult],
+    run: Callable[[ProgressLine], CommandResult],
     json: bool,
     html: Path | None = None,
     brief: bool = False,
 ) -> int:
-    """Calls a library function with a progress line, prints its answer, and returns the exit
-    code.
-    """
+    """Calls `run` with a progress line, prints its result, and returns the exit code."""
     is_stdout(html, json)  # rejects `--html -` with --json before the work starts
-    ticker = ProgressLine()
-    ticker.first_run()
+    progress = ProgressLine()
+    progress.first_run()
     try:
-        answer = ask(ticker)
+        result = run(progress)
     finally:
-        ticker.done()
-    return print_result(answer, json, html=html, brief=brief)
+        progress.done()
+    return print_result(result, json, html=html, brief=brief)
 
 
 def print_result(
-    answer: CommandResult,
+    result: CommandResult,
     json: bool,
     aside: bool = False,
     lines: Sequence[str] | None = None,
     html: Path | None = None,
     brief: bool = False,
 ) -> int:
-    """Prints an answer and returns the exit code.
+    """Prints a result and returns the exit code.
 
-    aside: print on stderr, because stdout gets a file.  lines: printed instead of `answer.lines()`.
-    html: where to write the page.
+    aside: print on stderr, because a file is written to stdout.
+    lines: printed instead of `result.lines()`.
+    html: where to write the HTML page.
     """
-    answer.total = process_seconds()
+    result.total = process_seconds()
     if html:
         aside = is_stdout(html, json) or aside
-        write_output(html, answer.html())
-    if json:
-        print_json(
-            {"verdict": answer.verdict, "exit": int(answer.exit), "lines": answer.brief()}
-            if brief
-            else answer.data()
-        )
+        write_output(html, result.html())
+    if json and brief:
+        print_json({"verdict": result.verdict, "exit": int(result.exit), "lines": result.brief()})
+    elif json:
+        print_json(result.data())
     else:
-        shown = answer.brief() if brief else answer.lines() if lines is None else lines
-        print_lines(
-            [line.styled if isinstance(line, StyledLine) else line for line in shown], aside
-        )
-    return int(answer.exit)
+        if brief:
+            lines = result.brief()
+        elif lines is None:
+            lines = result.lines()
+        styled = [line.styled if isinstance(line, StyledLine) else line for line in lines]
+        print_lines(styled, aside)
+    return int(result.exit)

@@ -11,8 +11,6 @@ from spectrace.checking.scenario_api import scenario
 from spectrace.commands import options
 from spectrace.language.settings import parse_definitions
 
-# ── on the command line ──
-
 
 def command(
     spec: options.Spec,
@@ -20,8 +18,10 @@ def command(
         list[str] | None,
         Argument(
             metavar="[STEP]...",
-            help="Steps as they are printed, `...`, `expect EXPR`; or the name of a scenario. `-`: from stdin. "
-            "Default: all scenarios.",
+            help=(
+                "Steps as `check` prints them, `...`, `expect EXPR`, or the name of a scenario; "
+                "`-` reads stdin. Default: all scenarios."
+            ),
         ),
     ] = None,
     instance: options.Instance = None,
@@ -33,19 +33,19 @@ def command(
     brief: options.Brief = False,
     json: options.Json = False,
 ) -> int:
-    """Are these steps possible, in this order? If not, which guard forbids them?
+    """Check whether a sequence of steps is possible, and if not, which guard blocks it.
 
-    Exit codes: 0 possible (or as the spec says), 1 usage, 2 a step or the spec is wrong, 12 not
-    possible (or not as the spec says), 20 a limit came first.
+    Exit codes: 0 possible (or as the spec expects), 1 usage, 2 error in a step or the spec, 12 not
+    possible (or not as the spec expects), 20 a limit was hit.
     """
     memory, seconds = options.parse_limits(max_memory, time_limit)
-    given = [
-        line for x in steps or [] for line in (sys.stdin.read().split("\n") if x == "-" else [x])
-    ]
+    step_lines: list[str] = []
+    for step in steps or []:
+        step_lines += sys.stdin.read().split("\n") if step == "-" else [step]
     return options.run_and_print(
         lambda _: scenario(
             spec,
-            given,
+            step_lines,
             instance,
             parse_definitions(define or ()),
             faults=faults or "",

@@ -2,19 +2,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 from typer import Argument, Option
 
 from spectrace.commands import options
 from spectrace.report.document import print_document
 from spectrace.tools.outline import show
-
-if TYPE_CHECKING:
-    pass
-
-
-# ── on the command line ──
 
 
 def command(
@@ -33,9 +27,7 @@ def command(
     ] = None,
     unused: Annotated[
         bool,
-        Option(
-            "--unused", help="Show what the spec declares and no instance needs; at most a minute."
-        ),
+        Option("--unused", help="List declarations that no instance needs (takes up to a minute)."),
     ] = False,
     output: options.Output = None,
     json: options.Json = False,

@@ -12,27 +12,25 @@ from spectrace.commands import options
 from spectrace.language.settings import parse_definitions
 from spectrace.report.output import is_stdout
 
-# ── on the command line ──
-
 
 def command(
     spec: options.Spec,
     instance: options.Instance = None,
     define: options.Defines = None,
     faults: options.Faults = None,
-    traces: Annotated[int, Option("--traces", metavar="N", help="How many walks.", min=1)] = 100,
+    traces: Annotated[int, Option("--traces", metavar="N", help="Number of walks.", min=1)] = 100,
     depth: Annotated[
-        int, Option("--depth", metavar="D", help="The most steps of a walk.", min=0)
+        int, Option("--depth", metavar="D", help="Maximum length of a walk.", min=0)
     ] = 50,
     seed: Annotated[
-        int | None, Option("--seed", metavar="S", help="The same seed, the same walks.", min=0)
+        int | None, Option("--seed", metavar="S", help="Random seed, to reproduce walks.", min=0)
     ] = None,
     weight: Annotated[
         list[str] | None,
         Option(
             "--weight",
             metavar="ACTION=W",
-            help="Choose an action more or less often than the others, which have weight 1.",
+            help="Relative probability of an action (default: 1).",
         ),
     ] = None,
     no_deadlock: options.NoDeadlock = False,
@@ -41,21 +39,20 @@ def command(
     output: Annotated[
         Path | None,
         Option(
-            "-o", "--output", metavar="FILE", help="Write behaviours here, as ITF (`-`: to stdout)."
+            "-o", "--output", metavar="FILE", help="Write traces here, as ITF (`-`: to stdout)."
         ),
     ] = None,
     brief: options.Brief = False,
     json: options.Json = False,
 ) -> int:
-    """Walk through an instance at random.
+    """Run random walks through an instance.
 
-    Exit code 0 says that nothing wrong was seen, which proves nothing.  -o writes ITF: the walk
-    that shows something
-    wrong, or else all walks, numbered.
+    Exit code 0 means that no violation was found; it is not a proof. -o writes the failing walk as
+    ITF, or, if there is none, all walks in numbered files.
     """
     aside = is_stdout(output, json)
     max_bytes, seconds = options.parse_limits(max_memory, time_limit)
-    answer = simulate(
+    result = simulate(
         spec,
         instance,
         parse_definitions(define or ()),
@@ -69,6 +66,6 @@ def command(
         weights=parse_weights(weight or ()),
     )
     if output:
-        files = answer.save(output)
-        answer.files = [] if aside else files
-    return options.print_result(answer, json, aside, brief=brief)
+        files = result.save(output)
+        result.files = [] if aside else files
+    return options.print_result(result, json, aside, brief=brief)

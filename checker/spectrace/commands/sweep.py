@@ -1,6 +1,4 @@
-"""`spectrace sweep`: many runs over sizes, parameters, faults and seeds, as a table and as
-plots.
-"""
+"""`spectrace sweep`: many runs over sizes, parameters, faults and seeds."""
 
 from __future__ import annotations
 
@@ -20,13 +18,10 @@ from spectrace.tools.sweeps.result import Sweep, validate_output
 
 
 class Interrupted(Error):
-    """Ctrl-C."""
+    """The user pressed Ctrl-C during a sweep."""
 
     exit = Exit.INTERRUPTED
     kind = "interrupted"
-
-
-# ── on the command line ──
 
 
 def command(
@@ -40,29 +35,30 @@ def command(
         Option(
             "--store",
             metavar="FILE",
-            help="Where runs are kept (default: beside FILE, ending in .sqlite).",
+            help="Database of finished runs (default: beside FILE, ending in .sqlite).",
         ),
     ] = None,
-    retry: Annotated[bool, Option("--retry", help="Run again what failed.")] = False,
+    retry: Annotated[bool, Option("--retry", help="Repeat the runs that failed.")] = False,
     ray: options.Ray = None,
     json: options.Json = False,
 ) -> int:
-    """Run commands over ranges of sizes, parameters, faults and seeds, and compare what they
-    measure.
+    """Run commands over ranges of sizes, parameters, faults and seeds.
 
-    Finished runs are kept, so an interrupted sweep goes on where it was, and a changed FILE runs
-    only what is new.  Exit codes: 0 every run has a row, whatever its verdict; 1 usage, or mistakes
-    in FILE; 130 interrupted.
+    Finished runs are stored, so an interrupted sweep resumes, and after a change to FILE only new
+    runs are executed.
+
+    Exit codes: 0 every run has a row, whatever its verdict; 1 usage, or errors in FILE; 130
+    interrupted.
     """
     plan = read_plan(file)
-    go_on = "the same command goes on there"
-    kept = _store(file, store)
+    resume_hint = "run the same command to resume"
+    store_path = _store(file, store)
     return run_and_report(
         plan,
-        lambda bar: run_plan(plan, jobs, kept, retry, bar, ray),
+        lambda bar: run_plan(plan, jobs, store_path, retry, bar, ray),
         output,
         json,
-        go_on,
+        resume_hint,
         Path(file).stem,
     )
 
@@ -75,8 +71,10 @@ def run_and_report(
     resume_hint: str,
     title: str = "",
 ) -> int:
-    """Runs a plan with a progress bar, writes its tables, prints the answer and returns the exit
-    code.  resume_hint: shown after an interrupt.  title: used if the plan has none.
+    """Runs a plan with a progress bar, writes and prints its tables, and returns the exit code.
+
+    resume_hint: shown after an interrupt.
+    title: used if the plan has none.
     """
     from spectrace.tools.sweeps.progress import ProgressBar
 
@@ -85,11 +83,11 @@ def run_and_report(
         validate_output(path, plan)
     with ProgressBar(plan.title or title) as bar:
         try:
-            answer = run(bar)
+            result = run(bar)
         except KeyboardInterrupt:
             raise Interrupted(
                 f"interrupted after {bar.done:,} of {len(plan.runs):,} runs", resume_hint
             ) from None
-    files = [name for path in output or () for name in answer.save(path)]
-    lines = [*answer.lines(), *(f"wrote {name}" for name in files if name != "-")]
-    return options.print_result(answer, json, aside, lines=lines)
+    files = [name for path in output or () for name in result.save(path)]
+    lines = [*result.lines(), *(f"wrote {name}" for name in files if name != "-")]
+    return options.print_result(result, json, aside, lines=lines)

@@ -17,8 +17,6 @@ from spectrace.engines.results import Limits
 from spectrace.report.output import is_stdout, print_json, print_lines, process_seconds
 from spectrace.report.text import ProgressLine
 
-# ── on the command line ──
-
 
 def command(
     specs: Annotated[
@@ -28,9 +26,7 @@ def command(
             help="Specs, and folders of specs. Default: every shipped protocol.",
         ),
     ] = None,
-    slow: Annotated[
-        bool, Option("--slow", help="Also the instances that are marked slow.")
-    ] = False,
+    slow: Annotated[bool, Option("--slow", help="Include instances marked slow.")] = False,
     threads: options.Threads = 1,
     max_memory: options.MaxMemory = None,
     time_limit: options.TimeLimit = None,
@@ -53,8 +49,9 @@ def command(
 ) -> int:
     """Check every instance against what it expects.
 
-    Of a folder, all specs below it are tested.  The limits apply to each instance separately.  Exit
-    code 0: all as expected, 1: not, 20: a limit came before a verdict.
+    Folders are searched recursively. The limits apply to each instance separately.
+
+    Exit codes: 0 all as expected, 1 not as expected, 20 a limit was hit before a verdict.
     """
     aside = is_stdout(junit, json) or is_stdout(sarif, json)
     if junit and sarif and is_stdout(junit) and is_stdout(sarif):
@@ -62,17 +59,17 @@ def command(
             "--junit and --sarif both write to standard output", "name a file for one of them"
         )
     names = spec_files.specs_to_test(specs or [])
-    ticker = ProgressLine()
-    found = list[Case]()
+    progress = ProgressLine()
+    cases = list[Case]()
     limits = Limits(None, None, *options.parse_limits(max_memory, time_limit))
-    for case in run_cases(names.specs, slow, threads, ticker, limits, ray):
-        ticker.done()
-        found.append(case)
+    for case in run_cases(names.specs, slow, threads, progress, limits, ray):
+        progress.done()
+        cases.append(case)
         if not json:
             print_lines(format_case(case), aside)
         if case.interrupted:
             break
-    tests = Tests(found, names.others, process_seconds())
+    tests = Tests(cases, names.others, process_seconds())
     for file, text in ((junit, tests.junit), (sarif, tests.sarif)):
         if file:
             spec_files.write(file, text())

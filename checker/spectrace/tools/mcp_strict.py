@@ -1,4 +1,4 @@
-"""An MCP server that refuses unknown arguments.  The package `mcp` would drop them silently."""
+"""An MCP server that refuses unaccepted arguments.  The package `mcp` would drop them silently."""
 
 from __future__ import annotations
 
@@ -24,10 +24,13 @@ class StrictServer(MCPServer[Any]):
     ) -> Any:
         schemas = {tool.name: tool.input_schema for tool in await self.list_tools()}
         if name in schemas:
-            known = schemas[name].get("properties", {})
+            accepted = schemas[name].get("properties", {})
             for argument in arguments:
-                if argument not in known:
-                    hint = suggest_name(argument, known) or f"it has {', '.join(known) or 'none'}"
+                if argument not in accepted:
+                    hint = (
+                        suggest_name(argument, accepted)
+                        or f"it has {', '.join(accepted) or 'none'}"
+                    )
                     return error_result(f"`{name}` has no argument `{argument}`; {hint}")
         return await super().call_tool(name, arguments, *more, **options)
 

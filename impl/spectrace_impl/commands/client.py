@@ -11,21 +11,17 @@ from spectrace.commands import options
 from spectrace.language.settings import parse_duration
 from spectrace_impl.runtime.store.api import client
 
-# ── on the command line ──
-
 
 def command(
     request: Annotated[
-        list[str], Argument(metavar="get|put|cas|txn|lock|renew|unlock …", help="What to ask.")
+        list[str], Argument(metavar="get|put|cas|txn|lock|renew|unlock …", help="The request.")
     ],
     data: Annotated[
         Path, Option("--data", metavar="DIR", help="The folder of the running cluster.")
     ],
-    ttl: Annotated[
-        str, Option("--ttl", metavar="TIME", help="Of a lock: how long it is leased.")
-    ] = "10s",
+    ttl: Annotated[str, Option("--ttl", metavar="TIME", help="Lease time of a lock.")] = "10s",
     wait: Annotated[
-        str, Option("--wait", metavar="TIME", help="Of a lock: how long to wait for it.")
+        str, Option("--wait", metavar="TIME", help="How long to wait for a lock.")
     ] = "30s",
     json: options.Json = False,
 ) -> int:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 from typer import Argument, Option
 
@@ -14,12 +14,6 @@ from spectrace_impl.compare.api import SEEDS, _run, plan_comparison
 from spectrace_impl.compare.cluster import CONDITIONS
 from spectrace_impl.compare.figures import SPEC
 
-if TYPE_CHECKING:
-    pass
-
-
-# ── on the command line ──
-
 
 def command(
     protocols: Annotated[
@@ -29,19 +23,17 @@ def command(
     instance: options.Instance = None,
     nodes: Annotated[
         int | None,
-        Option(
-            "--nodes", metavar="N", help="How many of each kind of process (default: 3).", min=1
-        ),
+        Option("--nodes", metavar="N", help="Nodes per kind of process (default: 3).", min=1),
     ] = None,
     seed: Annotated[
-        str, Option("--seed", metavar="RANGE", help="One run for each: 7, or 1..20.")
+        str, Option("--seed", metavar="RANGE", help="Seeds, one run each: 7, or 1..20.")
     ] = SEEDS,
     condition: Annotated[
         str,
         Option(
             "--condition",
             metavar="LIST",
-            help=f"Measure only under these: {', '.join([*CONDITIONS, SPEC])}.",
+            help=f"Measure only these conditions: {', '.join([*CONDITIONS, SPEC])}.",
         ),
     ] = "",
     define: options.Defines = None,
@@ -57,13 +49,16 @@ def command(
 ) -> int:
     """Compare protocols under the same load, on the same simulated machines, network and disks.
 
-    Figures are means over seeds.  A difference is claimed only if the runs support it.  Exit codes:
-    0 every run has a row, whatever its verdict; 1 usage; 130 interrupted.
+    Metrics are means over seeds. Only statistically significant differences are reported.
+
+    Exit codes: 0 every run has a row, whatever its verdict; 1 usage; 130 interrupted.
     """
     conditions = [name for name in map(str.strip, condition.split(",")) if name]
     seeds = int(seed) if seed.strip().isdecimal() and len(seed) < 100 else seed
     plan = plan_comparison(
         protocols, instance, nodes, seeds, conditions, parse_definitions(define or ())
     )
-    go_on = "the same command goes on there" if store else "with --store FILE it goes on there"
-    return run_and_report(plan, lambda bar: _run(plan, jobs, store, bar), output, json, go_on)
+    resume_hint = (
+        "run the same command to resume" if store else "use --store FILE to make it resumable"
+    )
+    return run_and_report(plan, lambda bar: _run(plan, jobs, store, bar), output, json, resume_hint)

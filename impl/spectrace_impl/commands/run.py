@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 from typer import Option
 
@@ -18,12 +18,6 @@ from spectrace.loading.api import model_of
 from spectrace.report.output import print_json, print_lines
 from spectrace_impl.runtime.simulation.api import plan_cluster, run
 
-if TYPE_CHECKING:
-    pass
-
-
-# ── on the command line ──
-
 
 def command(
     spec: options.Spec,
@@ -34,22 +28,25 @@ def command(
         Option(
             "--nodes",
             metavar="N",
-            help="How many of each kind of process (default: the instance's).",
+            help="Nodes per kind of process (default: the instance's).",
             min=1,
         ),
     ] = None,
     simulate: Annotated[
-        bool, Option("--simulate", help="One thread, simulated time, network and disks.")
+        bool, Option("--simulate", help="Simulate time, network and disks in one thread.")
     ] = False,
     seed: Annotated[
-        int, Option("--seed", metavar="S", help="The same seed, the same run.", min=0)
+        int, Option("--seed", metavar="S", help="Random seed, to reproduce a run.", min=0)
     ] = 0,
     faults: Annotated[
         str,
         Option(
             "--faults",
             metavar="LIST",
-            help="crash, leader, partition, loss, duplicate, torn, delay, drift; loss=0.1",
+            help=(
+                "Faults to inject: crash, leader, partition, loss, duplicate, torn, delay, drift; "
+                "set a rate as in loss=0.1."
+            ),
         ),
     ] = "",
     timers: Annotated[
@@ -57,7 +54,7 @@ def command(
         Option(
             "--timers",
             metavar="LIST",
-            help="When nodes try an action: Timeout=150ms..300ms,Heartbeat=50ms (simulated).",
+            help="Override timers: Timeout=150ms..300ms,Heartbeat=50ms (simulated).",
         ),
     ] = "",
     duration_: Annotated[
@@ -65,7 +62,7 @@ def command(
         Option(
             "--duration",
             metavar="TIME",
-            help="How long: 30s, 2m (simulated: 60s; real: until Ctrl-C).",
+            help="Length of the run: 30s, 2m (simulated: 60s; real: until Ctrl-C).",
         ),
     ] = None,
     record: Annotated[
@@ -73,7 +70,7 @@ def command(
         Option(
             "--record",
             metavar="FILE",
-            help="Write what happened, one JSON object a line; FILE.itf.json: states.",
+            help="Record the run as NDJSON, or its states if FILE ends in .itf.json.",
         ),
     ] = None,
     no_record: Annotated[
@@ -84,7 +81,7 @@ def command(
         Option(
             "--record-size",
             metavar="SIZE",
-            help="Of real nodes: each keeps a record of at most this size, the last part.",
+            help="Size limit of each real node's record; the oldest part is dropped.",
         ),
     ] = "100M",
     whole_state: Annotated[
@@ -103,22 +100,22 @@ def command(
         ),
     ] = 0,
     workload: Annotated[
-        str, Option("--workload", metavar="NAME", help="What they do: store, lock.")
+        str, Option("--workload", metavar="NAME", help="Client workload: store or lock.")
     ] = "store",
     bug: Annotated[
         str | None,
         Option(
             "--bug",
             metavar="NAME",
-            help="Put a known mistake into the runtime, to see it found (simulated).",
+            help="Inject a known bug into the runtime, to test its detection (simulated).",
         ),
     ] = None,
     json: options.Json = False,
 ) -> int:
-    """Run a spec as a cluster: for real over TCP, or simulated.
+    """Run a spec as a cluster, over TCP or simulated.
 
-    Exit code 0 says that nothing wrong was seen, which proves nothing; 12 violated, 14 not what the
-    spec does, 75 spec fault.
+    Exit codes: 0 no violation was found (which is not a proof), 12 violated, 14 the run diverged
+    from the spec, 75 spec fault.
     """
     from spectrace_impl.runtime.simulation.faults import parse_rates
     from spectrace_impl.runtime.timers import parse_timers
@@ -126,7 +123,7 @@ def command(
     sizes = parse_definitions(define or ())
     aside = str(record) == "-"
     if no_record and record:
-        raise UsageError("--no-record and --record cannot both be")
+        raise UsageError("--no-record and --record cannot both be given")
     if json and aside:
         raise UsageError(
             "--json and --record - both write to standard output", "give a file with --record"
@@ -138,7 +135,7 @@ def command(
     if simulate:
         if data:
             raise UsageError("--data is for real nodes", "leave out --simulate, or --data")
-        answer = run(
+        result = run(
             spec,
             instance,
             sizes,
@@ -154,12 +151,12 @@ def command(
             workload=workload,
             bug=bug,
         )
-        return options.print_result(answer, json, aside)
+        return options.print_result(result, json, aside)
     if faults or timers:
         raise UsageError(f"{'--faults' if faults else '--timers'} needs --simulate")
     from spectrace_impl.runtime.cluster import launch
 
-    def tell(line: str) -> None:
+    def report(line: str) -> None:
         if not json:
             print_lines([line], aside)
 
@@ -176,20 +173,17 @@ def command(
         data,
         record,
         whole_state,
-        tell,
+        report,
         max_bytes,
     )
     if json:
         print_json(summary)
     else:
-        lines = (
-            [f"{name}: {n:,} steps" for name, n in summary["steps"].items()]
-            if summary["verdict"] != "interrupted"
-            else []
-        )
+        lines = []
+        if summary["verdict"] != "interrupted":
+            lines = [f"{name}: {steps:,} steps" for name, steps in summary["steps"].items()]
         if summary["message"]:
-            lines.append(
-                summary["message"] + (f" ({summary['place']})" if summary["place"] else "")
-            )
+            location = f" ({summary['place']})" if summary["place"] else ""
+            lines.append(summary["message"] + location)
         print_lines(lines, aside)
     return int(summary["exit"])

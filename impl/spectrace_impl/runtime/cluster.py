@@ -6,11 +6,9 @@ A node that was killed is started again.  A node with a disk error stays down, a
 from __future__ import annotations
 
 import contextlib
-import os
 import queue
 import signal
 import subprocess
-import sys
 import tempfile
 import threading
 import time
@@ -23,6 +21,7 @@ import msgspec
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.base.files import open_replacement
+from spectrace.base.python_process import python_command
 from spectrace_impl.runtime.folder import (
     ClusterConfig,
     load_cluster_model,
@@ -46,7 +45,6 @@ MAX_PROCESSES = 256  # all run on this machine
 NODE_PROGRAM = """
 import gc, sys
 gc.disable()  # until the node has its plan
-sys.path[:] = sys.argv.pop(1).split({!r})
 from spectrace_impl.runtime.node.process import main
 sys.exit(main())
 """
@@ -54,15 +52,7 @@ sys.exit(main())
 
 def spawn_node(folder: Path, name: str) -> subprocess.Popen[bytes]:
     """Starts one node.  It ends when this process does, and does not get its Ctrl-C."""
-    command = [
-        sys.executable,
-        "-P",
-        "-c",
-        NODE_PROGRAM.format(os.pathsep),
-        os.pathsep.join(sys.path),
-        str(folder),
-        name,
-    ]
+    command = python_command(NODE_PROGRAM, str(folder), name)
     return subprocess.Popen(
         command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, start_new_session=True
     )

@@ -7,7 +7,6 @@ import os
 import selectors
 import signal
 import subprocess
-import sys
 import time
 from collections import deque
 from collections.abc import Generator, Iterable, Iterator, Mapping
@@ -18,14 +17,13 @@ import msgspec
 
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
+from spectrace.base.python_process import python_command
 from spectrace.core.typed.model import Model
 from spectrace.engines.native.searching.memory import available_memory
 from spectrace.tools.sweeps.kind import Row, SweepRun
 
 # A worker imports modules from the sys.path of this process, never from the working directory.
 WORKER = """
-import os, sys
-sys.path[:] = sys.argv.pop(1).split(os.pathsep)
 from spectrace.tools.sweeps.worker import main
 main()
 """
@@ -102,7 +100,7 @@ class WorkerPool:
             self.selector.close()
 
     def _start(self) -> None:
-        command = [sys.executable, "-P", "-c", WORKER, os.pathsep.join(sys.path)]
+        command = python_command(WORKER)
         stderr = None if os.environ.get("SPECTRACE_DEBUG") else subprocess.DEVNULL
         process = subprocess.Popen(
             command,

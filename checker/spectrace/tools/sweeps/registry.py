@@ -8,6 +8,6 @@ MEASURED = {
     "check": "spectrace.tools.sweeps.measured:CHECK",
     "prove": "spectrace.tools.sweeps.measured:PROVE",
     "simulate": "spectrace.tools.sweeps.measured:SIMULATE",
-    "run": "spectrace_impl.commands.measured:RUN",
-    "compare": "spectrace_impl.commands.measured:COMPARE",
+    "run": "spectrace_impl.sweep_kinds:RUN",
+    "compare": "spectrace_impl.sweep_kinds:COMPARE",
 }
