@@ -1,7 +1,8 @@
 """Measures spectrace against other explicit-state checkers, and against hand-written C, on the same
 work in one run.
 
-    python benchmarks/run.py [INSTANCE …] [--tools c,spin,…] [--repeat N] [--symmetry] [--slow] [--timeout SECONDS]
+    python benchmarks/run.py [INSTANCE …] [--tools c,spin,…] [--repeat N]
+        [--symmetry] [--slow] [--timeout SECONDS]
 
 Runs the commands of tools.py in turn, measures them from outside, and compares.  Code for a single
 tool belongs in tools.py.  Invariant: every number printed was measured in this run, and a ratio is
@@ -195,10 +196,18 @@ def cells(row: Row, base: Row | None) -> list[str]:
     wall = row.least(lambda sample: sample.wall)
     memory = row.least(lambda sample: sample.memory) / 2**20
     return [
-        row.tool, f"{counts.states:,}", f"{counts.transitions:,}", "-" if counts.depth is None else str(counts.depth),
-        f"{row.explore:.3f}", f"{spread:.3f}", f"{process:.2f}", f"{wall:.2f}", f"{row.build:.2f}", f"{memory:,.0f}",
+        row.tool,
+        f"{counts.states:,}",
+        f"{counts.transitions:,}",
+        "-" if counts.depth is None else str(counts.depth),
+        f"{row.explore:.3f}",
+        f"{spread:.3f}",
+        f"{process:.2f}",
+        f"{wall:.2f}",
+        f"{row.build:.2f}",
+        f"{memory:,.0f}",
         ratio(row, base),
-    ]  # fmt: skip
+    ]
 
 
 def show(rows: list[Row]) -> None:

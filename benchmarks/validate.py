@@ -1,7 +1,9 @@
 """The time and memory that it takes to validate a recorded run against its spec, including all
 invariants.
 
-    python benchmarks/validate.py [PROTOCOL] [LINES...] [--clients N]        (default: raft 10000 100000 --clients 0)
+    python benchmarks/validate.py [PROTOCOL] [LINES...] [--clients N]
+
+The default is `raft 10000 100000 --clients 0`.
 
 With clients the logs of the nodes grow; without, they only send heartbeats.  Each record is
 simulated (seed 1), validated in a separate process, and deleted.  Times are CPU seconds.

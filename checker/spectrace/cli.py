@@ -1,7 +1,7 @@
 """The command line: runs a command, and reports errors in one line and by the exit code.
 
-Each command is a file, `commands/NAME.py`, whose function `command` has the flags.  Only the file
-of the given command is imported.  With `--json` there is exactly one object on stdout, also after
+Each command is a file, `commands/NAME.py`, whose function `command` has the flags. Only the file
+of the given command is imported. With `--json` there is exactly one object on stdout, also after
 an error.
 """
 

@@ -1,4 +1,4 @@
-"""Runs specs as clusters.  `runtime` executes any runnable spec; the package of a protocol adds
+"""Runs specs as clusters. `runtime` executes any runnable spec; the package of a protocol adds
 what its spec leaves open.
 
 `spectrace_impl` imports `spectrace`, never the other way round.

@@ -73,12 +73,12 @@ def _fit_timers(model: Model, value: str) -> None:
     """Raises UsageError if a timer in `value` names a handler, or an action that the spec does not
     have.
     """
-    known = [a.name for a in model.actions if not a.receive]
+    actions = [a.name for a in model.actions if not a.receive]
     for name in parse_timers(value):
-        if name not in known:
+        if name not in actions:
             raise UsageError(
                 f"{model.name} has no action `{name}`",
-                suggest_name(name, known) or f"it has {', '.join(known)}",
+                suggest_name(name, actions) or f"it has {', '.join(actions)}",
             )
 
 
@@ -196,18 +196,18 @@ def _compare(model: Model, run: SweepRun) -> Row:
             **measure(model, run.instance),
         }
     plan = _planned(model, run, settings["nodes"])
-    found, cluster = measure_protocol(plan, settings["seed"], settings["condition"])
+    figures, cluster = measure_protocol(plan, settings["seed"], settings["condition"])
     outcome = cluster.outcome
     result = result_of(plan, outcome, None, None, None)
     # No answer at all, not even during warm-up
-    silent = set(found) == {"family", "answers"} and result.verdict == "nothing_found"
+    silent = set(figures) == {"family", "answers"} and result.verdict == "nothing_found"
     return {
         "verdict": "unknown" if silent else result.verdict,
         "property": result.property,
         "message": "nobody got an answer" if silent else result.message,
         "exit": int(Exit.UNKNOWN if silent else result.exit),
         "sizes": run.sizes,
-        **found,
+        **figures,
     }
 
 

@@ -161,5 +161,5 @@ def test_without_a_bug_nothing_is_ever_found(
 
 
 def test_an_unknown_bug_is_refused() -> None:
-    with pytest.raises(UsageError, match="none of this name"):
+    with pytest.raises(UsageError, match="no such bug"):
         simulator_class("lost_writ")

@@ -68,7 +68,7 @@ def test_a_spec_fault_exits_75_with_its_place(capsys: Any) -> None:
             "`Timeout` is given twice",
         ),
         (["raft", "--simulate", "--timers", "Timeout=5x"], 1, "`5x` is not a time"),
-        (["raft", "--simulate", "--timers", "Timeout=2s..1s"], 1, "the shortest first"),
+        (["raft", "--simulate", "--timers", "Timeout=2s..1s"], 1, "the lower bound first"),
         (["raft", "--simulate", "--timers", "ClientRequest=1s"], 1, "there are Timeout, Heartbeat"),
         (["paxos", "--simulate", "--data", "x"], 1, "--data is for real nodes"),
         (["nowhere", "--simulate"], 1, "no file and no shipped protocol"),

@@ -142,17 +142,17 @@ def test_requests_on_the_command_line(tmp_path: Path, capsys: Any) -> None:
         code, said = spectrace(
             capsys, "run", "raft", "--nodes", "3", "--data", str(tmp_path), "--duration", "1s"
         )
-        assert code == 1 and "is running already" in said
+        assert code == 1 and "is already running" in said
         cluster.stop()
 
 
 @pytest.mark.parametrize(
     ("argv", "said"),
     [
-        ("put k", "`put k` is no request"),
-        ("fetch k", "`fetch` is no request"),
+        ("put k", "`put k` is not a request"),
+        ("fetch k", "`fetch` is not a request"),
         ("txn if k", "`txn if k` is cut off"),
-        ("txn delete k", "`delete` is no part of a transaction"),
+        ("txn delete k", "`delete` is not part of a transaction"),
         ("unlock l x", "`x` is not a token"),
         ("get k", "no running cluster"),
     ],

@@ -134,7 +134,7 @@ def test_table() -> None:
     assert found.verdict == "done" and found.exit == 0 and len(found) == 10
     ((title, (head, *rows)),) = found.tables()
     assert title == "Costs" and head == ["", "raft", "zab", "differences"]
-    assert ["messages for a request", "8", "6", "zab < raft"] in rows
+    assert ["messages per request", "8", "6", "zab < raft"] in rows
     assert ["network delays until the answer", "4", "4", ""] in rows
     data = next(x for x in found.data()["compared"] if x["figure"] == "messages")
     assert (
@@ -154,8 +154,8 @@ def test_protocols_of_several_kinds() -> None:
     found = spectrace.compare(*several, "two_phase_commit", seed=1, condition="one_client")
     (_, (requests, *_)), (title, (transactions, *costs)) = found.tables()
     assert requests == ["", *several, "differences"] and title == "transactions: Costs"
-    assert transactions == ["", "two_phase_commit"] and ["messages for a request", "6"] in costs
-    assert "No difference is supported here; more seeds may support some." in found.lines()
+    assert transactions == ["", "two_phase_commit"] and ["messages per request", "6"] in costs
+    assert "No difference is significant; more seeds may reveal some." in found.lines()
 
 
 @pytest.mark.parametrize(
@@ -208,9 +208,9 @@ def test_the_protocol_of_the_guide(guide_spec: Path) -> None:
     ("text", "said"),
     [
         ("[timers]\nAgian = '50ms'", "fixed_leader.run.toml:2: there is no action `Agian`"),
-        ("[timers]\nAgain = '2s..1s'", "fixed_leader.run.toml:2: Again: this is no timer"),
+        ("[timers]\nAgain = '2s..1s'", "fixed_leader.run.toml:2: Again: this is not a timer"),
         ("[sizes]\nslot = 3", "fixed_leader.run.toml:1: slot=3: `slot` is no sort or parameter"),
-        ("accepts = 'Again'", "no action takes what it holds"),
+        ("accepts = 'Again'", "no action has a command as its"),
         ("timer = 1", "fixed_leader.run.toml:1: there is no key `timer`"),
         ("[timers", "fixed_leader.run.toml: not TOML"),
     ],
@@ -230,7 +230,7 @@ def test_mistakes_in_the_file_beside_a_spec(
     [
         ("self == 0", "`decided` depends on `self`"),
         ("committed", "b.spec:21: `decided` is neither a sequence nor a bool nor an option"),
-        ("[committed]", "no action takes what it holds"),
+        ("[committed]", "no action has a command as its"),
         ("log[0:committed + 5]", "slice 0:5 of a sequence of length 0"),
     ],
 )

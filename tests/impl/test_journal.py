@@ -9,7 +9,7 @@ from typing import Any
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from spectrace_impl.runtime.records.journal import Journal, JournalChunk, list_segments, older_path
+from spectrace_impl.runtime.records.journal import Journal, JournalChunk, list_pieces, older_path
 
 
 def line(n: int, **more: Any) -> bytes:
@@ -53,7 +53,7 @@ def test_a_record_with_missing_lines_is_not_continued(tmp_path: Path) -> None:
     """
     path = tmp_path / "A.ndjson"
     journal = Journal(path)
-    assert not journal.open(None) and list_segments(path) == [path]
+    assert not journal.open(None) and list_pieces(path) == [path]
     journal.write(line(1, piece=journal.piece) + line(2))
     journal.close()
     for offset, text in ((-1, b""), (1000, b"x"), (0, b"something else")):
@@ -61,7 +61,7 @@ def test_a_record_with_missing_lines_is_not_continued(tmp_path: Path) -> None:
         last = JournalChunk(before, offset, text) if offset >= 0 else None
         assert not journal.open(last) and journal.piece > before + 1
         journal.write(line(1, piece=journal.piece) + line(2))
-        assert list_segments(path) == [path]
+        assert list_pieces(path) == [path]
         journal.close()
 
 
@@ -76,4 +76,4 @@ def test_a_full_file_is_rotated(tmp_path: Path) -> None:
             journal.next()
             journal.write(line(0, piece=journal.piece))
         assert sum(p.stat().st_size for p in (path, older_path(path)) if p.exists()) < 1100
-    assert list_segments(path) == [older_path(path), path]
+    assert list_pieces(path) == [older_path(path), path]

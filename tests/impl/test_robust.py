@@ -109,7 +109,7 @@ def test_one_full_disk_stops_one_node(tmp_path: Path) -> None:
         resource.prlimit(cluster.pids[other], resource.RLIMIT_FSIZE, (1000, 1000))
         assert Session(tmp_path, 60).ask("put", "k", "v") is True
         cluster.until(
-            rf"{other} cannot write to its disk: .*; {other} stays down, and the others go on$"
+            rf"{other} cannot write to its disk: .*; {other} stays down, and the others continue$"
         )
         assert Session(tmp_path, 60).ask("get", "k") == "v"
         cluster.process.send_signal(signal.SIGINT)

@@ -139,7 +139,7 @@ WRONG: dict[str, Callable[[], object]] = {
     "slow='no': it takes True or False": lambda: s.test("lock.spec", slow="no"),
     "ray=3: it takes a string": lambda: s.test("lock.spec", ray=3),
     "the request is empty": lambda: s.client([], data="."),
-    "`get k` is no request": lambda: s.client("get k", data="."),
+    "`get k` is not a request": lambda: s.client("get k", data="."),
     "a binding goes where `output` says": lambda: s.new(binding="run.ndjson", write=True),
     "lock.spec is there already": lambda: s.new("lock", write=True),
 }

@@ -200,7 +200,7 @@ main()"""
 
 def test_a_process_that_does_not_start(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(pool, "WORKER", "raise SystemExit(3)")
-    with pytest.raises(spectrace.Mistake, match="does not start: exit code 3"):
+    with pytest.raises(spectrace.Mistake, match="cannot start: exit code 3"):
         spectrace.sweep({"run": PYTHON_RUN}, jobs=1)
 
 

@@ -168,7 +168,9 @@ def test_a_page(sweep: Sweep, tmp_path: Path) -> None:
 
 
 def test_files_that_cannot_be_written(sweep: Sweep, monkeypatch: pytest.MonkeyPatch) -> None:
-    with pytest.raises(spectrace.Mistake, match=r"a\.xls: the ending says what to write"):
+    with pytest.raises(
+        spectrace.Mistake, match=r"a\.xls: the file extension must name a known format"
+    ):
         sweep.save("a.xls")
     monkeypatch.setattr("spectrace.tools.sweeps.plots.find_spec", lambda name: None)
     with pytest.raises(spectrace.Mistake, match="plots need matplotlib"):

@@ -35,7 +35,7 @@ class Scenarios(CommandResult):
     """Which scenarios are possible.
 
     verdict: of a single scenario "possible", "impossible" or "unknown"; of several "as_expected",
-    "unexpected" or "unknown".  found: the result of each.  trace: the behaviour of the first
+    "unexpected" or "unknown". found: the result of each. trace: the behaviour of the first
     scenario, or its longest possible prefix.
     """
 
@@ -168,13 +168,13 @@ def scenario(
     max_memory: int | None = None,
     time_limit: float | None = None,
 ) -> Scenarios:
-    """Are these steps possible, in this order?  If not, which guard forbids them?
+    """Are these steps possible, in this order? If not, which guard forbids them?
 
         found = spectrace.scenario("two_phase_commit", ["RM1: Prepare", "...", "TM: DecideCommit"])
         assert found.verdict == "possible", found
 
     steps: as they are printed, `...` for any steps between, and `expect EXPR` for a condition; or
-    the name of a scenario in the spec.  By default all scenarios of the spec are looked at.  Raises
+    the name of a scenario in the spec. By default all scenarios of the spec are looked at. Raises
     what `bind` does, and SpecErrors for mistakes in the steps.
     """
     started = time.perf_counter()
@@ -197,13 +197,13 @@ def scenario(
     if not chosen:
         hint = 'for example: spectrace scenario SPEC "A1: Act" ... "B2: Other"'
         raise UsageError(f"{model.name} has no scenario, and no steps are given", hint)
-    found = []
+    outcomes = []
     for x in chosen:
         for name in [instance] if instance or not x.instances else x.instances:
             bound, rest = bind_within(_with_ghosts_of(x, model, name), name, sizes, limits, faults)
             with locating_errors(model, bool(sizes or instance)):
-                found.append((bound, follow_scenario(bound, x, rest)))
-    return Scenarios(found, time.perf_counter() - started)
+                outcomes.append((bound, follow_scenario(bound, x, rest)))
+    return Scenarios(outcomes, time.perf_counter() - started)
 
 
 def _with_ghosts_of(scenario: Scenario, model: Model, instance: str | None) -> Model:
@@ -215,13 +215,13 @@ def _with_ghosts_of(scenario: Scenario, model: Model, instance: str | None) -> M
 
 
 def join_steps(steps: str | Sequence[str]) -> str:
-    """The steps as one text.  If they are a printed behaviour, its other lines are dropped."""
+    """The steps as one text. If they are a printed behaviour, its other lines are dropped."""
     text = steps if isinstance(steps, str) else "\n".join(steps)
-    found = [line for line in text.split("\n") if line.strip()]
-    if any(NUMBERED.fullmatch(line) for line in found):
-        kept = [
+    nonblank = [line for line in text.split("\n") if line.strip()]
+    if any(NUMBERED.fullmatch(line) for line in nonblank):
+        matches = [
             NUMBERED.fullmatch(line) or re.fullmatch(r"\s*((?:\.\.\.|…|expect ).*)", line)
-            for line in found
+            for line in nonblank
         ]
-        found = [x[1] for x in kept if x]
-    return "\n".join(found)
+        nonblank = [x[1] for x in matches if x]
+    return "\n".join(nonblank)

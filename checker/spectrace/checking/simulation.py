@@ -37,8 +37,23 @@ from spectrace.report.trace import to_itf
 from spectrace.sizing.exploring import reporting_unsupported
 from spectrace.sizing.widening import explore_with_widening
 
-SHARED_KEYS = ("spec", "file", "instance", "sizes", "property", "message", "place", "fired", "witnesses", "bound", "faults",
-               "trace", "reason", "stopped_by")  # fmt: skip  # as in the answer of `check`
+# The JSON keys that are the same as for `check`.
+SHARED_KEYS = (
+    "spec",
+    "file",
+    "instance",
+    "sizes",
+    "property",
+    "message",
+    "place",
+    "fired",
+    "witnesses",
+    "bound",
+    "faults",
+    "trace",
+    "reason",
+    "stopped_by",
+)
 
 
 INITIAL_SAMPLE = 1_000  # random initial states, where there are too many to list
@@ -80,10 +95,10 @@ class Walks(Sequence[Trace]):
 
 @dataclass
 class Simulation(CommandResult):
-    """Random walks.  If one shows something wrong, `result` has its trace; otherwise the verdict of
-    `result` is "unknown".  `result` has the same text, data and exit code as the simulation.
+    """Random walks. If one shows something wrong, `result` has its trace; otherwise the verdict of
+    `result` is "unknown". `result` has the same text, data and exit code as the simulation.
 
-    traces: all walks, up to the one that found something.  Each is built on access.
+    traces: all walks, up to the one that found something. Each is built on access.
     """
 
     seed: int
@@ -209,11 +224,11 @@ def simulate(
         walks = spectrace.simulate("two_phase_commit", traces=5, seed=1)
         assert walks.verdict == "nothing_found" and len(walks.traces) == 5
 
-    The same seed gives the same walks.  First an action is chosen among those that can change
-    something, then one of its steps.  weights: how often actions are chosen, by their names; 1 for
-    the others, so {"Timeout": 0.1} makes time-outs rare.  max_memory is in bytes, time_limit in
-    seconds (or both in `limits`).  faults: as for `check`.  engine: "python" is the slow reference
-    engine; "native" falls back to it for instances that machine code cannot represent.  Raises what
+    The same seed gives the same walks. First an action is chosen among those that can change
+    something, then one of its steps. weights: how often actions are chosen, by their names; 1 for
+    the others, so {"Timeout": 0.1} makes time-outs rare. max_memory is in bytes, time_limit in
+    seconds (or both in `limits`). faults: as for `check`. engine: "python" is the slow reference
+    engine; "native" falls back to it for instances that machine code cannot represent. Raises what
     `bind` does; Late or Full if a limit comes before the first step.
     """
     arguments.check_numbers(0, traces=traces, depth=depth, max_memory=max_memory)
@@ -230,12 +245,17 @@ def simulate(
         return batches[-1].result
 
     bound, _ = explore_with_widening(bound, left, walk)
-    found = batches[-1]
+    last_batch = batches[-1]
     namer = TraceNamer(bound)
-    result = found.result.with_(trace=namer.trace(found.result.trace), exhaustive=False)
-    if traces and not found.traces and result.verdict is Verdict.UNKNOWN and not result.stopped_by:
+    result = last_batch.result.with_(trace=namer.trace(last_batch.result.trace), exhaustive=False)
+    if (
+        traces
+        and not last_batch.traces
+        and result.verdict is Verdict.UNKNOWN
+        and not result.stopped_by
+    ):
         result.message = "there is no initial state to begin a walk in"
-    walks = Walks(len(found.traces), lambda n: namer.trace(found.traces[n]))
+    walks = Walks(len(last_batch.traces), lambda n: namer.trace(last_batch.traces[n]))
     simulation = partial(
         Simulation, seed, traces=walks, report=CheckReport(bound, result, deadlock)
     )
@@ -243,13 +263,13 @@ def simulate(
 
 
 def _weights(instance: Instance, given: Mapping[str, float]) -> dict[str, float]:
-    """Validates the weights of actions.  Raises UsageError."""
-    known = {a.name for a in instance.actions}
+    """Validates the weights of actions. Raises UsageError."""
+    actions = {a.name for a in instance.actions}
     for name, weight in given.items():
-        if name not in known:
+        if name not in actions:
             raise UsageError(
                 f"{instance.model.name} has no action `{name}`",
-                suggest_name(name, known) or f"it has {', '.join(sorted(known))}",
+                suggest_name(name, actions) or f"it has {', '.join(sorted(actions))}",
             )
         if not 0 <= weight <= sys.float_info.max:
             raise UsageError(
@@ -291,28 +311,28 @@ def _walk_batch(
             result, walked = native.explore(number, limits)
             return WalkBatch(result, Walks(walked, native.walk))
     result = Result(Verdict.UNKNOWN, engine="python")
-    found: list[Trace] = []
+    walk_traces: list[Trace] = []
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
     try:
         with enforce_limits(end, memory_limit(limits.max_memory)):
             walker = ReferenceWalker(instance, seed, deadlock, weights)
-            found = run_walks(walker, number, depth, result)
+            walk_traces = run_walks(walker, number, depth, result)
     except KeyboardInterrupt:
         result.stopped_by = "interrupt"
     except (TimeLimitExceeded, MemoryLimitExceeded) as why:
         result.stopped_by = why.kind
-    return WalkBatch(result, found)
+    return WalkBatch(result, walk_traces)
 
 
 def parse_weights(given: Iterable[str]) -> dict[str, float]:
-    """The values of --weight.  Raises UsageError."""
-    found = {}
+    """The values of --weight. Raises UsageError."""
+    weights = {}
     for item in given:
         name, _, text = item.rpartition("=")
         try:
-            found[name.strip()] = float(text)
+            weights[name.strip()] = float(text)
         except ValueError:
             raise UsageError(
                 f"--weight {item}: it takes ACTION=W", "for example --weight Timeout=0.1"
             ) from None
-    return found
+    return weights

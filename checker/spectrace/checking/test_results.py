@@ -24,7 +24,7 @@ class Tests(CommandResult):
     """The instances of specs, each with what it expects and what was found.
 
     verdict: "as_expected", "unexpected", "unknown" (a limit came before a verdict) or
-    "interrupted".  others: files in given folders that end in `.spec`, but belong to other
+    "interrupted". others: files in given folders that end in `.spec`, but belong to other
     programs.
     """
 
@@ -118,9 +118,9 @@ def test(
         assert tests.verdict == "as_expected", tests
 
     specs: files, names of shipped protocols, and folders, whose specs are tested; by default all
-    shipped protocols.  slow: also the instances that are marked slow.  The limits apply to each
-    instance separately.  ray: the address of a Ray cluster that checks several at a time, or
-    "local".  `junit()`, `sarif()` and `github()` of the result are the reports for CI, as text.
+    shipped protocols. slow: also the instances that are marked slow. The limits apply to each
+    instance separately. ray: the address of a Ray cluster that checks several at a time, or
+    "local". `junit()`, `sarif()` and `github()` of the result are the reports for CI, as text.
     Raises UsageError if there is no such file; a spec with errors is a case that fails.
     """
     started = time.perf_counter()
@@ -130,13 +130,13 @@ def test(
     limits = Limits(
         None, None, max_memory, arguments.validate_seconds(over=True, time_limit=time_limit)
     )
-    found = spec_files.specs_to_test(names)
+    selection = spec_files.specs_to_test(names)
     done = list[Case]()
-    for case in run_cases(found.specs, slow, threads, progress, limits, ray):
+    for case in run_cases(selection.specs, slow, threads, progress, limits, ray):
         done.append(case)
         if case.interrupted:
             break
-    return Tests(done, found.others, time.perf_counter() - started)
+    return Tests(done, selection.others, time.perf_counter() - started)
 
 
 setattr(test, "__test__", False)  # else pytest runs it in files that import it
@@ -161,12 +161,12 @@ def format_case(case: Case) -> list[Text]:
     )
     given += [f"with the view {case.view}"] if case.view else []
     took = f"{case.seconds:8.2f} s" if case.status != "skipped" else "      slow"
-    found = case.found or (case.expected if case.status == "skipped" else "")
+    actual = case.found or (case.expected if case.status == "skipped" else "")
     row = Text.assemble(
         (f"{case.status:<8}", COLOURS.get(case.status, "dim")),
         f"{ci_reports.one_line(case.title):<36}",
         took,
-        f"  {found}",
+        f"  {actual}",
         (f"  {size}" if size else "", "dim"),
         ("  " + ", ".join(given) if given and case.found == "holds" else "", "dim"),
     )

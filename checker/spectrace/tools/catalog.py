@@ -18,8 +18,8 @@ def shipped() -> dict[str, str]:
             print(name, "-", description)
 
     Every function that takes a spec takes these names, too."""
-    found = {
+    matches = {
         name: DESCRIPTION.match(path.read_text(encoding="utf-8"))
         for name, path in spec_files.shipped_specs().items()
     }
-    return {name: " ".join(text[1].split()) if text else "" for name, text in found.items()}
+    return {name: " ".join(text[1].split()) if text else "" for name, text in matches.items()}

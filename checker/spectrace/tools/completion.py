@@ -31,8 +31,8 @@ def find_candidates(words: list[str], commands: Iterable[str], command: Any) -> 
     *before, word = words or [""]
     if not before:
         return _starting_with(word, [*commands, "--help", "--version"])
-    found = command(before[0])
-    return _starting_with(word, _Line(found, before[1:]).possible(word)) if found else []
+    subcommand = command(before[0])
+    return _starting_with(word, _Line(subcommand, before[1:]).possible(word)) if subcommand else []
 
 
 def _starting_with(word: str, names: Iterable[str]) -> list[str]:

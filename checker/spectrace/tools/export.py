@@ -50,7 +50,7 @@ DEPTH_SEARCH_LIMITS = Limits(max_states=1_000_000)
 def export_graph(instance: Instance, form: str, every: bool = False) -> Files:
     """The state graph as dot, html or svg.
 
-    every: each state is a node.  Raises UsageError if it is too large to draw.
+    every: each state is a node. Raises UsageError if it is too large to draw.
     """
     return {f"{instance.model.name}.{form}": StateGraph(instance, every).draw(form)}
 
@@ -63,8 +63,8 @@ def _deep_enough(instance: Instance) -> tuple[Instance, bool]:
         with explore_with(instance, DEPTH_SEARCH_LIMITS, False) as (exploration, result):
             return exploration.instance, result.stopped_by in (None, "event")
     result = explore(replace(instance, scenarios=()), DEPTH_SEARCH_LIMITS, deadlock=False)
-    found: Instance = result.reporter.instance  # type: ignore[union-attr]
-    return replace(found, scenarios=instance.scenarios), result.stopped_by in (
+    explored: Instance = result.reporter.instance  # type: ignore[union-attr]
+    return replace(explored, scenarios=instance.scenarios), result.stopped_by in (
         None,
         "event",
         "view",
@@ -72,7 +72,7 @@ def _deep_enough(instance: Instance) -> tuple[Instance, bool]:
 
 
 def export_tla(instance: Instance, warnings: list[str] | None = None) -> Files:
-    """A module and its configuration for TLC.  Appends to `warnings` where TLC may fail.  Raises
+    """A module and its configuration for TLC. Appends to `warnings` where TLC may fail. Raises
     UsageError if TLC cannot represent the instance.
     """
     from spectrace.report.tla import Exporter
@@ -87,8 +87,8 @@ def export_tla(instance: Instance, warnings: list[str] | None = None) -> Files:
     exporter = Exporter(instance, symmetry=False, deadlock=True)
     module, config = exporter.text()
     warnings += exporter.numbers.warnings
-    found = re.match(r"-+ MODULE (\w+)", module)
-    name = found[1] if found else instance.model.name
+    header = re.match(r"-+ MODULE (\w+)", module)
+    name = header[1] if header else instance.model.name
     return {f"{name}.tla": module, f"{name}.cfg": config} | {
         f"{n}.tla": text for n, text in exporter.abstract().items()
     }
@@ -118,8 +118,8 @@ def export_itf(instance: Instance, witness: str | None = None) -> Files:
 
 
 def export_queries(asked: ProveArguments) -> dict[str, str]:
-    """The queries of a proof by induction as SMT-LIB scripts, by file name.  Each records Z3's
-    answer within the limits.  Raises what `prove` does.
+    """The queries of a proof by induction as SMT-LIB scripts, by file name. Each records Z3's
+    answer within the limits. Raises what `prove` does.
     """
     with using_z3(asked.end):
         instance = instance_of(asked)
@@ -192,7 +192,7 @@ def export_smt2(
     """The queries of a proof by induction, for an instance or for any size.
 
     seconds: the limit for encoding them and for Z3's answers (None: ANSWER_SECONDS, for the answers
-    only).  Queries without an answer by then get the status unknown.
+    only). Queries without an answer by then get the status unknown.
     """
     return export_queries(
         ProveArguments(
@@ -214,7 +214,7 @@ FORMATS = ("dot", "html", "itf", "smt2", "svg", "tla")
 class Exported(TextDocument):
     """files: the text of each file, by its name.
 
-    written: the paths that were written.  warnings: where TLC may fail.
+    written: the paths that were written. warnings: where TLC may fail.
     """
 
     files: Files = field(repr=False)
@@ -243,8 +243,8 @@ def export(
     `to` is the format.  "tla": a module and its configuration for TLC.  "itf": the counterexample,
     the trace to `witness`, or a shortest behaviour to one of the farthest states.  "dot", "svg",
     "html": the state graph; with `every_state` no states are merged.  "smt2": the queries of a
-    proof by induction, with `unbounded` for any size; `time_limit` is in seconds.  output: the file
-    to write, or the folder if there are several.  Raises what `bind` does, and Mistake if the
+    proof by induction, with `unbounded` for any size; `time_limit` is in seconds. output: the file
+    to write, or the folder if there are several. Raises what `bind` does, and Mistake if the
     format cannot represent the instance.
     """
     seconds = arguments.validate_seconds(time_limit=time_limit)

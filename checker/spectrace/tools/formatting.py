@@ -14,7 +14,7 @@ from spectrace.report.document import TextDocument, file_of
 
 @dataclass(kw_only=True)
 class Formatted(TextDocument):
-    """files: the formatted text of each spec, by the name that was given.  changed: the specs whose
+    """files: the formatted text of each spec, by the name that was given. changed: the specs whose
     text formatting changes.
 
     The verdict is "unformatted" if there are such specs and they were only checked, else "done".
@@ -35,11 +35,11 @@ def fmt(
     write: bool = False,
     output: str | Path | None = None,
 ) -> Formatted:
-    """Formats specs.  By default it only checks them, as `--check` does.
+    """Formats specs. By default it only checks them, as `--check` does.
 
         assert spectrace.fmt("two_phase_commit").changed == []
 
-    write: change the files in place.  output: the file to write instead, for a single spec.  Raises
+    write: change the files in place. output: the file to write instead, for a single spec. Raises
     UsageError, and SpecErrors at the first spec that cannot be parsed.
     """
     from spectrace.language.format import format_text

@@ -18,12 +18,12 @@ def guide() -> TextDocument:
     from spectrace.core.typed.operators import TABLE
 
     calls = [row for row in TABLE.values() if "(" in row.call]
-    known = ", ".join(f"`{row.call}`" for row in calls if hasattr(builtins, row.called))
+    builtin_calls = ", ".join(f"`{row.call}`" for row in calls if hasattr(builtins, row.called))
     others = "\n".join(
         f"| `{row.call}` | {row.doc.partition('; ')[0]} |"
         for row in calls
         if not hasattr(builtins, row.called)
     )
     text = (spec_files.PACKAGE / "language" / "guide.md").read_text(encoding="utf-8")
-    text = text.replace("AS IN PYTHON", known).replace("OPERATORS", others)
+    text = text.replace("AS IN PYTHON", builtin_calls).replace("OPERATORS", others)
     return TextDocument(text, {"text": text})

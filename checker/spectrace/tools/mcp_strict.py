@@ -1,4 +1,4 @@
-"""An MCP server that refuses unaccepted arguments.  The package `mcp` would drop them silently."""
+"""An MCP server that refuses unaccepted arguments. The package `mcp` would drop them silently."""
 
 from __future__ import annotations
 
@@ -36,6 +36,6 @@ class StrictServer(MCPServer[Any]):
 
 
 def error_result(text: str, data: dict[str, Any] | None = None) -> CallToolResult:
-    """A result that is marked as an error.  A tool may return it in place of its declared type."""
+    """A result that is marked as an error. A tool may return it in place of its declared type."""
     content = TextContent(type="text", text=text)
     return CallToolResult(content=[content], structured_content=data, is_error=True)

@@ -30,11 +30,12 @@ def show(
     """The structure of a spec, or the steps of a trace (ITF, TLC).
 
         print(spectrace.show("two_phase_commit"))
-        assert "hasty" in [i["name"] for i in spectrace.show("two_phase_commit").data()["instances"]]
+        instances = spectrace.show("two_phase_commit").data()["instances"]
+        assert "hasty" in [instance["name"] for instance in instances]
 
     form: draw the trace, or a record of `run`, as "html", "svg", "mermaid" or "plantuml"; the
-    picture is `text`, and `output` the file to write.  unused: what the spec declares and no
-    instance needs.  Raises what `load` does.
+    picture is `text`, and `output` the file to write. unused: what the spec declares and no
+    instance needs. Raises what `load` does.
     """
     from spectrace.report.diagrams.diagram import diagram_from_itf
 

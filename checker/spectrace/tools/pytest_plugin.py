@@ -1,6 +1,6 @@
 """The plugin for pytest: each instance of a spec is a test.
 
-A project switches it on by `addopts = "-p spectrace.tools.pytest_plugin"`.  There is no entry
+A project switches it on by `addopts = "-p spectrace.tools.pytest_plugin"`. There is no entry
 point: with one, pytest would load the plugin in every project of an environment, and rewrite the
 assertions of the whole package.
 """
@@ -72,13 +72,13 @@ class SpecFile(pytest.File):
     def collect(self) -> Iterator[pytest.Item]:
         from spectrace.checking import testing
 
-        found = testing.load_for_test(str(self.path), _limits(self.config))
-        if isinstance(found, testing.Case):
-            yield BrokenSpec.from_parent(self, name=WHOLE, case=found)
+        loaded = testing.load_for_test(str(self.path), _limits(self.config))
+        if isinstance(loaded, testing.Case):
+            yield BrokenSpec.from_parent(self, name=WHOLE, case=loaded)
         else:
-            for declared in found.instances.values():
+            for declared in loaded.instances.values():
                 yield InstanceTest.from_parent(
-                    self, name=declared.name, model=found, declared=declared
+                    self, name=declared.name, model=loaded, declared=declared
                 )
 
 
@@ -91,7 +91,7 @@ class UnexpectedResult(Exception):
 
 
 class SpecTest(pytest.Item):
-    """A test collected from a spec.  Its failure is shown as text, without a traceback."""
+    """A test collected from a spec. Its failure is shown as text, without a traceback."""
 
     line: int | None = None
 
@@ -172,7 +172,7 @@ class Checker:
         sizes: dict[str, Any] | None = None,
         **options: Any,
     ) -> Result:
-        """`spectrace.check`.  The test fails unless the result is what the instance expects.  If
+        """`spectrace.check`. The test fails unless the result is what the instance expects. If
         `sizes` are given, or the instance has no `expect`, the verdict must be `holds`.
         """
         import spectrace
@@ -196,7 +196,7 @@ class Checker:
         instance: str | None = None,
         **options: Any,
     ) -> CommandResult:
-        """`spectrace.validate`.  The test fails unless the log is accepted."""
+        """`spectrace.validate`. The test fails unless the log is accepted."""
         import spectrace
 
         __tracebackhide__ = True

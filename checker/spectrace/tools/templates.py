@@ -64,7 +64,7 @@ invariant Exclusive: forall a, b: Client. phase[a] == holding and phase[b] == ho
 # ...and what must be true in at least one: a protocol that does nothing is safe, too.
 reachable Held: exists c: Client. phase[c] == holding
 
-# `spectrace check FILE` explores the first instance.  Without the `require` of the server it has a counterexample.
+# `spectrace check FILE` explores the first instance. Remove the server's `require` to see it fail.
 instance two: Client = 2
     expect holds
 
@@ -100,8 +100,8 @@ def new(
         print(spectrace.new(binding="run.ndjson", spec="two_phase_commit").text)
 
     write: write the spec to NAME.spec, or to NAME if it has an ending of specs; the file must not
-    exist.  binding: the log for which a binding is wanted instead; `spec` is the spec of this
-    binding, and `output` the file to write.  Raises UsageError.
+    exist. binding: the log for which a binding is wanted instead; `spec` is the spec of this
+    binding, and `output` the file to write. Raises UsageError.
     """
     if binding:
         if name:

@@ -29,7 +29,7 @@ def command(
 
     get KEY; put KEY VALUE; cas KEY OLD NEW; txn [if KEY VALUE | held NAME TOKEN]… [get KEY | put
     KEY VALUE]…;
-    lock NAME, which prints a token; renew NAME TOKEN; unlock NAME TOKEN.  `none` is the value of a
+    lock NAME, which prints a token; renew NAME TOKEN; unlock NAME TOKEN. `none` is the value of a
     key that is absent.
 
     Exit codes: 1 for a usage error or a refused request (a key has another value, another client

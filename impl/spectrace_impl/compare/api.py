@@ -46,16 +46,17 @@ def compare(
 ) -> Comparison:
     """Measures protocols under the same load, on the same simulated machines, network and disks.
 
-        found = spectrace.compare("raft", "zab", seed=range(2), condition=["normal", "leader_stops"])
+        conditions = ["normal", "leader_stops"]
+        found = spectrace.compare("raft", "zab", seed=range(2), condition=conditions)
         print(found)
 
-    protocols: names or paths of specs, optionally with an instance (`raft:small`).  instance: the
-    instance of the protocols that name none (default: the first).  nodes: the number of nodes of
-    each kind of process (default: 3).  seed: one or more seeds; each gives one run under each
-    condition.  condition: the conditions to measure, named as for `--condition` (default: all).
-    sizes: values of sorts and parameters, for the protocols that have them.  jobs: how many runs at
-    the same time (default: one for each core).  store: a SQLite file that keeps the runs.
-    progress: as for `sweep`.  Raises UsageError.
+    protocols: names or paths of specs, optionally with an instance (`raft:small`). instance: the
+    instance of the protocols that name none (default: the first). nodes: the number of nodes of
+    each kind of process (default: 3). seed: one or more seeds; each gives one run under each
+    condition. condition: the conditions to measure, named as for `--condition` (default: all).
+    sizes: values of sorts and parameters, for the protocols that have them. jobs: how many runs at
+    the same time (default: one for each core). store: a SQLite file that keeps the runs.
+    progress: as for `sweep`. Raises UsageError.
     """
     arguments.check_numbers(1, arguments.MAX_NODES, nodes=nodes)
     arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
@@ -93,7 +94,7 @@ class Candidate:
 
 
 def load_candidate(given: str, instance: str | None, sizes: Mapping[str, Size]) -> Candidate:
-    """Loads the protocol that a command-line argument names.  Raises UsageError."""
+    """Loads the protocol that a command-line argument names. Raises UsageError."""
     spec, colon, name = given.rpartition(":")
     if not colon or not name.isidentifier() or Path(given).exists():
         spec = given
@@ -114,7 +115,7 @@ def plan_comparison(
     conditions: list[str],
     sizes: Mapping[str, Size],
 ) -> SweepPlan:
-    """The sweep behind a comparison.  Raises UsageError."""
+    """The sweep behind a comparison. Raises UsageError."""
     if not protocols:
         raise UsageError("there is nothing to compare", "for example `spectrace compare raft zab`")
     for name in conditions:
@@ -142,7 +143,7 @@ def plan_comparison(
                 runs.append(run)
     if not runs:
         raise UsageError(
-            f"--condition {', '.join(conditions)}: that means nothing for {' and '.join(protocols)}"
+            f"--condition {', '.join(conditions)}: that does not apply to {' and '.join(protocols)}"
         )
     try:
         read_plan({"run": runs[-1]})  # validate one run, so that a wrong setting is reported once
@@ -176,12 +177,12 @@ def _run(
     from spectrace_impl.compare.result import Comparison
 
     started = time.perf_counter()
-    found = run_plan(plan, jobs, store, False, progress)
+    sweep = run_plan(plan, jobs, store, False, progress)
     names = _names(plan)
     answer = Comparison(
-        [{**row, "spec": names[_column_key(plan.runs[row["key"]])]} for row in found.rows],
+        [{**row, "spec": names[_column_key(plan.runs[row["key"]])]} for row in sweep.rows],
         plan,
-        found.ran,
+        sweep.ran,
     )
     answer.total = time.perf_counter() - started
     return answer
@@ -197,8 +198,12 @@ def _names(plan: SweepPlan) -> dict[tuple[str, str | None], str]:
     """
     given = {_column_key(run): run.spec for run in plan.runs.values()}
     names = Counter(plan.models[source].name for source in {source for source, _ in given})
-    specs = {source: m.name if names[m.name] == 1 else next(g for (s, _), g in given.items() if s == source)
-             for source, m in plan.models.items()}  # fmt: skip
+    specs = {}
+    for source, model in plan.models.items():
+        if names[model.name] == 1:
+            specs[source] = model.name
+        else:
+            specs[source] = next(spec for (key, _), spec in given.items() if key == source)
     instances = Counter(source for source, _ in given)
     first = {source: next(iter(m.instances), None) for source, m in plan.models.items()}
     return {

@@ -1,6 +1,6 @@
 """A simulated cluster whose speed and costs are measured, under one of several conditions.
 
-Machines, network, disks and faults are the same for every protocol.  Time is measured in network
+Machines, network, disks and faults are the same for every protocol. Time is measured in network
 delays: the mean time of a message between two machines.
 """
 
@@ -27,7 +27,7 @@ CONDITIONS = {  # name: label
     "partition": "the leader is cut off",
     "slow_node": "a node is slow",
     "full_load": "full load",
-    "stops": "one machine after the other stops",
+    "stops": "machines stop one by one",
 }
 DIGITS = 6  # figures are rounded to hide floating-point noise
 DELAY = 0.005  # one network delay in seconds; all times below are in delays
@@ -44,7 +44,7 @@ DRAIN_TIME = 500.0  # how long to wait for answers after the measurement
 
 
 class MeasuredCluster(Simulator):
-    """A run under one condition.  `begins`: the actions that begin an operation of a user."""
+    """A run under one condition. `begins`: the actions that begin an operation of a user."""
 
     begins: frozenset[str] = frozenset()
 
@@ -148,11 +148,11 @@ class MeasuredCluster(Simulator):
     # ── faults ──
 
     def leader(self) -> str:
-        """The machine that leads.  If several or none do: the one that answered last."""
-        found = {self.machine[n.address.name] for n in self.nodes.values() if self.leads(n)}
+        """The machine that leads. If several or none do: the one that answered last."""
+        leaders = {self.machine[n.address.name] for n in self.nodes.values() if self.leads(n)}
         return (
-            found.pop()
-            if len(found) == 1
+            leaders.pop()
+            if len(leaders) == 1
             else self.last_server or self.rng.choice(list(self.machines))
         )
 
@@ -161,9 +161,9 @@ class MeasuredCluster(Simulator):
         can report.
         """
         leader = self.leader()
-        found = [m for m in self.machines if m != leader] or [leader]
+        followers = [m for m in self.machines if m != leader] or [leader]
         return self.rng.choice(
-            [m for m in found if any(map(self._reports_failure, self.machines[m]))] or found
+            [m for m in followers if any(map(self._reports_failure, self.machines[m]))] or followers
         )
 
     def _reports_failure(self, node: SimulatedNode) -> bool:
@@ -171,10 +171,9 @@ class MeasuredCluster(Simulator):
         action = (
             node.core.process.spontaneous.get(str(self.plan.protocol.fails)) if node.core else None
         )
-        assert node.core or not action
-        return bool(action) and isinstance(
-            action.first(node.core.state, node.address.identity), LocalStep
-        )  # type: ignore[union-attr]
+        if not action or not node.core:
+            return False
+        return isinstance(action.first(node.core.state, node.address.identity), LocalStep)
 
     def halt(self, machine: str) -> None:
         """Stops all nodes of a machine permanently."""

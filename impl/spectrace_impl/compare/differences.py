@@ -1,7 +1,7 @@
 """Finds the statistically significant differences between protocols.
 
 Each pair of protocols gets a permutation test of the difference of their means: how often is it at
-least as large if the runs are assigned to the two at random?  Holm's method then keeps the
+least as large if the runs are assigned to the two at random? Holm's method then keeps the
 family-wise error rate, over all tables, below `SIGNIFICANCE`.
 """
 
@@ -44,23 +44,27 @@ def p_value(a: Sequence[float], b: Sequence[float]) -> float:
 
 
 def find_significant(rows: Mapping[Any, Mapping[str, Sequence[float]]]) -> set[Pair]:
-    """The significant differences.  `rows`: table row → protocol → its values, one for each run."""
+    """The significant differences. `rows`: table row → protocol → its values, one for each run."""
     tested: list[tuple[float, Pair]] = []
     for row, values in rows.items():
-        for one, other in combinations([name for name, found in values.items() if found], 2):
+        for one, other in combinations(
+            [name for name, significant in values.items() if significant], 2
+        ):
             low, high = sorted((one, other), key=lambda name: float(np.mean(values[name])))
             tested.append((p_value(values[one], values[other]), (row, low, high)))
-    found = set[Pair]()
+    significant = set[Pair]()
     for n, (p, pair) in enumerate(sorted(tested, key=lambda t: t[0])):
         if p * (len(tested) - n) > SIGNIFICANCE:
             break
-        found.add(pair)
-    return found
+        significant.add(pair)
+    return significant
 
 
 def format_ranking(names: Iterable[str], below: set[tuple[str, str]]) -> str:
-    """The supported differences of one row as text, such as `a < b, c`.  names: the protocols, the
-    lowest mean first.  below: the pairs (lower, higher) whose difference is significant.
+    """The significant differences of one row as text, such as `a < b, c`.
+
+    names: the protocols, lowest mean first.
+    below: the pairs (lower, higher) whose difference is significant.
     """
     groups: list[list[str]] = []
     for name in names:

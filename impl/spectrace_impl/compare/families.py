@@ -14,13 +14,13 @@ from spectrace_impl.runtime.plan import ClusterPlan
 
 @dataclass(frozen=True)
 class ProtocolFamily:
-    """A class of comparable protocols.  `name`: what is compared.  `without`: the conditions that
-    do not apply.  `silence`: does a run have several operations, so that the longest time without
-    an answer can be measured?
-    """
+    """A class of comparable protocols."""
 
+    # What is compared.
     name: str
+    # The conditions that do not apply.
     without: tuple[str, ...] = ()
+    # Whether a run has several operations, so that the longest gap between replies is defined.
     silence: bool = True
 
     @property
@@ -38,36 +38,36 @@ FAMILIES = {  # names of operations → the family of the protocols that have th
 
 
 def family_of(plan: ClusterPlan) -> ProtocolFamily:
-    """The family of a protocol.  Raises UsageError if there is nothing to measure."""
+    """The family of a protocol. Raises UsageError if there is nothing to measure."""
     operations = plan.protocol.operations
-    found = next(
+    match = next(
         (family for names, family in FAMILIES.items() if any(n in operations for n in names)), None
     )
     if plan.protocol.service:
         return REQUESTS
-    if found is None:
-        what = f"{plan.nodes.instance.model.name}: nothing says what its users wait for"
+    if match is None:
+        what = f"{plan.nodes.instance.model.name}: it defines no operation to measure"
         raise UsageError(
             what,
             plan.protocol.instead
-            or "a process with `def decided() = …` does: see `spectrace docs compare`",
+            or "add `def decided() = …` to a process: see `spectrace docs compare`",
         )
-    return found
+    return match
 
 
 def measure_protocol(
     plan: ClusterPlan, seed: int, condition: str
 ) -> tuple[dict[str, Any], MeasuredCluster]:
-    """The figures of a run, and the cluster.  Raises UsageError."""
+    """The figures of a run, and the cluster. Raises UsageError."""
     family = family_of(plan)
     if condition in family.without:
         raise UsageError(
-            f"{plan.nodes.instance.model.name}: the condition {condition} means nothing for "
+            f"{plan.nodes.instance.model.name}: the condition {condition} does not apply to "
             f"{family.name}"
         )
     if family.name in ("transactions", "decisions"):
-        found, cluster = measure_transactions(plan, seed, condition)
-        return {"family": family.name, **found}, cluster
+        figures, cluster = measure_transactions(plan, seed, condition)
+        return {"family": family.name, **figures}, cluster
     one = (
         StoreCluster(plan, seed, condition)
         if plan.protocol.service

@@ -1,8 +1,8 @@
 """Protocols whose clients are processes of the spec: transactions, locks and registers.
 
 A node begins an operation by an action, and is done when its variables say so (`Operation` in
-runtime/protocol.py).  How often operations begin, and how long a lock is held, is the same for
-every protocol.  A transaction is a run of its own.
+runtime/protocol.py). How often operations begin, and how long a lock is held, is the same for
+every protocol. A transaction is a run of its own.
 """
 
 from __future__ import annotations
@@ -65,8 +65,12 @@ class OperationCluster(MeasuredCluster):
     def __init__(self, plan: ClusterPlan, seed: int, condition: str) -> None:
         super().__init__(with_standard_load(plan, condition), seed, condition)
         self.watched = plan.protocol.operations
-        self.begins = frozenset(name for o in self.watched.values() for name in o.begins)
-        self.asks = {o.begins[0] for name, o in self.watched.items() if name != "release"}
+        self.begins = frozenset(
+            name for operation in self.watched.values() for name in operation.begins
+        )
+        self.asks = {
+            operation.begins[0] for name, operation in self.watched.items() if name != "release"
+        }
         self.open: dict[tuple[str, str], float] = {}  # node and operation → when it began
         self.waits: dict[str, list[float]] = {name: [] for name in self.watched}
         self.results: list[Any] = []
@@ -76,10 +80,10 @@ class OperationCluster(MeasuredCluster):
         self.holder: str | None = None  # the node that has acquired the lock
 
     def _take(self, node: SimulatedNode, ready: Ready, work: bool = True) -> None:
-        for name, o in self.watched.items():
+        for name, operation in self.watched.items():
             if (
-                ready.name in o.begins
-                and node.address.process == o.process
+                ready.name in operation.begins
+                and node.address.process == operation.process
                 and (self.begun is None or self.accepts())
             ):
                 self.open.setdefault((node.address.name, name), self.now)
@@ -92,25 +96,23 @@ class OperationCluster(MeasuredCluster):
 
     def _complete(self, node: SimulatedNode, ready: Ready, send: bool = True) -> None:
         super()._complete(node, ready, send)
-        for name, o in self.watched.items():
+        for name, operation in self.watched.items():
             key = node.address.name, name
-            if key in self.open and (result := o.result(ready.state)) is not None:
-                self.holder = (
-                    node.address.name
-                    if name == "acquire"
-                    else None
-                    if name == "release"
-                    else self.holder
-                )
-                self._finished(name, self.open.pop(key), result)
+            if key in self.open and (result := operation.result(ready.state)) is not None:
+                if name == "acquire":
+                    self.holder = node.address.name
+                elif name == "release":
+                    self.holder = None
+                self._record_finish(name, self.open.pop(key), result)
 
-    def _finished(self, name: str, began: float, result: Any) -> None:
+    def _record_finish(self, name: str, began: float, result: Any) -> None:
         if self.begun is not None and began >= self.begun and name != "release":
             since = max(
                 self.last_end,
                 min([began, *(t for (_, n), t in self.open.items() if n != "release")]),
             )
-            self.silence, self.last_end = max(self.silence, self.now - since), self.now
+            self.silence = max(self.silence, self.now - since)
+            self.last_end = self.now
             self.waits[name].append(self.now - began)
             self.results.append(result)
 
@@ -125,9 +127,7 @@ class OperationCluster(MeasuredCluster):
             super().inject_fault()
 
     def other(self) -> str:
-        """The machine for a fault to hit: for locks, the holder of the lock; for registers, a
-        server.
-        """
+        """The machine that a fault hits: a lock's holder, or a register's server."""
         if "acquire" in self.watched and self.holder:
             return self.machine[self.holder]
         if LATENCIES.keys().isdisjoint(self.watched):
@@ -162,34 +162,32 @@ class OperationCluster(MeasuredCluster):
             self.silence = max(self.silence, self.now - max(self.last_end, min(late.values())))
         for (_, name), began in late.items():
             self.waits[name].append(self.now - began)
-        found = {
+        figures = {
             LATENCIES[name]: median(waits) / DELAY
             for name, waits in self.waits.items()
             if waits and name in LATENCIES
         }
         waits = [w for ws in self.waits.values() for w in ws]
         if self.condition != "full_load" and waits:
-            found["silence"] = self.silence / DELAY
-        return _rounded({**latency_figures(waits, len(late), [self]), **found})
+            figures["silence"] = self.silence / DELAY
+        return _round_figures({**latency_figures(waits, len(late), [self]), **figures})
 
 
 def latency_figures(waits: list[float], late: int, runs: list[Any]) -> dict[str, Any]:
-    """The figures for the latencies `waits`, of which `late` belong to operations that were
-    unfinished at the end.
-    """
+    """The figures for the latencies `waits`; `late` of them are of unfinished operations."""
     done = len(waits) - late
-    found: dict[str, Any] = {"answers": done, "unanswered": late / max(1, len(waits))}
+    figures: dict[str, Any] = {"answers": done, "unanswered": late / max(1, len(waits))}
     if not waits:
-        return found
+        return figures
     if runs[0].condition == "full_load":
-        return {**found, "throughput": done / LENGTH}
-    found |= {"latency": median(waits) / DELAY, "latency_99": quantile(waits, 0.99) / DELAY}
+        return {**figures, "throughput": done / LENGTH}
+    figures |= {"latency": median(waits) / DELAY, "latency_99": quantile(waits, 0.99) / DELAY}
     if runs[0].equal_delays and done:
         busiest = max(sum(r.handled[m] for r in runs) for m in runs[0].machines)
-        costs = {"messages": "messages", "bytes": "bytes", "syncs": "syncs"}
-        found |= {name: sum(getattr(r, of) for r in runs) / done for name, of in costs.items()}
-        found |= {"busiest": busiest / done, "rounds": found["latency"]}
-    return found
+        for cost in ("messages", "bytes", "syncs"):
+            figures[cost] = sum(getattr(run, cost) for run in runs) / done
+        figures |= {"busiest": busiest / done, "rounds": figures["latency"]}
+    return figures
 
 
 class TransactionCluster(OperationCluster):
@@ -202,11 +200,11 @@ class TransactionCluster(OperationCluster):
         super().__init__(plan, seed, condition)
         self.begun = 0.0
         self.duration: float | None = None
-        (o,) = self.watched.values()
+        (operation,) = self.watched.values()
         self.done: set[str] = set()  # the nodes that have had a result
         for node in self.nodes.values():
-            if o.begins[0] in plan.process(node.address).spontaneous:
-                self.after(0.0, self._ask, node, o.begins[0])
+            if operation.begins[0] in plan.process(node.address).spontaneous:
+                self.after(0.0, self._ask, node, operation.begins[0])
         self.after(self.rng.uniform(0, FAULT_WINDOW) * DELAY, self.inject_fault)
 
     def _ask(self, node: SimulatedNode, action: str) -> None:
@@ -221,8 +219,11 @@ class TransactionCluster(OperationCluster):
 
     def _complete(self, node: SimulatedNode, ready: Ready, send: bool = True) -> None:
         super()._complete(node, ready, send)
-        (o,) = self.watched.values()
-        if node.address.process == o.process and (result := o.result(ready.state)) is not None:
+        (operation,) = self.watched.values()
+        if (
+            node.address.process == operation.process
+            and (result := operation.result(ready.state)) is not None
+        ):
             self.done.add(node.address.name)
             self.results.append(result)
             self._end_if_decided()
@@ -233,8 +234,8 @@ class TransactionCluster(OperationCluster):
 
     def _end_if_decided(self) -> None:
         """Ends the run soon if the transaction is over."""
-        (o,) = self.watched.values()
-        up = [n for n in self.nodes.values() if n.core and n.address.process == o.process]
+        (operation,) = self.watched.values()
+        up = [n for n in self.nodes.values() if n.core and n.address.process == operation.process]
         if self.duration is None and up and all(n.address.name in self.done for n in up):
             self.duration = self.now - (self.first or 0.0)
             self.end = self.now + 10 * DELAY  # for the last messages
@@ -243,9 +244,7 @@ class TransactionCluster(OperationCluster):
 def measure_transactions(
     plan: ClusterPlan, seed: int, condition: str
 ) -> tuple[dict[str, Any], MeasuredCluster]:
-    """The figures of TRANSACTIONS transactions, and the first run that found something wrong (else
-    the last run).
-    """
+    """Runs TRANSACTIONS transactions; returns their figures and the failing (or last) run."""
     runs = []
     for n in range(TRANSACTIONS):
         runs.append(TransactionCluster(plan, seed * TRANSACTIONS + n, condition))
@@ -254,16 +253,15 @@ def measure_transactions(
             break
     waits = [DEADLINE * DELAY if r.duration is None else r.duration for r in runs]
     late = sum(r.duration is None for r in runs)
-    found = latency_figures(waits, late, runs)
+    figures = latency_figures(waits, late, runs)
     if "commit" in plan.protocol.operations:
-        found["committed"] = sum(
-            r.duration is not None and "committed" in r.results for r in runs
-        ) / len(runs)
-    return _rounded(found), runs[-1]
+        committed = sum(run.duration is not None and "committed" in run.results for run in runs)
+        figures["committed"] = committed / len(runs)
+    return _round_figures(figures), runs[-1]
 
 
-def _rounded(found: dict[str, Any]) -> dict[str, Any]:
-    return {name: round(value, DIGITS) for name, value in found.items()}
+def _round_figures(figures: dict[str, Any]) -> dict[str, Any]:
+    return {name: round(value, DIGITS) for name, value in figures.items()}
 
 
 __all__ = ["OperationCluster", "measure_transactions"]

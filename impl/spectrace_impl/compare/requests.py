@@ -1,9 +1,9 @@
 """Clients that read and write a replicated store, in a cluster that is measured.
 
 Under the conditions "one_client" and "full_load", and during the warm-up, the load is closed-loop:
-a client asks again as soon as it has its answer.  Otherwise it is open-loop: requests arrive at
+a client asks again as soon as it has its answer. Otherwise it is open-loop: requests arrive at
 random times whether or not earlier ones were answered, so every request that arrives during an
-outage waits.  A client asks the machine that answered it last.  A machine that does not lead
+outage waits. A client asks the machine that answered it last. A machine that does not lead
 refuses at once.
 """
 
@@ -60,30 +60,31 @@ class LoadClient:
         self.cluster.free(self)
 
     def ask(self, arrived: float, op: str, args: tuple[Any, ...]) -> None:
-        """Begins an operation.  `arrived`: when the request arrived."""
+        """Begins an operation. `arrived`: when the request arrived."""
         self.number += 1
-        self.arrived, self.current = arrived, ClientOperation(self.name, op, args, self.cluster.now)
+        self.arrived = arrived
+        self.current = ClientOperation(self.name, op, args, self.cluster.now)
         self.history.append(self.current)
         self._send()
 
     def _send(self) -> None:
         assert self.current
-        s = self.cluster
-        self.tries = self.tries + 1
+        cluster = self.cluster
+        self.tries += 1
         tries = self.tries
         command = Command(self.name, self.number, self.current.op, self.current.args)
         for role, machine in enumerate(self.machines):
-            answer = partial(self._after_trip, machine, self._answered, command.number, machine)
+            answer = partial(self._after_trip, machine, self._on_reply, command.number, machine)
             refuse = partial(self._after_trip, machine, self._retry, tries, role)
-            s.after(s.trip(machine), s.serve, machine, command, answer, refuse)
-        s.after(RETRY * DELAY, self._retry, tries, None)
+            cluster.after(cluster.trip(machine), cluster.serve, machine, command, answer, refuse)
+        cluster.after(RETRY * DELAY, self._retry, tries, None)
 
     def _after_trip(self, machine: str, act: Callable[..., None], *args: Any) -> None:
         """Calls `act` after the network delay from a machine."""
         self.cluster.after(self.cluster.trip(machine), act, *args)
 
     def _retry(self, tries: int, role: int | None) -> None:
-        """Sends the command again, to another machine in this role (None: in every role).  Does
+        """Sends the command again, to another machine in this role (None: in every role). Does
         nothing if the command was answered or sent again since try number `tries`.
         """
         if self.current is None or tries != self.tries:
@@ -95,19 +96,19 @@ class LoadClient:
                 )
         self._send()
 
-    def _answered(self, number: int, machine: str, result: Any) -> None:
-        o = self.current
-        s = self.cluster
-        if o is None or number != self.number:
+    def _on_reply(self, number: int, machine: str, result: Any) -> None:
+        operation = self.current
+        cluster = self.cluster
+        if operation is None or number != self.number:
             return
-        o.returned = s.now
-        o.result = result
+        operation.returned = cluster.now
+        operation.result = result
         self.current = None
         self.machines = [
             machine if machine in role else m
-            for m, role in zip(self.machines, s.roles, strict=True)
+            for m, role in zip(self.machines, cluster.roles, strict=True)
         ]
-        s.answered(self, o, machine)
+        cluster.answered(self, operation, machine)
 
 
 class StoreCluster(MeasuredCluster):
@@ -117,8 +118,8 @@ class StoreCluster(MeasuredCluster):
         super().__init__(plan, seed, condition)
         service = plan.protocol.service
         assert service
-        accept, execute = ([m for m, ns in self.machines.items() if any(has(plan.process(n.address)) for n in ns)]
-                           for has in (service.accepts, service.executes))  # fmt: skip
+        accept = self._machines_with(service.accepts)
+        execute = self._machines_with(service.executes)
         # For each role, its machines: those that accept commands, and those that execute them if
         # they are others.
         self.roles = [accept] if set(execute) <= set(accept) else [accept, execute]
@@ -138,9 +139,16 @@ class StoreCluster(MeasuredCluster):
         self.answers = 0
         self.last_answer = 0.0
         self.silence = 0.0
-        self.clients = [
-            LoadClient(f"client{i}", self) for i in range(CLIENTS.get(condition, USUAL_CLIENTS))
-        ]  # type: ignore[misc]
+        count = CLIENTS.get(condition, USUAL_CLIENTS)
+        self.clients = [LoadClient(f"client{i}", self) for i in range(count)]  # type: ignore[misc]
+
+    def _machines_with(self, has_role: Callable[[Any], bool]) -> list[str]:
+        """The machines that run a process with this role."""
+        return [
+            machine
+            for machine, nodes in self.machines.items()
+            if any(has_role(self.plan.process(node.address)) for node in nodes)
+        ]
 
     # ── load ──
 
@@ -159,15 +167,15 @@ class StoreCluster(MeasuredCluster):
         answered = self.waits["get"] + self.waits["put"]
         waiting = [self.now - arrived for arrived in self._waiting()]
         waits = answered + waiting
-        silence = max(self.silence, self._silent()) if waiting else self.silence
-        found = {
+        silence = max(self.silence, self._current_silence()) if waiting else self.silence
+        figures = {
             "answers": len(answered),
             "unanswered": len(waiting) / max(1, len(waits)),
             "latency": median(waits) / DELAY,
             "latency_99": quantile(waits, 0.99) / DELAY,
             "silence": silence / DELAY,
         }
-        found |= {
+        figures |= {
             name: median(self.waits[op]) / DELAY for name, op in KINDS.items() if self.waits[op]
         }
         if self.equal_delays:
@@ -178,16 +186,17 @@ class StoreCluster(MeasuredCluster):
                 "bytes": self.bytes,
                 "syncs": self.syncs,
             }
-            found |= {name: n / len(waits) for name, n in costs.items()}
-            found["rounds"] = found["latency"]
-            found["other_messages"] = self.other_messages * 100 * DELAY / self.length
-        return found
+            figures |= {name: n / len(waits) for name, n in costs.items()}
+            figures["rounds"] = figures["latency"]
+            figures["other_messages"] = self.other_messages * 100 * DELAY / self.length
+        return figures
 
     def _waiting(self) -> list[float]:
         """The arrival times of the unanswered requests."""
-        return [*(c.arrived for c in self.clients if c.current), *self.arrived]  # type: ignore[attr-defined]
+        active = [c.arrived for c in self.clients if c.current]  # type: ignore[attr-defined]
+        return [*active, *self.arrived]
 
-    def _silent(self) -> float:
+    def _current_silence(self) -> float:
         """How long requests have been waiting without any answer."""
         return self.now - max(self.last_answer, min(self._waiting()))
 
@@ -211,14 +220,10 @@ class StoreCluster(MeasuredCluster):
     def _ask(self, client: LoadClient, arrived: float) -> None:
         key = self.rng.choice(KEYS)
         self.written += 1
-        client.ask(
-            arrived,
-            *(
-                ("get", (key,))
-                if self.rng.random() < 0.5
-                else ("put", (key, f"{VALUE}{self.written}"))
-            ),
-        )
+        if self.rng.random() < 0.5:
+            client.ask(arrived, "get", (key,))
+        else:
+            client.ask(arrived, "put", (key, f"{VALUE}{self.written}"))
 
     def _arrival(self) -> None:
         """Handles the arrival of a request, and schedules the next."""
@@ -256,26 +261,28 @@ class StoreCluster(MeasuredCluster):
         if not self.served_since or not up:
             self.end = self.now
             return
-        self.survived, self.served_since, self.stopped = self.survived + 1, False, self.now
+        self.survived += 1
+        self.served_since = False
+        self.stopped = self.now
         leader = self.leader()
         self.halt(leader if leader in up else self.rng.choice(up))
         self.after(STOP_INTERVAL * DELAY, self._stop_next)
 
-    def answered(self, client: LoadClient, o: ClientOperation, machine: str) -> None:
+    def answered(self, client: LoadClient, operation: ClientOperation, machine: str) -> None:
         """Records the answer that a client got, and frees the client."""
         if self.last_server is None:
             self.after(WARM_UP * DELAY, self._warmed_up)
-        self.last_server, self.served_since = (
-            machine,
-            self.served_since or client.arrived >= self.stopped,
-        )
+        self.last_server = machine
+        if client.arrived >= self.stopped:
+            self.served_since = True
         if self.begun is not None:
             if self.now <= self.begun + self.length:
                 self.answers += 1
             if client.arrived >= self.begun:
-                self.waits[o.op].append(self.now - client.arrived)
+                self.waits[operation.op].append(self.now - client.arrived)
             since = max(self.last_answer, min([client.arrived, *self._waiting()]))
-            self.silence, self.last_answer = max(self.silence, self.now - since), self.now
+            self.silence = max(self.silence, self.now - since)
+            self.last_answer = self.now
         self.free(client)
 
     # ── machines ──
@@ -311,10 +318,10 @@ class StoreCluster(MeasuredCluster):
         refuse: Callable[[], None],
     ) -> None:
         assert node.core and node.replica
-        found = node.replica.request(node.core, command, answer)
-        if isinstance(found, Ready):
-            self._take(node, found)
-        elif not found:
+        accepted = node.replica.request(node.core, command, answer)
+        if isinstance(accepted, Ready):
+            self._take(node, accepted)
+        elif not accepted:
             refuse()
 
     def work(self, node: SimulatedNode) -> None:

@@ -1,4 +1,4 @@
-"""The answer of a comparison: a sweep whose tables have a column for each protocol."""
+"""The result of a comparison: a sweep whose tables have a column for each protocol."""
 
 from __future__ import annotations
 
@@ -38,20 +38,20 @@ class Comparison(Sweep):
 
     def values(self, condition: str, figure: str) -> dict[str, list[Any]]:
         """The values of a figure for each protocol, one for each run."""
-        found: dict[str, list[Any]] = {name: [] for name in self.protocols}
+        values: dict[str, list[Any]] = {name: [] for name in self.protocols}
         for row in self.rows:
             if row.get("condition") == condition and row.get(figure) is not None:
-                found[row["spec"]].append(row[figure])
-        return found
+                values[row["spec"]].append(row[figure])
+        return values
 
     @cached_property
     def families(self) -> dict[str, list[str]]:
         """The protocols of each family ("requests", "transactions", "decisions", "locks")."""
-        found: dict[str, list[str]] = {}
+        families: dict[str, list[str]] = {}
         for row in self.rows:
-            if row.get("family") and row["spec"] not in found.setdefault(row["family"], []):
-                found[row["family"]].append(row["spec"])
-        return found
+            if row.get("family") and row["spec"] not in families.setdefault(row["family"], []):
+                families[row["family"]].append(row["spec"])
+        return families
 
     def measured(self, family: str, condition: str, figure: str) -> dict[str, list[float]]:
         """The values of a figure for the protocols of a family."""
@@ -77,28 +77,28 @@ class Comparison(Sweep):
 
     def claimed(self, *row: str) -> str:
         """The supported differences of a row: `raft < zab, multi_paxos`"""
-        values = {name: fmean(found) for name, found in self.measured(*row).items() if found}
+        values = {name: fmean(samples) for name, samples in self.measured(*row).items() if samples}
         below = {(low, high) for of, low, high in self.supported if of == row}
         return format_ranking(sorted(values, key=lambda name: values[name]), below)
 
     # ── tables ──
 
     def tables(self) -> list[tuple[str, list[list[str]]]]:
-        found: list[tuple[str, list[str], Iterable[list[str]]]] = []
+        tables: list[tuple[str, list[str], Iterable[list[str]]]] = []
         for family, protocols in self.families.items():
             title = f"{family}: " if len(self.families) > 1 else ""
             head = ["", *protocols, *([DIFFERENCES] if len(protocols) > 1 else [])]
-            found += [(title + of, head, self._lines(family, cells)) for of, cells in TABLES]
-        found.append(("The specs", ["", *self.protocols], self._specs()))
+            tables += [(title + of, head, self._lines(family, cells)) for of, cells in TABLES]
+        tables.append(("The specs", ["", *self.protocols], self._specs()))
         head = ["", "properties", "instance", "that may stop", "that may crash and restart"]
-        found.append(
+        tables.append(
             (
-                "Processes that may fail until a property breaks, as a search found",
+                "Process failures that each property tolerates, found by model checking",
                 head,
                 self._tolerances(),
             )
         )
-        return [(title, [head, *lines]) for title, head, rows in found if (lines := list(rows))]
+        return [(title, [head, *lines]) for title, head, rows in tables if (lines := list(rows))]
 
     def _lines(self, family: str, cells: Iterable[tuple[str, str, str]]) -> Iterator[list[str]]:
         for label, condition, figure in cells:
@@ -106,13 +106,15 @@ class Comparison(Sweep):
             if any(values.values()) and (
                 figure not in OMITTED_IF_ZERO or any(map(any, values.values()))
             ):
-                means = [compute_mean(found) for found in values.values()]
+                means = [compute_mean(samples) for samples in values.values()]
                 claim = [self.claimed(family, condition, figure)] if len(values) > 1 else []
                 yield [label, *(format_quantity(m, "") if m else "" for m in means), *claim]
 
     def _specs(self) -> Iterator[list[str]]:
         for figure in ("lines", "orbits", "proof"):
-            values = [found[0] if found else "" for found in self.values(SPEC, figure).values()]
+            values = [
+                samples[0] if samples else "" for samples in self.values(SPEC, figure).values()
+            ]
             if any(values):
                 yield [
                     LABELS[figure],
@@ -121,26 +123,25 @@ class Comparison(Sweep):
 
     def _tolerances(self) -> Iterator[list[str]]:
         for protocol, texts in self.values(SPEC, "tolerates").items():
-            found: dict[tuple[str, str], dict[str, str]] = {}
+            rows: dict[tuple[str, str], dict[str, str]] = {}
             for t in decode_tolerances(texts[0]) if texts else ():
                 where = t.instance + (f": {t.sizes}" if t.sizes else "")
-                found.setdefault((_names(t.properties), where), {})[t.fault] = _tolerated(t)
-            for (names, instance), faults in found.items():
+                rows.setdefault((_format_names(t.properties), where), {})[t.fault] = (
+                    _format_tolerance(t)
+                )
+            for (names, instance), faults in rows.items():
                 yield [protocol, names, instance, faults.get("stop", ""), faults.get("crash", "")]
 
-    # ── the answer ──
+    # ── output ──
 
     def lines(self) -> list[str]:
         lines = [self.plan.title]
         for title, cells in self.tables():
-            lines += ["", title, *(f"  {line}" for line in _shown(cells))]
+            lines += ["", title, *(f"  {line}" for line in _format_table(cells))]
         several = any(len(names) > 1 for names in self.families.values())
         lines += ["", *(NOTE if several else NOTE[:1])]
-        lines += (
-            ["No difference is supported here; more seeds may support some."]
-            if several and not self.supported
-            else []
-        )
+        if several and not self.supported:
+            lines.append("No difference is significant; more seeds may reveal some.")
         wrong = {
             row["message"] or row["verdict"]: row
             for row in reversed(self.rows)
@@ -160,7 +161,7 @@ class Comparison(Sweep):
         ]
 
     def data(self) -> dict[str, Any]:
-        compared = [self._compared(*row) for row in self._rows()]
+        compared = [self._row_data(*row) for row in self._rows()]
         tolerated = {
             name: msgspec.to_builtins(decode_tolerances(t[0]))
             for name, t in self.values(SPEC, "tolerates").items()
@@ -168,9 +169,9 @@ class Comparison(Sweep):
         }
         return {**super().data(), "compared": compared, "tolerates": tolerated}
 
-    def _compared(self, *row: str) -> dict[str, Any]:
+    def _row_data(self, *row: str) -> dict[str, Any]:
         means = {
-            name: m for name, found in self.measured(*row).items() if (m := compute_mean(found))
+            name: m for name, samples in self.measured(*row).items() if (m := compute_mean(samples))
         }
         return {
             **dict(zip(("family", "condition", "figure"), row, strict=True)),
@@ -184,21 +185,22 @@ class Comparison(Sweep):
         }
 
 
-def _shown(cells: list[list[str]]) -> list[str]:
-    """The lines of a table.  If it is too wide, the differences go below their rows."""
+def _format_table(cells: list[list[str]]) -> list[str]:
+    """The lines of a table. If it is too wide, the differences go below their rows."""
     lines = align_table(cells)
     if cells[0][-1] != DIFFERENCES or max(map(len, lines)) <= MAX_COLUMNS:
         return lines
     values = align_table([row[:-1] for row in cells])
     claims = ["", *(row[-1] for row in cells[1:])]
-    return [
-        x
-        for pair in zip(values, claims, strict=True)
-        for x in (pair[0], *([f"    {pair[1]}"] if pair[1] else []))
-    ]
+    lines = []
+    for line, claim in zip(values, claims, strict=True):
+        lines.append(line)
+        if claim:
+            lines.append(f"    {claim}")
+    return lines
 
 
-def _names(properties: list[str]) -> str:
+def _format_names(properties: list[str]) -> str:
     rest = len(properties) - MAX_NAMES
     return (
         ", ".join(properties)
@@ -207,7 +209,7 @@ def _names(properties: list[str]) -> str:
     )
 
 
-def _tolerated(t: Tolerance) -> str:
+def _format_tolerance(t: Tolerance) -> str:
     """The tolerated faults as text: `all`, `1 Acceptor, 0 Proposer`, or `2 of each` (more crashes
     were not tried).
     """

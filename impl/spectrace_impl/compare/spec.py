@@ -2,7 +2,7 @@
 properties tolerate, and whether it is proved for any size.
 
 The tolerated faults are found by model checking an instance in which all processes may stop, or
-crash and restart.  A property that breaks there is checked again with 1, 2, … faults of a single
+crash and restart. A property that breaks there is checked again with 1, 2, … faults of a single
 kind of process.
 """
 
@@ -33,19 +33,19 @@ CRASHES = 2  # crashes tried for each kind of process; a process can crash any n
 
 
 class Tolerance(msgspec.Struct):
-    """The faults of one kind that properties tolerate in an instance.
-
-    `fault`: "stop" or "crash".  `most`: how many faults were tried for each kind of process.
-    `breaks`: for each kind of process, the fewest faults that break a property.  `together`: it
-    breaks only with faults of several kinds of process.  `sizes`: the sizes of the instance.
-    """
+    """The faults of one kind that properties tolerate in an instance."""
 
     properties: list[str]
     instance: str
+    # "stop" or "crash".
     fault: str
+    # How many faults were tried for each kind of process.
     most: dict[str, int]
+    # For each kind of process, the fewest faults that break a property.
     breaks: dict[str, int] = {}
+    # Whether it takes faults of several kinds of process to break it.
     together: bool = False
+    # The sizes of the instance.
     sizes: str = ""
 
 
@@ -64,16 +64,18 @@ def count_spec_lines(model: Model) -> int:
 def find_holding_instance(
     model: Model, asks: str | None = None, wanted: str | None = None
 ) -> str | None:
-    """The first instance that has no `expect`, or expects to hold and is not slow.  asks: a
-    property that the instance must ask for.  wanted: an instance to prefer.
+    """The first instance that has no `expect`, or expects to hold and is not slow.
+
+    asks: a property that the instance must ask for.
+    wanted: an instance to prefer.
     """
-    found = [
+    holding = [
         d
         for d in model.instances.values()
         if not d.expect or (d.expect.verdict == "holds" and not d.slow)
     ]
-    found.sort(key=lambda d: d.name != wanted)
-    return next((d.name for d in found if asks is None or asks in d.asks), None)
+    holding.sort(key=lambda d: d.name != wanted)
+    return next((d.name for d in holding if asks is None or asks in d.asks), None)
 
 
 class ToleranceSearch:
@@ -101,14 +103,16 @@ class ToleranceSearch:
         always += [t.name for t in model.temporal if t.name not in asked]
         if always:
             for fault in ("stop", "crash"):
-                yield from self._tolerated(
+                yield from self._find_tolerances(
                     bind(model, find_holding_instance(model, None, self.wanted)), fault, always
                 )
         for name, instance in asked.items():
             if instance:
-                yield from self._tolerated(bind(model, instance), "stop", [name])
+                yield from self._find_tolerances(bind(model, instance), "stop", [name])
 
-    def _tolerated(self, instance: Instance, fault: str, names: list[str]) -> Iterator[Tolerance]:
+    def _find_tolerances(
+        self, instance: Instance, fault: str, names: list[str]
+    ) -> Iterator[Tolerance]:
         """The faults of one kind that these properties tolerate."""
         most = {
             p: count_identities(instance, p) if fault == "stop" else CRASHES
@@ -123,32 +127,34 @@ class ToleranceSearch:
             if isinstance(instance.sizes[n], int)
         )
         while left:
-            found = self._explored(name, fault, most, left)
-            if found is None and fault == "crash" and max(most.values()) > 1:
+            result = self._explore(name, fault, most, left)
+            if result is None and fault == "crash" and max(most.values()) > 1:
                 most = dict.fromkeys(most, 1)
                 continue
-            if found is None or found.verdict == "spec_fault":
+            if result is None or result.verdict == "spec_fault":
                 return
-            if found.verdict == "holds":
+            if result.verdict == "holds":
                 yield Tolerance(left, name, fault, most, sizes=sizes)
                 return
-            broken = str(found.property)
+            broken = str(result.property)
             left = [n for n in left if n != broken]
-            least = {p: self._least(name, fault, p, n, broken) for p, n in most.items()}
+            least = {p: self._find_least_faults(name, fault, p, n, broken) for p, n in most.items()}
             breaks = {p: n for p, n in least.items() if n}
             yield Tolerance([broken], name, fault, most, breaks, not breaks, sizes)
 
-    def _least(self, instance: str, fault: str, process: str, most: int, name: str) -> int | None:
+    def _find_least_faults(
+        self, instance: str, fault: str, process: str, most: int, name: str
+    ) -> int | None:
         """The least number of faults of one kind of process with which a property breaks; None if
         it does not.
         """
         for n in range(1, most + 1):
-            found = self._explored(instance, fault, {process: n}, [name])
-            if found and found.verdict == "violated":
+            result = self._explore(instance, fault, {process: n}, [name])
+            if result and result.verdict == "violated":
                 return n
         return None
 
-    def _explored(
+    def _explore(
         self, instance: str, fault: str, budgets: dict[str, int], names: list[str]
     ) -> Result | None:
         """Explores with only these properties and budgets of faults; None after a limit or an
@@ -164,18 +170,20 @@ class ToleranceSearch:
             replace(self.model, properties=properties, temporal=temporal), instance, faults
         )
         try:
-            found = explore(
+            result = explore(
                 bind(model, instance), Limits(time_limit=min(rest, EXPLORE_SECONDS)), deadlock=False
             )
         except Error:
             return None
-        return None if found.verdict == "unknown" else found
+        return None if result.verdict == "unknown" else result
 
 
 def count_identities(instance: Instance, process: str) -> int:
     """How many processes of a kind there are."""
-    found = next((v.type for v in instance.vars.values() if v.process == process and v.keyed), None)
-    return card(found.key) if found else 1  # type: ignore[attr-defined]
+    keyed_type = next(
+        (v.type for v in instance.vars.values() if v.process == process and v.keyed), None
+    )
+    return card(keyed_type.key) if keyed_type else 1  # type: ignore[attr-defined]
 
 
 def proof_status(model: Model) -> str:
@@ -192,15 +200,15 @@ def proof_status(model: Model) -> str:
 def measure(model: Model, instance: str | None = None) -> dict[str, Any]:
     """The figures of a spec."""
     until = time.perf_counter() + TOTAL_SECONDS
-    found: dict[str, Any] = {"lines": count_spec_lines(model), "proof": proof_status(model)}
+    figures: dict[str, Any] = {"lines": count_spec_lines(model), "proof": proof_status(model)}
     first = explore(
         bind(model, find_holding_instance(model, None, instance)),
         Limits(time_limit=EXPLORE_SECONDS),
     )
     if first.verdict == "holds":
-        found["orbits"] = first.distinct_states
+        figures["orbits"] = first.distinct_states
     tolerances = list(ToleranceSearch(model, until, instance).tolerances())
-    return {**found, "tolerates": msgspec.json.encode(tolerances).decode()}
+    return {**figures, "tolerates": msgspec.json.encode(tolerances).decode()}
 
 
 def decode_tolerances(text: str) -> list[Tolerance]:

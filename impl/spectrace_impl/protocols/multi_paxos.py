@@ -1,5 +1,5 @@
 """What specs/multi_paxos leaves open: when a proposer starts a new ballot, when messages are
-repeated, and which commands clients send.  Ballots, slots and commands are not bounded.
+repeated, and which commands clients send. Ballots, slots and commands are not bounded.
 """
 
 from random import Random

@@ -1,4 +1,4 @@
-"""What specs/paxos leaves open: when a proposer starts a ballot.  It proposes as soon as it can."""
+"""What specs/paxos leaves open: when a proposer starts a ballot. It proposes as soon as it can."""
 
 from spectrace_impl.runtime.protocol import EAGER, Protocol, Timer
 

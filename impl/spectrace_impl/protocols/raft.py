@@ -1,6 +1,6 @@
 """What specs/raft leaves open: the election timeout and the heartbeat (section 5.2 of the paper,
-with the times of section 9.3), and which commands clients send.  Terms, logs and commands are not
-bounded.  Lost messages are sent again.
+with the times of section 9.3), and which commands clients send. Terms, logs and commands are not
+bounded. Lost messages are sent again.
 """
 
 from spectrace.conformance.records.clients import Entries

@@ -1,5 +1,5 @@
 """What specs/ricart_agrawala leaves open: when a node asks for the critical section, and how long
-it stays there.  Sequence numbers are not bounded.
+it stays there. Sequence numbers are not bounded.
 """
 
 from spectrace_impl.runtime.protocol import EAGER, Operation, Protocol, Timer

@@ -1,5 +1,5 @@
 """What specs/viewstamped_replication leaves open: when a replica gives up its primary, when
-messages are repeated, and which commands clients send.  Views, operations and recoveries are not
+messages are repeated, and which commands clients send. Views, operations and recoveries are not
 bounded.
 """
 

@@ -1,5 +1,5 @@
-"""What specs/zab leaves open: leader election (phase 0), and which commands clients send.  A leader
-commits as soon as it can.  Epochs, transactions and elections are not bounded.
+"""What specs/zab leaves open: leader election (phase 0), and which commands clients send. A leader
+commits as soon as it can. Epochs, transactions and elections are not bounded.
 """
 
 from random import Random
@@ -10,8 +10,8 @@ from spectrace_impl.runtime.protocol import COMMANDS, EAGER, Protocol, Service, 
 
 
 def candidate(state: dict[str, Any], servers: tuple[Any, ...], rng: Random) -> dict[str, Any]:
-    """The parameter of `Elect`: the server to follow.  It depends on the epoch, so servers of the
-    same epoch agree.  After a failed attempt it is random.
+    """The parameter of `Elect`: the server to follow. It depends on the epoch, so servers of the
+    same epoch agree. After a failed attempt it is random.
     """
     following = servers[state["accepted_epoch"] % len(servers)]
     failed = state["leader"] == following and state["phase"] != "broadcast"

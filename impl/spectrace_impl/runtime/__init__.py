@@ -1,12 +1,13 @@
-"""Executes the process actions of a spec as the nodes of a cluster.  Nothing here depends on a
-particular protocol.
+"""Executes the process actions of a spec as the nodes of a cluster.
+
+Nothing here depends on a particular protocol.
 
     protocol, plan, core, wire   what each node needs, real or simulated
     node/                        a real node: TCP, SQLite, timers
     folder, cluster              the folder of a real cluster, and its processes
-    simulation/                  all nodes in one thread, with a seeded network, disks, clocks and faults
+    simulation/                  all nodes in one thread: seeded network, disks, clocks and faults
     store/                       the replicated key-value store, and locks on top of it
-    records/                     what a run writes about itself
+    records/                     the NDJSON record of a run
 
 A node, real or simulated, persists the changes of a step (`Ready`), then sends its messages, then
 takes the next step.

@@ -1,6 +1,6 @@
 """A real cluster on this machine: starts a process for each node, watches them, and stops them.
 
-A node that was killed is started again.  A node with a disk error stays down, and the others go on.
+A node that was killed is started again. A node with a disk error stays down; the others continue.
 """
 
 from __future__ import annotations
@@ -51,7 +51,7 @@ sys.exit(main())
 
 
 def spawn_node(folder: Path, name: str) -> subprocess.Popen[bytes]:
-    """Starts one node.  It ends when this process does, and does not get its Ctrl-C."""
+    """Starts one node. It ends when this process does, and does not get its Ctrl-C."""
     command = python_command(NODE_PROGRAM, str(folder), name)
     return subprocess.Popen(
         command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, start_new_session=True
@@ -60,23 +60,18 @@ def spawn_node(folder: Path, name: str) -> subprocess.Popen[bytes]:
 
 @contextlib.contextmanager
 def interruptible() -> Iterator[None]:
-    """In this block, a termination signal (Ctrl-C, SIGTERM, SIGHUP) ends only the block, not the
-    process.
-    """
+    """Makes Ctrl-C, SIGTERM and SIGHUP end only this block, not the process."""
 
     def end(*_: Any) -> None:
         raise KeyboardInterrupt
 
-    signs = (
-        (signal.SIGTERM, signal.SIGHUP)
-        if threading.current_thread() is threading.main_thread()
-        else ()
-    )
-    before = {sign: signal.signal(sign, end) for sign in signs}
+    is_main_thread = threading.current_thread() is threading.main_thread()
+    signals = (signal.SIGTERM, signal.SIGHUP) if is_main_thread else ()
+    before = {number: signal.signal(number, end) for number in signals}
     with contextlib.suppress(KeyboardInterrupt):
         yield
-    for sign, handler in before.items():
-        signal.signal(sign, handler)
+    for number, handler in before.items():
+        signal.signal(number, handler)
 
 
 def stop_node(p: subprocess.Popen[bytes]) -> dict[str, Any]:
@@ -88,21 +83,22 @@ def stop_node(p: subprocess.Popen[bytes]) -> dict[str, Any]:
     except subprocess.TimeoutExpired:
         p.kill()
         out, _ = p.communicate()
-    return _report((out.splitlines() or [b""])[-1])
+    return _parse_report((out.splitlines() or [b""])[-1])
 
 
-def _report(line: bytes) -> dict[str, Any]:
+def _parse_report(line: bytes) -> dict[str, Any]:
     """The object in a line of a node's output ({}: there is none)."""
     try:
-        found = msgspec.json.decode(line)
+        report = msgspec.json.decode(line)
     except msgspec.DecodeError:
         return {}
-    return found if isinstance(found, dict) else {}
+    return report if isinstance(report, dict) else {}
 
 
 class Supervisor:
-    """Starts the nodes of one cluster, restarts those that are killed, and stops them.  `tell` is
-    called with lines for the user.
+    """Starts the nodes of a cluster, restarts those that are killed, and stops them.
+
+    tell: called with lines for the user.
     """
 
     def __init__(self, folder: Path, plan: ClusterPlan, tell: Callable[[str], None]) -> None:
@@ -128,7 +124,7 @@ class Supervisor:
             self._start(name)
         waiting = set(self.plan.addresses)
         while waiting and not self.failure:
-            waiting.discard(self._next(None))
+            waiting.discard(self._handle_next_report(None))
         self.started = not waiting
 
     def _start(self, name: str) -> None:
@@ -139,22 +135,20 @@ class Supervisor:
         """Puts the output of a node into the queue."""
         assert p.stdout is not None
         for line in p.stdout:
-            self.reports.put((name, p, _report(line)))
+            self.reports.put((name, p, _parse_report(line)))
         p.wait()
         self.reports.put((name, p, None))
 
     def watch(self, seconds: float | None) -> None:
-        """Keeps the nodes running for `seconds` (None: forever), or until a spec fault or a
-        `failure`.
-        """
+        """Keeps the nodes running for `seconds` (None: forever), or until something fails."""
         end = time.monotonic() + seconds if seconds is not None else float("inf")
-        while (now := time.monotonic()) < end and not self.failure and not self._fault():
+        while (now := time.monotonic()) < end and not self.failure and not self._has_spec_fault():
             for name in [n for n, at in self.restarts.items() if at <= now]:
                 del self.restarts[name]
                 self._start(name)
-            self._next(min(end - now, POLL_INTERVAL))
+            self._handle_next_report(min(end - now, POLL_INTERVAL))
 
-    def _next(self, timeout: float | None) -> str | None:
+    def _handle_next_report(self, timeout: float | None) -> str | None:
         """Handles the next report.
 
         Returns the node's name if it has just started listening or has ended.
@@ -165,13 +159,13 @@ class Supervisor:
             return None
         if report is None:
             self.ended.add(p)
-            self._ended(name, p)
+            self._on_exit(name, p)
             return name
         self.last[name] = report
         if "failed" in report:
-            self._failed(name, report["failed"], report.get("alone", False))
+            self._on_failure(name, report["failed"], report.get("alone", False))
         elif "leads" in report:
-            self.tell(f"{name} leads" if report["leads"] else f"{name} leads no longer")
+            self.tell(f"{name} leads" if report["leads"] else f"{name} no longer leads")
         elif "full" in report:
             self.tell(f"{name} takes no more requests: {report['full']}")
         elif "odd" in report:
@@ -182,18 +176,16 @@ class Supervisor:
             self.tell(f"{name} is up, process {p.pid}{again}")
         return name if "listening" in report else None
 
-    def _failed(self, name: str, why: str, alone: bool) -> None:
-        """Handles a node that cannot continue.  `alone`: the other nodes can."""
+    def _on_failure(self, name: str, why: str, alone: bool) -> None:
+        """Handles a node that cannot continue. `alone`: the other nodes can."""
         self.down[name] = why
         if alone and len(self.down) < len(self.plan.addresses):
-            self.tell(f"{why}; {name} stays down, and the others go on")
+            self.tell(f"{why}; {name} stays down, and the others continue")
         else:
             self.failure = why
 
-    def _ended(self, name: str, p: subprocess.Popen[bytes]) -> None:
-        """Handles the end of a node's process: schedules a restart, unless the node stays down or
-        the cluster has failed.
-        """
+    def _on_exit(self, name: str, p: subprocess.Popen[bytes]) -> None:
+        """Schedules a restart, unless the node stays down or the cluster has failed."""
         if name in self.down:
             return
         if p.returncode > 0 and name not in self.listening:
@@ -201,7 +193,7 @@ class Supervisor:
                 self.failure
                 or f"{name} cannot start: its process has stopped with code {p.returncode}"
             )
-        if self.running.get(name) is p and not self.failure and not self._fault():
+        if self.running.get(name) is p and not self.failure and not self._has_spec_fault():
             how = (
                 f"was killed by signal {-p.returncode}"
                 if p.returncode < 0
@@ -210,7 +202,7 @@ class Supervisor:
             self.tell(f"{name} {how}; it starts again in {RESTART_DELAY:g} s")
             self.restarts[name] = time.monotonic() + RESTART_DELAY
 
-    def _fault(self) -> bool:
+    def _has_spec_fault(self) -> bool:
         return any(d.get("fault") for d in self.last.values())
 
     def stop(self) -> dict[str, dict[str, Any]]:
@@ -231,11 +223,8 @@ class Supervisor:
                 self.last[name] = report
             elif p is self.running[name]:
                 left.discard(name)
-        return {
-            name: d if "steps" in d else {}
-            for name in self.running
-            for d in [self.last.get(name, {})]
-        }
+        reports = {name: self.last.get(name, {}) for name in self.running}
+        return {name: report if "steps" in report else {} for name, report in reports.items()}
 
 
 def launch(
@@ -251,10 +240,15 @@ def launch(
     tell: Callable[[str], None] = lambda line: None,
     most: int | None = RECORD_BYTES,
 ) -> dict[str, Any]:
-    """Runs a cluster for `seconds` (None: forever), or until a spec fault or Ctrl-C, and returns a
-    summary.  `data`: the folder of the cluster (None: a temporary one).  `record`: a file for the
-    merged records.  `whole`: record all variables in each step.  `most`: limit of each node's
-    record in bytes; None: no records.
+    """Runs a cluster until the time is up, a spec fault occurs, or Ctrl-C; returns a summary.
+
+    spec, instance, define, nodes: what the plan was made from; stored in the cluster's folder.
+    seconds: how long to run (None: forever).
+    data: the folder of the cluster (None: a temporary one).
+    record: a file for the merged records.
+    whole: record all variables in each step.
+    tell: called with lines for the user.
+    most: the size limit of each node's record in bytes (None: no records).
     """
     if len(plan.addresses) > MAX_PROCESSES:
         text = (
@@ -273,19 +267,19 @@ def launch(
         given = ClusterConfig(
             absolute, instance, list(define), nodes, {}, keep, whole, most=most or RECORD_BYTES
         )
-        made = prepare_folder(plan, folder, given)
-        if not runs_current_spec(made, plan.nodes.instance.model):
-            plan = load_cluster_plan(made)
+        config = prepare_folder(plan, folder, given)
+        if not runs_current_spec(config, plan.nodes.instance.model):
+            plan = load_cluster_plan(config)
             tell(
-                f"{folder} goes on with {plan.nodes.instance.model.name} as it was when the "
+                f"{folder} continues with {plan.nodes.instance.model.name} as it was when the "
                 "folder was made"
             )
-        load_cluster_model(made)  # warms the cache, so that no node has to parse the spec
+        load_cluster_model(config)  # warms the cache, so that no node has to parse the spec
         cluster = Supervisor(folder, plan, tell)
         with interruptible():
             cluster.start()
             cluster.watch(seconds)
-        found = cluster.stop()
+        reports = cluster.stop()
         if cluster.failure:
             raise UsageError(cluster.failure)
         if record:
@@ -293,37 +287,51 @@ def launch(
                 file.writelines(
                     merge_records([folder / f"{name}.ndjson" for name in plan.addresses])
                 )
-    fault = next(((d["fault"], d["place"]) for d in found.values() if d.get("fault")), (None, None))
-    lost = [
+    return _summarize(cluster, reports, data, record)
+
+
+def _summarize(
+    cluster: Supervisor, reports: dict[str, dict[str, Any]], data: Path | None, record: Path | None
+) -> dict[str, Any]:
+    """Combines the final reports of the nodes into the result of the run."""
+    faulty = next((report for report in reports.values() if report.get("fault")), None)
+    problems = list(cluster.down.values())
+    silent = [
         name
-        for name, d in found.items()
-        if not d and name in cluster.listening and name not in cluster.down
+        for name, report in reports.items()
+        if not report and name in cluster.listening and name not in cluster.down
     ]
-    early = [] if cluster.started else ["interrupted before every node was up"]
-    wrong = [
-        *cluster.down.values(),
-        *([f"{', '.join(lost)} did not stop properly"] if lost else []),
-    ]
+    if silent:
+        problems.append(f"{', '.join(silent)} did not stop properly")
+
+    verdict = "ran" if cluster.started else "interrupted"
+    if faulty:
+        verdict = "spec_fault"
+        message = faulty["fault"]
+        code = Exit.FAULT
+    elif problems:
+        message = "; ".join(problems)
+        code = Exit.USAGE
+    elif cluster.started:
+        message = None
+        code = Exit.OK
+    else:
+        message = "interrupted before every node was up"
+        code = Exit.INTERRUPTED
     return {
-        "spec": plan.nodes.instance.model.name,
-        "verdict": "spec_fault" if fault[0] else "ran" if cluster.started else "interrupted",
-        "message": fault[0] or "; ".join(wrong or early) or None,
-        "place": fault[1],
-        "steps": {name: d.get("steps", 0) for name, d in found.items()},
+        "spec": cluster.plan.nodes.instance.model.name,
+        "verdict": verdict,
+        "message": message,
+        "place": faulty["place"] if faulty else None,
+        "steps": {name: report.get("steps", 0) for name, report in reports.items()},
         "data": str(data) if data else None,
         "recorded": str(record) if record else None,
-        "exit": Exit.FAULT
-        if fault[0]
-        else Exit.USAGE
-        if wrong
-        else Exit.OK
-        if cluster.started
-        else Exit.INTERRUPTED,
+        "exit": code,
     }
 
 
 def check_writable(path: Path) -> None:
-    """Finds out before a long run whether a file can be written.  Raises UsageError."""
+    """Finds out before a long run whether a file can be written. Raises UsageError."""
     if str(path) == "-" or (path.exists() and not path.is_file()):
         return
     try:

@@ -1,12 +1,13 @@
-"""One node without I/O.  A driver delivers messages, tries actions, and gets back what to persist
-and to send.
+"""One node without I/O.
+
+A driver delivers messages, tries actions, and gets back what to persist and to send.
 
 Drivers (simulation/simulator.py, node/host.py) follow the rule of etcd/raft's `Ready`: persist and
-sync `persist`, then send `send`, then ask for the next step.  A crash in between loses the whole
+sync `persist`, then send `send`, then ask for the next step. A crash in between loses the whole
 step, or only its messages.
 
-A message that its handler discards is dropped.  A message that no handler accepts now stays in the
-inbox.  In a fifo network it blocks later messages of the same sender; in a bag network it does not;
+A message that its handler discards is dropped. A message that no handler accepts now stays in the
+inbox. In a fifo network it blocks later messages of the same sender; in a bag network it does not;
 a set network may lose messages, so old ones are dropped.
 """
 
@@ -35,7 +36,7 @@ MAX_CHOICES = 8  # outcomes of `choose` that are computed before one is drawn
 
 
 class SpecFault(Exception):
-    """A step of this node is a fault of the spec."""
+    """A step of this node caused an evaluation error."""
 
     def __init__(self, node: str, action: str, fault: EvaluationError) -> None:
         super().__init__(f"{node}: {action}: {fault.text}")
@@ -46,8 +47,11 @@ class SpecFault(Exception):
 
 @dataclass(frozen=True)
 class Ready:
-    """One atomic step of a node.  `changed`: all variables that changed; `persist`: the durable
-    ones among them; `request`: session and number of the client request that the step accepts.
+    """One atomic step of a node.
+
+    changed: all variables that changed.
+    persist: the durable ones among them.
+    request: the session and number of the client request that the step accepts.
     """
 
     node: str
@@ -68,7 +72,7 @@ class Ready:
 
 
 class Core:
-    """The node at an address.  Call `boot` first."""
+    """The node at an address. Call `boot` first."""
 
     def __init__(self, plan: ClusterPlan, address: Address, rng: random.Random) -> None:
         self.plan = plan
@@ -80,7 +84,8 @@ class Core:
         self.inbox: list[Envelope] = []
         # messages that will never be handled; set by a driver that has them on disk
         self.dropped: list[Envelope] | None = None
-        self.boots = self.sent = 0
+        self.boots = 0
+        self.sent = 0
         # messages at the start of the inbox that no handler accepts in the current state
         self.refused_count = 0
         self.changes = 0  # steps so far that changed the state
@@ -89,8 +94,8 @@ class Core:
         self.waiting_since: dict[str, int] = {}
 
     def boot(self, stored: State | None, boots: int, clock: dict[str, int] | None = None) -> Ready:
-        """Starts with the initial values, or with the stored ones after a crash.  `boots` counts
-        the starts of this node.  Raises SpecFault, or Mistake if the spec has no initial state.
+        """Starts with the initial values, or with the stored ones after a crash. `boots` counts
+        the starts of this node. Raises SpecFault, or UsageError if the spec has no initial state.
         """
         self.boots = boots
         self.clock = dict(clock or {})
@@ -124,10 +129,13 @@ class Core:
             if at >= self.refused_count and e.source not in blocked:
                 ready = self._handle(e)
                 if ready is not None:
-                    self.inbox.remove(e) if self.inbox[at] is not e else self.inbox.pop(at)
+                    if self.inbox[at] is e:
+                        del self.inbox[at]
+                    else:
+                        self.inbox.remove(e)
                     self.refused_count = 0 if ready.changed else at
                     return ready
-                if self._discarded(e):
+                if self._is_discarded(e):
                     self._drop([self.inbox.pop(at)])
                     self.refused_count = at
                     return self.poll()
@@ -143,9 +151,8 @@ class Core:
         """Drops messages that were refused for a long time."""
         self.waiting_since = {e.id: self.waiting_since.get(e.id, self.changes) for e in self.inbox}
         oldest = self.changes - KEPT_CHANGES
-        kept = [e for e in self.inbox[:-ALWAYS_KEPT] if self.waiting_since[e.id] > oldest][
-            -MAX_KEPT:
-        ]
+        recent = [e for e in self.inbox[:-ALWAYS_KEPT] if self.waiting_since[e.id] > oldest]
+        kept = recent[-MAX_KEPT:]
         left = {id(e) for e in kept}
         self._drop([e for e in self.inbox[:-ALWAYS_KEPT] if id(e) not in left])
         self.inbox[:-ALWAYS_KEPT] = kept
@@ -175,8 +182,8 @@ class Core:
     def attempts(self, name: str, timer: Timer) -> list[dict[str, Value]]:
         """The parameters to pass to `attempt`, one dict for each call, when a timer fires."""
         if timer.given:
-            found = timer.given(self.state, self.process.identities, self.rng)
-            return found if isinstance(found, list) else [found]
+            params = timer.given(self.state, self.process.identities, self.rng)
+            return params if isinstance(params, list) else [params]
         if not timer.each:
             return [{}]
         action = self.process.spontaneous[name]
@@ -211,13 +218,13 @@ class Core:
                 return ready
         return None
 
-    def _discarded(self, e: Envelope) -> bool:
+    def _is_discarded(self, e: Envelope) -> bool:
         """Does a `discard` of its only handler apply to this message?"""
-        found = self.process.handlers.get(e.message, ())
-        if len(found) != 1 or found[0].discards is None:
+        handlers = self.process.handlers.get(e.message, ())
+        if len(handlers) != 1 or handlers[0].discards is None:
             return False
-        way = next(found[0].ways(self.state, self.address.identity, (), e.fields, e.sender))
-        return isinstance(way, BlockedStep) and way.node is found[0].discards
+        way = next(handlers[0].ways(self.state, self.address.identity, (), e.fields, e.sender))
+        return isinstance(way, BlockedStep) and way.node is handlers[0].discards
 
     def _run(
         self,
@@ -230,22 +237,22 @@ class Core:
         fields, sender = (e.fields, e.sender) if e else ((), None)
         try:
             if not action.chooses:
-                way = action.only(state, self.address.identity, params, fields, sender)
-                return self._ready(action, way, params, e) if way else None
+                outcome = action.only(state, self.address.identity, params, fields, sender)
+                return self._ready(action, outcome, params, e) if outcome else None
             every = action.ways(state, self.address.identity, params, fields, sender)
-            ways = list(islice((w for w in every if isinstance(w, LocalStep)), MAX_CHOICES))
+            outcomes = list(islice((w for w in every if isinstance(w, LocalStep)), MAX_CHOICES))
         except EvaluationError as fault:
             raise SpecFault(self.address.name, action.action.name, fault) from None
-        if not ways:
+        if not outcomes:
             return None
-        return self._ready(action, ways[0] if len(ways) == 1 else self.rng.choice(ways), params, e)
+        return self._ready(
+            action, outcomes[0] if len(outcomes) == 1 else self.rng.choice(outcomes), params, e
+        )
 
     def _ready(
         self, action: LocalAction, way: LocalStep, params: tuple[Value, ...], e: Envelope | None
     ) -> Ready:
-        """Applies an outcome to the state and vector clock of this node, and returns it as a
-        step.
-        """
+        """Applies an outcome to the node's state and vector clock, and returns it as a step."""
         me = self.address.name
         before = self.state
         clock = dict(self.clock)  # copy, as the messages of earlier steps share the old dict
@@ -291,18 +298,17 @@ class Core:
                 )
 
     def _candidates(self, t: Type) -> Iterable[Value]:
-        """Parameter values to try for a huge type: those in this node's variables, and a random
-        one.
-        """
-        found = [v for x in self.state.values() for v in identities_in(x, t)]
+        """Parameter values to try for a huge type: those in the node's state, and a random one."""
+        values = [v for x in self.state.values() for v in identities_in(x, t)]
         if isinstance(t, Sort) and isinstance(t.size, int):
-            found.append(Id(t.name, self.rng.randrange(t.size)))
-        return dict.fromkeys(found)
+            values.append(Id(t.name, self.rng.randrange(t.size)))
+        return dict.fromkeys(values)
 
 
 def differ(old: Value, new: Value) -> bool:
-    """`old != new`, but fast for tuples of different lengths, where Python would first compare the
-    common part.
+    """`old != new`, but fast for tuples of different lengths.
+
+    Python would first compare their common prefix.
     """
     if old is new:
         return False

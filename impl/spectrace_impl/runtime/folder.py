@@ -1,9 +1,8 @@
-"""The folder of a real cluster.  `cluster.json` has the spec, its text and sizes, and the endpoint
-of each node.
+"""The folder of a real cluster.
 
-A folder keeps the text of a shipped spec, even if a later version of spectrace ships another one.
-A user's own spec file
-is read again at each start.
+`cluster.json` holds the spec, its text and sizes, and the endpoint of each node. A folder keeps the
+text of a shipped spec, even if a later version of spectrace ships another one. A user's own spec
+file is read again at each start.
 
 Invariant: a start that fails leaves the folder as it was.
 """
@@ -45,27 +44,28 @@ HINT = "give an empty folder with --data"
 
 @dataclass
 class ClusterConfig:
-    """The content of `cluster.json`.  `record`: do the nodes keep records?  `whole`: with all
-    variables in each step?  `most`: the limit of each record in bytes.  Format 0 has neither `text`
-    nor `parse_sizes`.
-    """
+    """The content of `cluster.json`."""
 
     spec: str
     instance: str | None
     define: list[str]
     nodes: int | None
     endpoints: dict[str, Endpoint]
+    # Whether the nodes keep records.
     record: bool = True
+    # Whether each recorded step has all variables.
     whole: bool = False
+    # Format 0 has neither `text` nor `sizes`.
     format: int = 0
     text: str | None = None
     sizes: dict[str, Any] | None = None
+    # The size limit of each record in bytes.
     most: int = RECORD_BYTES
     run_file: str | None = None  # the text of NAME.run.toml
 
 
 def read_config(folder: Path) -> ClusterConfig | None:
-    """The cluster of a folder; None if it has none.  Raises UsageError."""
+    """The cluster of a folder; None if it has none. Raises UsageError."""
     file = folder / "cluster.json"
     try:
         data = file.read_bytes()
@@ -85,11 +85,9 @@ def read_config(folder: Path) -> ClusterConfig | None:
 
 def load_cluster_model(cluster: ClusterConfig) -> Model:
     """The spec of a cluster, with the text in its folder."""
-    return (
-        load(cluster.spec)
-        if cluster.text is None
-        else load_stored_model(Path(cluster.spec).stem, cluster.text, "the cluster")
-    )
+    if cluster.text is None:
+        return load(cluster.spec)
+    return load_stored_model(Path(cluster.spec).stem, cluster.text, "the cluster")
 
 
 def load_cluster_plan(cluster: ClusterConfig) -> ClusterPlan:
@@ -106,8 +104,9 @@ def load_cluster_plan(cluster: ClusterConfig) -> ClusterPlan:
 
 
 def prepare_folder(plan: ClusterPlan, folder: Path, cluster: ClusterConfig) -> ClusterConfig:
-    """Writes `cluster.json`.  If the folder already has this cluster, its endpoints and the text of
-    a shipped spec are kept.  Raises UsageError.
+    """Writes `cluster.json`. Raises UsageError.
+
+    If the folder already has this cluster, its endpoints and the text of a shipped spec are kept.
     """
     folder.mkdir(parents=True, exist_ok=True)
     old = read_config(folder)
@@ -120,7 +119,7 @@ def prepare_folder(plan: ClusterPlan, folder: Path, cluster: ClusterConfig) -> C
         if any(
             getattr(old, n) != getattr(cluster, n) for n in ("spec", "instance", "define", "nodes")
         ):
-            raise UsageError(f"{folder} is of another cluster", HINT)
+            raise UsageError(f"{folder} belongs to another cluster", HINT)
         cluster.endpoints = old.endpoints
         text = text_of(model.name, msgspec.to_builtins(old)) if is_shipped(model) else None
         if text is not None:
@@ -161,7 +160,7 @@ def find_free_ports(n: int) -> list[int]:
 
 @contextlib.contextmanager
 def lock_folder(folder: Path) -> Iterator[None]:
-    """Holds the lock of a folder: only one cluster may use it at a time.  Raises UsageError."""
+    """Holds the lock of a folder: only one cluster may use it at a time. Raises UsageError."""
     try:
         folder.mkdir(parents=True, exist_ok=True)
         file = (folder / "lock").open("ab")
@@ -174,7 +173,7 @@ def lock_folder(folder: Path) -> Iterator[None]:
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except OSError:
             raise UsageError(
-                f"the cluster of {folder} is running already", "give another folder with --data"
+                f"the cluster of {folder} is already running", "give another folder with --data"
             ) from None
         yield
 

@@ -100,9 +100,7 @@ class ClusterPlan:
         return self._receivers[message, to]
 
     def record_of(self, e: Envelope) -> Rec:
-        """The message as a value of the whole spec: its fields, then its receiver and sender where
-        they are declared.
-        """
+        """The message as a value of the whole spec: fields, then declared receiver and sender."""
         m = self.nodes.instance.messages[e.message]
         receiver = self.addresses[e.target].party
         sender = self.addresses[e.source].party
@@ -111,9 +109,7 @@ class ClusterPlan:
         )
 
     def exhausted(self, process: str, action: str, state: Mapping[str, Value]) -> str | None:
-        """A message about a variable that this action writes and that has reached a limit set by a
-        size; None if there is none.
-        """
+        """Describes a variable that the action writes and that is at its size limit, if any."""
         p = self.nodes.processes[process]
         declared = self.nodes.instance.model.vars
         for v in sorted(p.spontaneous[action].writes & p.vars.keys()):
@@ -160,18 +156,20 @@ def clients_of(model: Model, protocol: Protocol) -> set[str]:
 def sizes_for(
     model: Model, nodes: int | None, protocol: Protocol, clients: int = 0
 ) -> dict[str, Any]:
-    """Sizes of sorts and parameters.  `nodes`: the number of identities of each process.
-    `clients`: the number for the processes that are clients.
+    """The sizes of sorts and parameters for a cluster.
+
+    nodes: the number of identities of each process.
+    clients: the number for the processes that are clients.
     """
-    known = {n: v for n, v in protocol.sizes.items() if n in model.params or n in model.sorts}
-    known |= {n: v(nodes) for n, v in known.items() if callable(v)}
-    special = clients_of(model, protocol) if clients else set()
+    sizes = {n: v for n, v in protocol.sizes.items() if n in model.params or n in model.sorts}
+    sizes |= {n: v(nodes) for n, v in sizes.items() if callable(v)}
+    client_processes = clients_of(model, protocol) if clients else set()
     for p in model.processes.values():
         size = size_name_of(p.ident, model)
-        many = clients if p.name in special else nodes
-        if size and many is not None:
-            known[size] = many
-    return known
+        count = clients if p.name in client_processes else nodes
+        if size and count is not None:
+            sizes[size] = count
+    return sizes
 
 
 def make_plan(
@@ -181,9 +179,10 @@ def make_plan(
     overrides: dict[str, Any] | None = None,
     clients: int = 0,
 ) -> ClusterPlan:
-    """A cluster with `nodes` nodes of each process (None: as in the instance), and `clients` nodes
-    of each client process (0: like the others).  Raises BindError, TooLarge, NotLocal,
-    UsageError.
+    """Plans a cluster. Raises BindError, TooLarge, NotLocal, UsageError.
+
+    nodes: the number of nodes of each process (None: as in the instance).
+    clients: the number of nodes of each client process (0: like the others).
     """
     protocol = protocol_for(model, read_run_file(model))
     sizes = {**sizes_for(model, nodes, protocol, clients), **(overrides or {})}
@@ -201,21 +200,24 @@ def make_plan(
 def plan_for(
     model: Model, protocol: Protocol, instance: str | None, sizes: dict[str, Any]
 ) -> ClusterPlan:
-    """A cluster with the given sizes.  Raises BindError, TooLarge, NotLocal."""
-    compiled = _compiled(Same(bind_local(model, instance, sizes)))
+    """A cluster with the given sizes. Raises BindError, TooLarge, NotLocal."""
+    compiled = _compile_processes(Same(bind_local(model, instance, sizes)))
     protocol = protocol.complete(protocol, compiled) if protocol.complete else protocol
-    found = [
+    addresses = [
         Address(_name(p.name, i), p.name, i)
         for p in compiled.processes.values()
         for i in p.identities
     ]
     return ClusterPlan(
-        compiled, protocol, {a.name: a for a in found}, {(a.process, a.identity): a for a in found}
+        compiled,
+        protocol,
+        {a.name: a for a in addresses},
+        {(a.process, a.identity): a for a in addresses},
     )
 
 
 @lru_cache(maxsize=16)
-def _compiled(instance: Same[Instance]) -> CompiledProcesses:
+def _compile_processes(instance: Same[Instance]) -> CompiledProcesses:
     """Cached, as runs with many seeds need the same processes."""
     return CompiledProcesses(instance.it)
 

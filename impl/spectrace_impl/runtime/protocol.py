@@ -1,8 +1,6 @@
-"""What a spec leaves open and a cluster needs: when to try spontaneous actions, the sizes of sorts,
-how to serve clients.
+"""What a cluster needs and a spec leaves open: timers, sizes, and how to serve clients.
 
-`impl/<protocol>/__init__.py` defines it as `PROTOCOL`; a spec without such a package gets the
-defaults.
+`protocols/NAME.py` defines it as `PROTOCOL`; a spec without such a module gets the defaults.
 """
 
 from __future__ import annotations
@@ -34,29 +32,26 @@ class Snapshot(NamedTuple):
 
 @dataclass(frozen=True)
 class Timer:
-    """When a node tries an action.
+    """When a node tries an action."""
 
-    `low`, `high`: bounds in seconds of the random delay.  The delay restarts after each attempt,
-    and after each action or handler named in `resets`.
-    `eager`: no delay; the action is tried after every step.
-    `each`: the action is tried once for each value of its parameters, instead of until one value
-    succeeds.
-    `given`: computes parameters from the variables of the node, the identities of its process, and
-    a random source.  It returns a list if the action is to be tried several times.
-    `unless`: a failure detector.  It gets the current snapshot, the identity of the node, and the
-    snapshot of the previous attempt (None at first).  The action is skipped if it returns true.
-    Safety must not depend on it.
-    """
-
+    # Bounds of the random delay, in seconds. The delay restarts after each attempt.
     low: float = 0.05
     high: float = 0.15
+    # Actions and handlers that also restart the delay.
     resets: tuple[str, ...] = ()
+    # No delay: the action is tried after every step.
     eager: bool = False
+    # Try the action once for each value of its parameters, not just until one succeeds.
     each: bool = False
+    # Computes parameters from the node's variables, the identities of its process, and a random
+    # source. Returns a list if the action is to be tried several times.
     given: (
         Callable[[dict[str, Any], tuple[Any, ...], Random], dict[str, Any] | list[dict[str, Any]]]
         | None
     ) = None
+    # A failure detector; the action is skipped if it returns true. It gets the current snapshot,
+    # the identity of the node, and the snapshot of the previous attempt (None at first). Safety
+    # must not depend on it.
     unless: Callable[[Snapshot, Any, Snapshot | None], bool] | None = None
 
 
@@ -65,21 +60,19 @@ EAGER = Timer(eager=True)
 
 @dataclass(frozen=True)
 class Service:
-    """How a protocol replicates the commands of clients.
+    """How a protocol replicates the commands of clients."""
 
-    `action`, `param`: the action that accepts a command, and its parameter, whose type is the sort
-    `sort`.
-    `ready`: can a node with these variables and this identity accept a command now?
-    `committed`: the committed commands after the first n, in order; None stands for an entry
-    without a command.
-    `replica`: the process that executes commands, if it is not the one that accepts them.
-    """
-
+    # The action that accepts a command.
     action: str
+    # Its parameter.
     param: str
+    # The type of that parameter.
     sort: str
+    # Can a node with these variables and this identity accept a command now?
     ready: Callable[[dict[str, Value], Value], bool]
+    # The committed commands after the first n, in order; None is an entry without a command.
     committed: Callable[[dict[str, Value], int], list[Value]]
+    # The process that executes commands, if it is not the one that accepts them.
     replica: str | None = None
 
     def accepts(self, process: CompiledProcess) -> bool:
@@ -121,49 +114,47 @@ class Operation:
 
 @dataclass(frozen=True)
 class Protocol:
-    """What a cluster needs to know of a protocol besides its spec.
+    """What a cluster needs to know about a protocol besides its spec."""
 
-    `timers`: by action name; other actions use `default`.
-    `sizes`: values of sorts and parameters for a run, which override the instance.  A value may be
-    a function of the number of nodes; it is called with None if the instance decides that number.
-    `service`: how clients are served.
-    `instead`: if the spec cannot serve clients, a hint that says why and what to run instead.
-    `compared_as`: the shipped spec of the same protocol that serves clients.  Comparisons use it
-    instead of this one.  `reliable`: messages are sent again until they arrive, also in a set
-    network.  For specs that send each message only once.  `lossy_alone`: ignore `reliable` in
-    simulated runs without clients, so that a seed gives the same run as in earlier versions.
-    `operations`: what nodes do for their users, where clients are processes of the spec.  Timers
-    begin them.
-    `clients`: the sort or parameter that says how many clients there are, if they are processes of
-    the spec.
-    `leads`: is a node with these variables and this identity a leader?  Called for nodes of every
-    process.  None: the leaders are the nodes that accept commands (`Service.ready`).
-    `pulse`: the content of a node's heartbeats to its peers: a short summary of its variables, in
-    numbers and strings.  `together`: processes whose nodes are peers of each other.  Otherwise the
-    peers of a node are those of its own process.  `one_machine`: processes of which every machine
-    runs one node, in comparisons.
-    `replaces_leader`: timers after which a node tries to replace the leader.  Comparisons give all
-    protocols the same bounds.  `fails`: the action that a node takes when it stops in a comparison,
-    where the spec itself reports failures.
-    `complete`: a hook that fills in the fields that depend on the compiled spec.
-    """
-
+    # By action name; other actions use `default`.
     timers: dict[str, Timer] = field(default_factory=dict)
     default: Timer = Timer()
+    # Values of sorts and parameters, which override the instance. A value may be a function of the
+    # number of nodes; it is called with None if the instance decides that number.
     sizes: dict[str, Any] = field(default_factory=dict)
+    # How clients are served.
     service: Service | None = None
+    # If the spec cannot serve clients, a hint that says why and what to run instead.
     instead: str | None = None
+    # The content of a node's heartbeats: a short summary of its variables, in numbers and strings.
     pulse: Callable[[dict[str, Any]], Any] | None = None
+    # Processes whose nodes are peers of each other. Otherwise a node's peers are those of its own
+    # process.
     together: tuple[str, ...] = ()
+    # Resend messages until they arrive, also in a set network. For specs that send each message
+    # only once.
     reliable: bool = False
+    # Ignore `reliable` in simulated runs without clients, so that a seed gives the same run as in
+    # earlier versions.
     lossy_alone: bool = False
+    # What nodes do for their users, if clients are processes of the spec. Timers begin them.
     operations: dict[str, Operation] = field(default_factory=dict)
+    # The sort or parameter that counts the clients, if they are processes of the spec.
     clients: str | None = None
+    # Is a node with these variables and this identity a leader? Called for nodes of every process.
+    # By default the leaders are the nodes that accept commands (`Service.ready`).
     leads: Callable[[dict[str, Any], Any], bool] | None = None
+    # In comparisons, every machine runs one node of each of these processes.
     one_machine: tuple[str, ...] = ()
+    # Timers after which a node tries to replace the leader. Comparisons give all protocols the same
+    # bounds.
     replaces_leader: tuple[str, ...] = ()
+    # The action that a node takes when it stops in a comparison, if the spec itself reports
+    # failures.
     fails: str | None = None
+    # A hook that fills in the fields that depend on the compiled spec.
     complete: Callable[[Protocol, CompiledProcesses], Protocol] | None = None
+    # The shipped spec of the same protocol that serves clients. Comparisons use it instead.
     compared_as: str | None = None
 
     def timer(self, action: str) -> Timer:

@@ -1,7 +1,6 @@
-"""How to run a user's spec: the file NAME.run.toml beside NAME.spec, and the definition `decided`
-in the spec.
+"""How to run a user's spec: the file NAME.run.toml, and the spec's definition `decided`.
 
-The file has what `impl/<protocol>/` has for the shipped protocols.  `decided()` of a process says
+The file has what `protocols/NAME.py` has for the shipped protocols. `decided()` of a process says
 what its clients wait for:
 
 - a sequence that grows: the commands that are executed, or records with a command in one field.
@@ -42,14 +41,15 @@ LEADS = "leads"
 
 
 def read_run_file(model: Model) -> str | None:
-    """The text of the file beside a spec, if there is one.  Raises UsageError."""
+    """The text of the file beside a spec, if there is one. Raises UsageError."""
     beside = run_file(model.source.name)
     return read_toml(beside) if beside else None
 
 
 def protocol_for(model: Model, text: str | None = None) -> Protocol:
-    """The Protocol for a spec, from its package in `impl`, the text of NAME.run.toml, and its
-    definitions.  Raises UsageError.
+    """Builds a spec's Protocol from its module, the text of NAME.run.toml, and its definitions.
+
+    Raises UsageError.
     """
     protocol = protocol_of(model.name)
     table = RunFile(model, text, protocol) if text is not None else None
@@ -76,47 +76,49 @@ def protocol_for(model: Model, text: str | None = None) -> Protocol:
 
 def find_definition(model: Model, name: str) -> Def | None:
     """The definition with this name, if it belongs to a process and has no parameters."""
-    found = model.defs.get(name)
-    return found if found and found.process and all(n == "self" for n, _ in found.params) else None
+    definition = model.defs.get(name)
+    return (
+        definition
+        if definition and definition.process and all(n == "self" for n, _ in definition.params)
+        else None
+    )
 
 
 # decisions
 
 
 def find_accepting_action(model: Model, decided: Def, name: str | None) -> tuple[str, str]:
-    """The action that takes a command, and the sort of commands.  Raises UsageError."""
+    """The action that takes a command, and the sort of commands. Raises UsageError."""
     assert isinstance(decided.body.type, Seq)
-    held = {t.name for t in _parts(decided.body.type.elem) if isinstance(t, Sort)}
-    able = {a.name: t.name for a in model.actions if (t := _parameter_sort(a)) and t.name in held}
+    held = {t.name for t in _field_types(decided.body.type.elem) if isinstance(t, Sort)}
+    candidates = {
+        a.name: t.name for a in model.actions if (t := _parameter_sort(a)) and t.name in held
+    }
     if name is not None:
-        able = {n: s for n, s in able.items() if n == name}
-    if len(able) != 1:
+        candidates = {n: s for n, s in candidates.items() if n == name}
+    if len(candidates) != 1:
         why = (
-            f"{', '.join(able)} could each take the commands"
-            if able
-            else "no action takes what it holds as its only parameter"
+            f"{', '.join(candidates)} could each take the commands"
+            if candidates
+            else "no action has a command as its only parameter"
         )
         raise UsageError(
             f"{model.place(decided)}: `{DECIDED}`: {why}",
             f'name it in the file NAME{RUN_FILE}: accepts = "ACTION"',
         )
-    return next(iter(able.items()))
+    return next(iter(candidates.items()))
 
 
 def _parameter_sort(a: Action) -> Sort | None:
-    """The sort of an action's only parameter; None for a handler, or for an action with other
-    parameters.
-    """
+    """The sort of an action's only parameter; None for handlers and other actions."""
     types = [t for n, t in a.params if n != "self"]
-    return (
-        types[0] if a.receive is None and len(types) == 1 and isinstance(types[0], Sort) else None
-    )
+    if a.receive is None and len(types) == 1 and isinstance(types[0], Sort):
+        return types[0]
+    return None
 
 
-def _parts(t: Type) -> list[Type]:
-    """The types of the fields of a record type, or else the type itself; options are replaced by
-    their element types.
-    """
+def _field_types(t: Type) -> list[Type]:
+    """The field types of a record type, or else the type itself, with options unwrapped."""
     inner = [f for _, f in t.fields] if isinstance(t, Record) else [t]
     return [x.elem if isinstance(x, Option) else x for x in inner]
 
@@ -124,12 +126,16 @@ def _parts(t: Type) -> list[Type]:
 def _with_service(
     p: Protocol, nodes: CompiledProcesses, decided: Def, action: str, sort: str
 ) -> Protocol:
-    value, elem = nodes.definition(decided, True), decided.body.type.elem  # type: ignore[attr-defined]
-    part = next(i for i, t in enumerate(_parts(elem)) if isinstance(t, Sort) and t.name == sort)
+    assert isinstance(decided.body.type, Seq)
+    value = nodes.definition(decided, True)
+    elem = decided.body.type.elem
+    part = next(
+        i for i, t in enumerate(_field_types(elem)) if isinstance(t, Sort) and t.name == sort
+    )
 
     def committed(state: dict[str, Value], after: int) -> list[Value]:
-        found = value(state, None)[after:]
-        return [x.values[part] for x in found] if isinstance(elem, Record) else list(found)
+        entries = value(state, None)[after:]
+        return [x.values[part] for x in entries] if isinstance(elem, Record) else list(entries)
 
     accepts = next(process for process in nodes.processes.values() if action in process.spontaneous)
     ((param, _),) = accepts.spontaneous[action].params
@@ -160,11 +166,11 @@ def _with_operation(
 
 def _leads(nodes: CompiledProcesses) -> Callable[[dict[str, Any], Any], bool] | None:
     """`leads()` of a process as a function of the variables of any node."""
-    found = find_definition(nodes.instance.model, LEADS)
-    if found is None:
+    definition = find_definition(nodes.instance.model, LEADS)
+    if definition is None:
         return None
-    value = nodes.definition(found)
-    own = nodes.processes[str(found.process)].vars.keys()
+    value = nodes.definition(definition)
+    own = nodes.processes[str(definition.process)].vars.keys()
     return lambda state, me: own <= state.keys() and bool(value(state, me))
 
 
@@ -185,16 +191,16 @@ class RunFile:
     def __post_init__(self) -> None:
         self.file = TomlFile(str(Path(self.model.source.name).with_suffix(RUN_FILE)), self.text)
         self.data = self.file.data()
-        self._known(self.data, KEYS, "key")
-        self.accepts = next(iter(self._names("accepts", self.actions())), None)
-        self.begins = self._names("begins", [a.name for a in self.model.actions])
+        self._check_names(self.data, KEYS, "key")
+        self.accepts = next(iter(self._read_names("accepts", self.actions())), None)
+        self.begins = self._read_names("begins", [a.name for a in self.model.actions])
 
     def actions(self) -> list[str]:
         """The actions that timers trigger."""
         return [a.name for a in self.model.actions if a.receive is None]
 
     def protocol(self) -> Protocol:
-        """`base` with the settings of the file.  Raises UsageError."""
+        """`base` with the settings of the file. Raises UsageError."""
         timers = self.data.get("timers", {})
         if not isinstance(timers, Mapping) or not isinstance(self.data.get("sizes", {}), Mapping):
             raise self.file.mistake(
@@ -202,7 +208,7 @@ class RunFile:
                 None,
                 'for example [timers] and Timeout = "150ms..300ms"',
             )
-        self._known(timers, self.actions(), "action")
+        self._check_names(timers, self.actions(), "action")
         try:
             sizes = validate_sizes(self.model, self.data.get("sizes", {}))
         except Error as why:
@@ -211,17 +217,18 @@ class RunFile:
             self.base,
             timers={
                 **self.base.timers,
-                **{name: self._timer(name, given) for name, given in timers.items()},
+                **{name: self._read_timer(name, given) for name, given in timers.items()},
             },
             sizes={**self.base.sizes, **sizes},
-            replaces_leader=self._names("replaces_leader", self.actions())
+            replaces_leader=self._read_names("replaces_leader", self.actions())
             or self.base.replaces_leader,
-            one_machine=self._names("one_machine", self.model.processes) or self.base.one_machine,
+            one_machine=self._read_names("one_machine", self.model.processes)
+            or self.base.one_machine,
         )
 
-    def _timer(self, name: str, given: Any) -> Timer:
+    def _read_timer(self, name: str, given: Any) -> Timer:
         table = given if isinstance(given, Mapping) else {"after": given}
-        self._known(table, TIMER_KEYS, "key of a timer")
+        self._check_names(table, TIMER_KEYS, "key of a timer")
         after = table.get("after")
         resets = table.get("resets", [])
         each = table.get("each", False)
@@ -234,26 +241,31 @@ class RunFile:
             low = 1.0
             high = 0.0
         if low > high or not isinstance(each, bool) or not isinstance(resets, list):
-            hint = f'for example {name} = "50ms", "50ms..100ms", "eager" or {{ after = "150ms..300ms", resets = ["{every[-1]}"] }}'
-            raise self.file.mistake(f"{name}: this is no timer", name, hint)
-        self._known(dict.fromkeys(map(str, resets)), every, "action")
+            hint = (
+                f'for example {name} = "50ms", "50ms..100ms", "eager" or '
+                f'{{ after = "150ms..300ms", resets = ["{every[-1]}"] }}'
+            )
+            raise self.file.mistake(f"{name}: this is not a timer", name, hint)
+        self._check_names(dict.fromkeys(map(str, resets)), every, "action")
         return Timer(low, high, tuple(resets), each=each)
 
-    def _names(self, key: str, known: Any) -> tuple[str, ...]:
+    def _read_names(self, key: str, allowed: Any) -> tuple[str, ...]:
         given = self.data.get(key, [])
         names = [given] if isinstance(given, str) else given
         if not isinstance(names, list) or not all(isinstance(n, str) for n in names):
             raise self.file.mistake(f"{key}: this is neither a name nor a list of names", key)
-        self._known(dict.fromkeys(names), known, "action" if key != "one_machine" else "process")
+        self._check_names(
+            dict.fromkeys(names), allowed, "action" if key != "one_machine" else "process"
+        )
         return tuple(names)
 
-    def _known(self, given: Mapping[str, Any], known: Any, what: str) -> None:
+    def _check_names(self, given: Mapping[str, Any], allowed: Any, what: str) -> None:
         for name in given:
-            if name not in known:
+            if name not in allowed:
                 raise self.file.mistake(
                     f"there is no {what} `{name}`",
                     name,
-                    suggest_name(name, known) or f"there are {', '.join(known)}",
+                    suggest_name(name, allowed) or f"there are {', '.join(allowed)}",
                 )
 
 

@@ -15,44 +15,44 @@ EXAMPLE = "for example Timeout=150ms..300ms"
 
 
 def parse_timers(text: str) -> dict[str, Bounds]:
-    """Parses the value of `--timers`.  Raises UsageError."""
-    found: dict[str, Bounds] = {}
+    """Parses the value of `--timers`. Raises UsageError."""
+    timers: dict[str, Bounds] = {}
     for item in filter(None, (part.strip() for part in text.split(","))):
         name, equals, times = (part.strip() for part in item.partition("="))
         if not equals or not name or not times:
             raise UsageError(
                 f"--timers {item}: it takes ACTION=TIME or ACTION=LEAST..MOST", EXAMPLE
             )
-        if name in found:
+        if name in timers:
             raise UsageError(f"--timers {item}: `{name}` is given twice")
         try:
             low, high = (parse_duration(part) for part in (times.split("..", 1) * 2)[:2])
         except UsageError as why:
             raise UsageError(f"--timers {item}: {why.text}", EXAMPLE) from None
-        found[name] = low, high
-    return found
+        timers[name] = low, high
+    return timers
 
 
 def with_timers(plan: ClusterPlan, given: Mapping[str, Bounds | float]) -> ClusterPlan:
-    """The plan with these delays for its timers.  Raises UsageError."""
+    """The plan with these delays for its timers. Raises UsageError."""
     if not isinstance(given, Mapping):
         raise UsageError(
             f"timers={given!r}: it takes a dict", "for example timers={'Timeout': (0.15, 0.3)}"
         )
     timers = dict(plan.protocol.timers)
-    known = _timed(plan)
+    timed = _timed_actions(plan)
     for name, times in given.items():
-        if name not in known:
-            hint = suggest_name(str(name), known) or f"there are {', '.join(known)}"
+        if name not in timed:
+            hint = suggest_name(str(name), timed) or f"there are {', '.join(timed)}"
             raise UsageError(
                 f"--timers {name}: no timer of {plan.nodes.instance.model.name} has this name", hint
             )
-        low, high = _bounds(name, times)
+        low, high = _validate_bounds(name, times)
         timers[name] = replace(plan.protocol.timer(name), low=low, high=high)
     return replace(plan, protocol=replace(plan.protocol, timers=timers))
 
 
-def _timed(plan: ClusterPlan) -> list[str]:
+def _timed_actions(plan: ClusterPlan) -> list[str]:
     """The actions that nodes try after a delay."""
     protocol = plan.protocol
     names = dict.fromkeys(name for p in plan.nodes.processes.values() for name in p.spontaneous)
@@ -61,7 +61,7 @@ def _timed(plan: ClusterPlan) -> list[str]:
     ]
 
 
-def _bounds(name: str, times: Bounds | float) -> Bounds:
+def _validate_bounds(name: str, times: Bounds | float) -> Bounds:
     pair = tuple(times) if isinstance(times, tuple | list) else (times, times)
     if len(pair) != 2 or any(isinstance(t, bool) or not isinstance(t, int | float) for t in pair):
         raise UsageError(
@@ -72,7 +72,7 @@ def _bounds(name: str, times: Bounds | float) -> Bounds:
     if not 0 < low <= high <= MAX_SECONDS:
         raise UsageError(
             f"--timers {name}: {low:g} to {high:g} seconds",
-            "the delays are longer than nothing, the shortest first",
+            "delays must be positive, with the lower bound first",
         )
     if high < MIN_INTERVAL:
         raise UsageError(

@@ -1,7 +1,7 @@
 """What nodes and clients send over TCP: values as msgpack, in frames.
 
-`unpack(pack(v, t), t) == v`.  An integer of more than 64 bits is a string of hexadecimal digits.
-Sets are sorted, so equal values have equal bytes.  A frame is its length in four bytes, then
+`unpack(pack(v, t), t) == v`. An integer of more than 64 bits is a string of hexadecimal digits.
+Sets are sorted, so equal values have equal bytes. A frame is its length in four bytes, then
 msgpack.
 """
 
@@ -32,9 +32,9 @@ def pack(v: Value, t: types.Type) -> Any:
         case types.Option(e):
             return None if v is None else pack(v, e)
         case types.Int():
-            return _number(v)
+            return _pack_int(v)
         case types.Sort():
-            return _number(v.index)
+            return _pack_int(v.index)
         case types.Record(_, fields):
             return [pack(x, f) for x, (_, f) in zip(v.values, fields, strict=True)]
         case types.Union(variants):
@@ -60,14 +60,14 @@ def unpack(d: Any, t: types.Type) -> Value:
         case types.Option(e):
             return None if d is None else unpack(d, e)
         case types.Int():
-            return _number_of(d)
+            return _unpack_int(d)
         case types.Sort(name, _):
-            return Id(name, _number_of(d))
+            return Id(name, _unpack_int(d))
         case types.Record(name, fields):
             return Rec(name, tuple(unpack(x, f) for x, (_, f) in zip(d, fields, strict=True)))
         case types.Union(variants):
-            (found,) = ((x, r) for x, r in zip(d, variants, strict=True) if x is not None)
-            return unpack(*found)
+            (variant,) = ((x, r) for x, r in zip(d, variants, strict=True) if x is not None)
+            return unpack(*variant)
         case types.Tuple(es):
             return tuple(unpack(x, e) for x, e in zip(d, es, strict=True))
         case types.Seq(e, _):
@@ -84,7 +84,7 @@ def unpack(d: Any, t: types.Type) -> Value:
 
 
 def describe_shape(t: types.Type) -> str:
-    """A type without its sizes.  Packed values can be read as any type of the same shape."""
+    """A type without its sizes. Packed values can be read as any type of the same shape."""
     match t:
         case types.Record(name, fields):
             return f"{name}({', '.join(f'{n}: {describe_shape(f)}' for n, f in fields)})"
@@ -98,11 +98,11 @@ def describe_shape(t: types.Type) -> str:
     return f"{type(t).__name__}[{inner}]" if inner else type(t).__name__
 
 
-def _number(n: int) -> int | str:
+def _pack_int(n: int) -> int | str:
     return n if -(1 << 63) <= n < 1 << 64 else hex(n)
 
 
-def _number_of(d: int | str) -> int:
+def _unpack_int(d: int | str) -> int:
     return int(d, 16) if isinstance(d, str) else d
 
 

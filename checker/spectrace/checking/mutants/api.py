@@ -69,8 +69,8 @@ class Weakening(CommandResult):
 
     @property
     def unnoticed(self) -> list[MutantOutcome]:
-        found = [t for t in self.trials if t.verdict == "unnoticed"]
-        return sorted(found, key=lambda t: 0 if t.more else 1 if t.less else 2)
+        trials = [t for t in self.trials if t.verdict == "unnoticed"]
+        return sorted(trials, key=lambda t: 0 if t.more else 1 if t.less else 2)
 
     @property
     def properties(self) -> dict[str, tuple[int, int]]:
@@ -206,10 +206,10 @@ def weaken(
         for trial in found.unnoticed:
             print(trial.change.edit.span.line, trial.change.edit.text)
 
-    The instance has to hold.  kinds: any of "quorum", "durable", "require", "condition", "send",
-    "assignment" and "comparison".  max_states: the limit for each changed instance.  max_memory is
-    in bytes, time_limit in seconds, for all changes together.  progress: is called with the number
-    of changes tried, the number of all, and the text of the last one.  Raises what `check` does,
+    The instance has to hold. kinds: any of "quorum", "durable", "require", "condition", "send",
+    "assignment" and "comparison". max_states: the limit for each changed instance. max_memory is
+    in bytes, time_limit in seconds, for all changes together. progress: is called with the number
+    of changes tried, the number of all, and the text of the last one. Raises what `check` does,
     and Mistake if the instance does not hold.
     """
     from spectrace.checking.mutants.trials import MutantRunner

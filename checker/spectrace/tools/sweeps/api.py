@@ -32,14 +32,15 @@ def sweep(
     """Runs what a file describes, or a dict with the same keys, and returns a table with one row
     for each run.
 
-        found = spectrace.sweep({"run": {"spec": "two_phase_commit", "sizes": {"RM": range(1, 4)}}}, jobs=1)
-        assert [row["orbits"] for row in found] == [12, 34, 80]
+        run = {"spec": "two_phase_commit", "sizes": {"RM": range(1, 4)}}
+        rows = spectrace.sweep({"run": run}, jobs=1)
+        assert [row["orbits"] for row in rows] == [12, 34, 80]
 
-    jobs: how many runs at the same time (default: one for each core).  store: a SQLite file that
+    jobs: how many runs at the same time (default: one for each core). store: a SQLite file that
     keeps the runs, so that only new ones are run the next time (default: for a file, the one beside
-    it with the ending .sqlite).  retry: run again what failed.  ray: the address of a Ray cluster
-    that runs them, or "local".  progress: is called with the number of finished runs, the number of
-    all, and the title of the last one.  Raises Mistake.
+    it with the ending .sqlite). retry: run again what failed. ray: the address of a Ray cluster
+    that runs them, or "local". progress: is called with the number of finished runs, the number of
+    all, and the title of the last one. Raises UsageError.
     """
     arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
     return run_plan(read_plan(file), jobs, _store(file, store), retry, progress, ray)
@@ -77,8 +78,8 @@ def run_plan(
         ]
         report(count - len(missing), count, "")
         with _results(plan, missing, jobs, ray) as results:
-            for done, (key, run, found) in enumerate(results, count - len(missing) + 1):
-                store.add(key, run, names[run.source], found, shlex.join(command_line_of(run)))
+            for done, (key, run, measured) in enumerate(results, count - len(missing) + 1):
+                store.add(key, run, names[run.source], measured, shlex.join(command_line_of(run)))
                 report(done, count, describe_run(run))
         stored = store.rows(plan.runs)
     answer = Sweep(rows_of([stored[key] for key in plan.runs]), plan, len(missing))
@@ -123,12 +124,12 @@ def describe_run(run: SweepRun) -> str:
 def command_line_of(run: SweepRun) -> list[str]:
     """The command line of this run alone."""
     kind = kind_of(run.command)
-    found = ["spectrace", *kind.words, run.spec, *(["-i", run.instance] if run.instance else [])]
+    argv = ["spectrace", *kind.words, run.spec, *(["-i", run.instance] if run.instance else [])]
     for name, value in run.sizes.items():
-        found += ["-D", f"{name}={format_value(value)}"]
+        argv += ["-D", f"{name}={format_value(value)}"]
     for name, value in run.settings.items():
-        found += kind.keys[name].words(value)
+        argv += kind.keys[name].words(value)
     if kind.has_limits:
-        found += ["--time-limit", format_value(run.time_limit)] if run.time_limit else []
-        found += ["--max-memory", str(run.max_memory)] if run.max_memory else []
-    return found
+        argv += ["--time-limit", format_value(run.time_limit)] if run.time_limit else []
+        argv += ["--max-memory", str(run.max_memory)] if run.max_memory else []
+    return argv

@@ -13,20 +13,20 @@ from spectrace.engines.results import Trace
 def measure_costs(trace: Trace | None) -> dict[str, Any]:
     """The costs of a behaviour.
 
-    messages: the number received, so a broadcast counts once for each receiver.  delays: the length
-    of the longest causal chain of messages.  Both are omitted if a step that sends or receives
+    messages: the number received, so a broadcast counts once for each receiver. delays: the length
+    of the longest causal chain of messages. Both are omitted if a step that sends or receives
     belongs to no process.
     """
     if trace is None:
         return {}
-    found: dict[str, Any] = {"steps": len(trace)}
+    costs: dict[str, Any] = {"steps": len(trace)}
     messages = Counter[str]()
     # message delays so far, by process and by message
     after = dict[Any, int]()
     sent = dict[Any, int]()
     for step in trace:
         if step.process is None and (step.received is not None or step.sent):
-            return found
+            return costs
         who = step.process, step.chosen.get("self")
         if step.received is not None:
             messages[step.received.name] += 1
@@ -34,7 +34,7 @@ def measure_costs(trace: Trace | None) -> dict[str, Any]:
         for message in step.sent:
             sent[message] = min(sent.get(message, 1 << 62), after.get(who, 0) + 1)
     return {
-        **found,
+        **costs,
         **message_figures("messages", messages),
         "delays": max(after.values(), default=0),
     }

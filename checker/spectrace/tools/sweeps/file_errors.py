@@ -18,7 +18,7 @@ MAX_SHOWN = 20
 
 @dataclass
 class ErrorCollector:
-    """Collects mistakes.  file: "" for a sweep given as a dict."""
+    """Collects mistakes. file: "" for a sweep given as a dict."""
 
     file: str
     text: str
@@ -39,10 +39,10 @@ class ErrorCollector:
         """Raises UsageError if there are any."""
         if not self.found:
             return
-        found = sorted(self.found, key=lambda m: m[0])
-        if len(found) == 1:
-            raise UsageError(found[0][1], found[0][2])
-        lines = [text + (f" ({hint})" if hint else "") for _, text, hint in found]
+        errors = sorted(self.found, key=lambda m: m[0])
+        if len(errors) == 1:
+            raise UsageError(errors[0][1], errors[0][2])
+        lines = [text + (f" ({hint})" if hint else "") for _, text, hint in errors]
         more = [f"and {len(lines) - MAX_SHOWN} more"] if len(lines) > MAX_SHOWN else []
         raise UsageError("\n  ".join([f"{len(lines)} mistakes", *lines[:MAX_SHOWN], *more]))
 
@@ -51,9 +51,9 @@ class ErrorCollector:
 
         0 if unknown.
         """
-        known = next(path[:n] for n in range(len(path), -1, -1) if path[:n] in self.lines)
-        line = self.lines[known]
-        rest = path[len(known) :]
+        prefix = next(path[:n] for n in range(len(path), -1, -1) if path[:n] in self.lines)
+        line = self.lines[prefix]
+        rest = path[len(prefix) :]
         if not line or not rest or not isinstance(rest[0], str):
             return line
         inside = rf"(?<![\w-]){re.escape(rest[0])}(?![\w-])"  # a key of an inline table
@@ -63,7 +63,7 @@ class ErrorCollector:
 
 def _lines(text: str) -> dict[Path, int]:
     """The line number of each table and key, by its path."""
-    found: dict[Path, int] = {}
+    line_numbers: dict[Path, int] = {}
     table: Path = ()
     seen: Counter[str] = Counter()
     for number, line in enumerate(text.split("\n"), 1):
@@ -71,12 +71,12 @@ def _lines(text: str) -> dict[Path, int]:
             first, *rest = _parts(head[2])
             seen[first] += head[1] == "[[" and not rest
             table = (first, seen[first] - 1, *rest) if seen[first] else (first, *rest)
-            found.setdefault(table, number)
+            line_numbers.setdefault(table, number)
         elif key := KEY.match(line):
             parts = _parts(key[1])
             for n in range(1, len(parts) + 1):
-                found.setdefault((*table, *parts[:n]), number)
-    return found
+                line_numbers.setdefault((*table, *parts[:n]), number)
+    return line_numbers
 
 
 def _parts(dotted: str) -> list[str]:

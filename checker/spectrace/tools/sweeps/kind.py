@@ -25,7 +25,7 @@ AFTER = ("seconds", "started", "versions", "machine", "repeated_by", "key")
 class SweepRun:
     """One run of a command.
 
-    The limits are in seconds and bytes.  source: a hash of the spec's text.
+    The limits are in seconds and bytes. source: a hash of the spec's text.
     """
 
     command: str
@@ -43,10 +43,10 @@ class SweepRun:
 class SweepSetting:
     """A setting of a command.
 
-    flag: None for an internal setting that is derived from the figures to measure.  read: returns
-    the validated value, or raises Mistake.  switch: for a flag without argument, the value that it
-    selects; None for other flags.  several: the value is a comma-separated list, and the flag is
-    repeated for each item.  fits: raises Mistake if the value is invalid for the spec.
+    flag: None for an internal setting that is derived from the figures to measure. read: returns
+    the validated value, or raises UsageError. switch: for a flag without argument, the value that it
+    selects; None for other flags. several: the value is a comma-separated list, and the flag is
+    repeated for each item. fits: raises UsageError if the value is invalid for the spec.
     """
 
     flag: str | None
@@ -73,7 +73,7 @@ def split_commas(value: str) -> list[str]:
 
 @dataclass(frozen=True)
 class Figure:
-    """A measured quantity.  unit: "s", "B" (bytes), or none.  by_message: it is also measured for
+    """A measured quantity. unit: "s", "B" (bytes), or none. by_message: it is also measured for
     each kind of message,
     as `NAME.MESSAGE`.
     """
@@ -88,8 +88,8 @@ class Figure:
 class RunKind:
     """A command that a sweep can run.
 
-    words: the command's name on the command line.  measure: runs it, and returns `verdict`, `sizes`
-    and the figures.  choose: adds the settings that the requested figures need.
+    words: the command's name on the command line. measure: runs it, and returns `verdict`, `sizes`
+    and the figures. choose: adds the settings that the requested figures need.
     """
 
     words: tuple[str, ...]
@@ -115,12 +115,14 @@ class RunKind:
 
 
 def find_figure(name: str, known: Mapping[str, Figure]) -> Figure | None:
-    """Looks up a figure.  `NAME.MESSAGE` is the figure NAME restricted to one kind of message."""
+    """Looks up a figure. `NAME.MESSAGE` is the figure NAME restricted to one kind of message."""
     whole, dot, message = name.partition(".")
-    found = known.get(whole)
-    if dot and found:
-        return Figure(name, f"{found.label}: {message}", found.unit) if found.by_message else None
-    return found
+    figure = known.get(whole)
+    if dot and figure:
+        return (
+            Figure(name, f"{figure.label}: {message}", figure.unit) if figure.by_message else None
+        )
+    return figure
 
 
 def format_value(value: Any) -> str:

@@ -68,7 +68,7 @@ def _check(model: Model, run: SweepRun) -> Row:
     witness = settings.pop("witness", None)
     files = cache.count_writes()
     r = explore(instance, rest, witnesses=[witness] if witness else (), **settings)
-    found = {
+    figures = {
         "verdict": r.verdict.value,
         "property": r.property,
         "message": r.message or None,
@@ -87,18 +87,18 @@ def _check(model: Model, run: SweepRun) -> Row:
         "explore_seconds": r.seconds.get("explore"),
         "memory": r.peak_memory_bytes or None,
     }
-    return found | {
+    return figures | {
         f"witness_{name}": value
         for name, value in measure_costs(r.witness_traces.get(witness)).items()
     }
 
 
 def _check_reachable(model: Model, name: str) -> None:
-    known = [p.name for p in model.properties if p.kind == "reachable"]
-    if name not in known:
-        has = f"it has {', '.join(known)}" if known else "it has none"
+    reachable = [p.name for p in model.properties if p.kind == "reachable"]
+    if name not in reachable:
+        has = f"it has {', '.join(reachable)}" if reachable else "it has none"
         raise UsageError(
-            f"{model.name} has no `reachable {name}`", suggest_name(name, known) or has
+            f"{model.name} has no `reachable {name}`", suggest_name(name, reachable) or has
         )
 
 
@@ -173,10 +173,10 @@ def _prove(model: Model, run: SweepRun) -> Row:
     assert isinstance(a, Inductive)
     proof = a.proof
     refuted = a.proof.status("refuted")
-    found = proof.found.result.property if proof.found else None
+    violated = proof.found.result.property if proof.found else None
     return {
         **common,
-        "property": found or next((x.query.target for x in refuted), None),
+        "property": violated or next((x.query.target for x in refuted), None),
         "stopped_by": "time" if proof.late else None,
         "sizes": {} if run.settings.get("unbounded") else sizes_of(proof.instance),
         "queries": len(proof.answered),
@@ -201,7 +201,7 @@ PROVE = RunKind(
     },
     (
         TRACE_LENGTH,
-        Figure("steps", "steps that were looked at"),
+        Figure("steps", "steps explored"),
         Figure("queries", "queries"),
         Figure("open_queries", "undecided queries"),
         Figure("prove_seconds", "time to prove", "s"),

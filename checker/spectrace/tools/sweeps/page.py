@@ -15,21 +15,23 @@ from spectrace.tools.sweeps.plots import draw
 # the page loads and runs nothing
 POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:"
 STYLE = """
-:root { color-scheme: light dark; --back: #fff; --ink: #1c2128; --dim: #5a6472; --rule: #dde2e8; --soft: #f5f7f9 }
+:root { color-scheme: light dark; --back: #fff; --ink: #1c2128; --dim: #5a6472;
+  --rule: #dde2e8; --soft: #f5f7f9 }
 @media (prefers-color-scheme: dark) {
   :root { --back: #12161c; --ink: #e4e9f0; --dim: #9ca8b7; --rule: #2a323d; --soft: #1a2029 }
 }
-body { font: 15px/1.5 system-ui, "Segoe UI", "DejaVu Sans", sans-serif; max-width: 70rem; margin: 2rem auto; padding: 0 1rem;
-  background: var(--back); color: var(--ink) }
+body { font: 15px/1.5 system-ui, "Segoe UI", "DejaVu Sans", sans-serif; max-width: 70rem;
+  margin: 2rem auto; padding: 0 1rem; background: var(--back); color: var(--ink) }
 h1 { font-size: 1.5rem } h2 { font-size: 1.05rem; margin-top: 2rem }
 img { max-width: 100%; background: white; margin: 0 1rem 1rem 0 }
 .wide { overflow-x: auto }
 table { border-collapse: collapse; font-size: 13px; font-variant-numeric: tabular-nums }
-th, td { padding: .2rem .7rem; text-align: left; border-bottom: 1px solid var(--rule); white-space: nowrap }
+th, td { padding: .2rem .7rem; text-align: left; border-bottom: 1px solid var(--rule);
+  white-space: nowrap }
 th { color: var(--dim); font-weight: 600 }
 td.number { text-align: right }
-pre { font: 12.5px/1.45 ui-monospace, Menlo, Consolas, "DejaVu Sans Mono", monospace; overflow-x: auto; padding: .8rem;
-  background: var(--soft) }
+pre { font: 12.5px/1.45 ui-monospace, Menlo, Consolas, "DejaVu Sans Mono", monospace;
+  overflow-x: auto; padding: .8rem; background: var(--soft) }
 """
 
 Tables = list[tuple[str, list[list[str]]]]  # titles and cells
@@ -55,7 +57,8 @@ def render_page(
     )
     head = f'<meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="{POLICY}">'
     head += '<meta name="viewport" content="width=device-width">'
-    top = f'<html lang="en"><head>{head}<title>{escape(title)}</title><style>{STYLE}</style></head><body>'
+    head += f"<title>{escape(title)}</title><style>{STYLE}</style>"
+    top = f'<html lang="en"><head>{head}</head><body>'
     return "\n".join(["<!doctype html>", top, *parts, "</body></html>\n"])
 
 

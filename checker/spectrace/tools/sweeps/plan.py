@@ -1,4 +1,4 @@
-"""Turns a sweep file into runs and plots.  All mistakes are found before the first run."""
+"""Turns a sweep file into runs and plots. All mistakes are found before the first run."""
 
 from __future__ import annotations
 
@@ -45,9 +45,9 @@ TOP_KEYS = ("title", "about", "measure", "run", "plot", *LIMITS)
 
 @dataclass(frozen=True)
 class Plot:
-    """A plot, as the file describes it.  y: the columns to draw, each as a line or bars; in a grid,
-    the column of the vertical axis.  by: columns whose values split the runs into separate lines,
-    bars or grids.  value: the column that a grid's cells show.  log: the logarithmic axes.  width,
+    """A plot, as the file describes it. y: the columns to draw, each as a line or bars; in a grid,
+    the column of the vertical axis. by: columns whose values split the runs into separate lines,
+    bars or grids. value: the column that a grid's cells show. log: the logarithmic axes. width,
     height: in cm.
     """
 
@@ -68,7 +68,7 @@ class Plot:
 
 @dataclass
 class SweepPlan:
-    """The runs and plots of a sweep.  measure: the figures that are wanted; empty means all."""
+    """The runs and plots of a sweep. measure: the figures that are wanted; empty means all."""
 
     title: str = ""
     about: str = ""
@@ -84,9 +84,9 @@ class SweepPlan:
 def kind_of(command: str) -> RunKind:
     """The Kind of a command, imported on demand."""
     module, name = MEASURED[command].split(":")
-    found = getattr(import_module(module), name)
-    assert isinstance(found, RunKind)
-    return found
+    run_kind = getattr(import_module(module), name)
+    assert isinstance(run_kind, RunKind)
+    return run_kind
 
 
 def key_of(run: SweepRun) -> str:
@@ -106,7 +106,7 @@ def key_of(run: SweepRun) -> str:
 
 
 def read_plan(sweep: str | Path | Mapping[str, Any]) -> SweepPlan:
-    """The plan of a file, or of the same keys and values in a dict.  Raises UsageError."""
+    """The plan of a file, or of the same keys and values in a dict. Raises UsageError."""
     if isinstance(sweep, Mapping):
         return PlanReader(dict(sweep), ErrorCollector("", ""), Path()).plan()
     file = str(sweep)
@@ -205,8 +205,8 @@ class PlanReader:
                 (*at, "command"), f"{quote_value(command)} is none of {', '.join(MEASURED)}", hint
             )
         kind = kind_of(command)
-        known = {k: key for k, key in kind.keys.items() if key.flag}
-        self._unknown(at, table, (*RUN_KEYS, *known))
+        flag_keys = {k: key for k, key in kind.keys.items() if key.flag}
+        self._unknown(at, table, (*RUN_KEYS, *flag_keys))
         limits = {
             **defaults,
             **{
@@ -216,10 +216,12 @@ class PlanReader:
             },
         }
         settings = {
-            k: self._axis((*at, k), table[k], key.read) for k, key in known.items() if k in table
+            k: self._axis((*at, k), table[k], key.read)
+            for k, key in flag_keys.items()
+            if k in table
         }
         kind.choose(settings, measured)
-        self.columns |= dict.fromkeys(k for k in settings if k in known)
+        self.columns |= dict.fromkeys(k for k in settings if k in flag_keys)
         if "spec" not in table:
             return self.places.note(
                 at, "`spec` is missing", "the name of a shipped protocol, or the path of a spec"
@@ -361,19 +363,21 @@ class PlanReader:
     def _listed(self, key: str) -> list[dict[str, Any]]:
         """The tables of this name."""
         given = self.data.get(key, [])
-        found = _tables(given)
-        if len(found) < (len(given) if isinstance(given, list | tuple) else 1):
+        tables = _tables(given)
+        if len(tables) < (len(given) if isinstance(given, list | tuple) else 1):
             self.places.note((key,), "this is a table", f"write [[{key}]] above its keys")
-        return found
+        return tables
 
-    def _unknown(self, at: tuple[Any, ...], table: Mapping[str, Any], known: Iterable[str]) -> None:
-        known = list(known)
+    def _unknown(
+        self, at: tuple[Any, ...], table: Mapping[str, Any], allowed: Iterable[str]
+    ) -> None:
+        allowed = list(allowed)
         for key in table:
-            if key not in known:
+            if key not in allowed:
                 self.places.note(
                     (*at, str(key)),
                     "there is no such key",
-                    suggest_name(str(key), known) or f"there are {', '.join(known)}",
+                    suggest_name(str(key), allowed) or f"there are {', '.join(allowed)}",
                 )
 
     def _value(
@@ -393,7 +397,7 @@ class PlanReader:
 
     def _axis(self, at: tuple[Any, ...], given: Any, read: Any) -> list[Any]:
         """All values of a setting: one, a list, or a range."""
-        found: dict[tuple[type, Any], None] = {}  # keyed by type too, because True == 1
+        distinct: dict[tuple[type, Any], None] = {}  # keyed by type too, because True == 1
         wrong = 0
         for value in _flattened(given):
             if wrong == MAX_WRONG:
@@ -402,7 +406,7 @@ class PlanReader:
                 if isinstance(value, UsageError):
                     raise value
                 value = read(value)
-                found[type(value), value] = None
+                distinct[type(value), value] = None
             except Error as why:
                 wrong += 1
                 hint = re.sub(r"-D (\w+)=", r"\1 = ", why.hint) if why.hint else None
@@ -411,28 +415,28 @@ class PlanReader:
                 ):
                     hint = f'a range is written "{ends[1]}..{ends[2]}"'
                 self.places.note(at, re.sub(r"^(-D|--\w+) ", "", why.text), hint)
-        if not found and given in ([], ()):
+        if not distinct and given in ([], ()):
             self.places.note(at, "an empty list: nothing would run")
-        return [value for _, value in found]
+        return [value for _, value in distinct]
 
-    def _names(self, at: tuple[Any, ...], given: Any, known: Iterable[str]) -> list[str]:
+    def _names(self, at: tuple[Any, ...], given: Any, allowed: Iterable[str]) -> list[str]:
         """The valid column names in `given`, a name or a list.
 
         Notes a mistake for each other one.
         """
-        found = [given] if isinstance(given, str) else given
-        known = list(known)
-        if not isinstance(found, list | tuple) or not all(isinstance(x, str) for x in found):
+        names = [given] if isinstance(given, str) else given
+        allowed = list(allowed)
+        if not isinstance(names, list | tuple) or not all(isinstance(x, str) for x in names):
             self.places.note(at, f"{quote_value(given)} is neither a name nor a list of names")
             return []
-        for name in found:
-            if name not in known:
+        for name in names:
+            if name not in allowed:
                 self.places.note(
                     at,
                     f"there is no column `{name}`",
-                    suggest_name(name, known) or f"there are {', '.join(known)}",
+                    suggest_name(name, allowed) or f"there are {', '.join(allowed)}",
                 )
-        return [name for name in found if name in known]
+        return [name for name in names if name in allowed]
 
 
 def _texts(model: Model) -> list[str]:
@@ -464,7 +468,7 @@ def _flattened(given: Any) -> Iterator[Any]:
     if isinstance(given, list | tuple | range | set):
         if isinstance(given, range) and given[MAX_RUNS:]:
             count = (given[-1] - given[0]) // given.step + 1  # `len` fails for a huge range
-            yield UsageError(f"{count:,} values, and {MAX_RUNS:,} runs are the most")
+            yield UsageError(f"{count:,} values, and {MAX_RUNS:,} runs is the limit")
             return
         for item in given:
             yield from _flattened(item)

@@ -59,7 +59,7 @@ def check_installed() -> None:
 
 
 def draw(plot: Plot, rows: Sequence[Row], ending: str) -> bytes:
-    """A plot as a file of this format: svg, png or pdf.  Raises UsageError."""
+    """A plot as a file of this format: svg, png or pdf. Raises UsageError."""
     check_installed()
     from matplotlib import rc_context
     from matplotlib.backends.backend_agg import FigureCanvasAgg
@@ -151,7 +151,7 @@ def _add(
 ) -> None:
     """Draws one line, or one set of bars.
 
-    which: its index, and the number of lines.  at: the x values.
+    which: its index, and the number of lines. at: the x values.
     """
     n, of = which
     at, means = map(
@@ -205,19 +205,19 @@ def collect_series(plot: Plot, rows: Sequence[Row]) -> dict[str, dict[Any, Mean]
 
     Rows that differ in anything else are on different lines.
     """
-    found: dict[str, dict[Any, list[Any]]] = {}
+    series: dict[str, dict[Any, list[Any]]] = {}
     figures = _figures(rows)
     for y in plot.y:
-        known = [row for row in rows if row.get(y) is not None and row.get(plot.x) is not None]
-        by = [*plot.by, *(name for name in _differing(known, plot) if name not in plot.by)]
-        for row in known:
+        complete = [row for row in rows if row.get(y) is not None and row.get(plot.x) is not None]
+        by = [*plot.by, *(name for name in _differing(complete, plot) if name not in plot.by)]
+        for row in complete:
             names = [_value(row, name) for name in by if row.get(name) is not None]
             if len(plot.y) > 1 or not by:
                 names.insert(0, _label(y, figures))
-            found.setdefault(", ".join(names), {}).setdefault(row[plot.x], []).append(row[y])
+            series.setdefault(", ".join(names), {}).setdefault(row[plot.x], []).append(row[y])
     means = {
         name: {x: compute_mean(values) for x, values in points.items()}
-        for name, points in found.items()
+        for name, points in series.items()
     }
     return {name: {x: m for x, m in points.items() if m} for name, points in means.items()}
 
@@ -236,7 +236,7 @@ def _differing(rows: Sequence[Row], plot: Plot) -> list[str]:
 
 
 def _scales(axes: Any, logs: str, xs: list[Any], numeric: bool, room: int) -> None:
-    """Sets the scales and ticks of both axes.  room: how many characters fit below the x axis."""
+    """Sets the scales and ticks of both axes. room: how many characters fit below the x axis."""
     from matplotlib.ticker import MaxNLocator, NullLocator
 
     if "y" in logs:
@@ -343,12 +343,12 @@ def _square(at: tuple[int, int], shade: str) -> Any:
 
 def _field(values: list[Any], numbers: list[float], figure: Figure | None) -> tuple[str, str]:
     """The text of a cell, and its grey level."""
-    if found := compute_mean(values):
-        factor, unit = choose_scale(found.value, figure.unit if figure else "")
+    if mean := compute_mean(values):
+        factor, unit = choose_scale(mean.value, figure.unit if figure else "")
         least = min(numbers)
         most = max(numbers)
-        high = math.log1p(found.value - least) / math.log1p(most - least) if most > least else 0.0
-        return format_number(found.value / factor) + (
+        high = math.log1p(mean.value - least) / math.log1p(most - least) if most > least else 0.0
+        return format_number(mean.value / factor) + (
             f"\n{unit}" if unit else ""
         ), f"{0.95 - 0.7 * high:.3f}"
     words = [format_label(v) for v in dict.fromkeys(values) if v is not None]
@@ -366,13 +366,13 @@ def _field(values: list[Any], numbers: list[float], figure: Figure | None) -> tu
 
 
 def _figures(rows: Sequence[Row]) -> Mapping[str, Figure]:
-    known = {
+    by_name = {
         f.name: f for c in dict.fromkeys(row["command"] for row in rows) for f in kind_of(c).figures
     }
-    return known | {
+    return by_name | {
         name: f
         for name in dict.fromkeys(n for row in rows for n in row)
-        if (f := find_figure(name, known))
+        if (f := find_figure(name, by_name))
     }
 
 
@@ -388,8 +388,8 @@ def _value(row: Row, name: str) -> str:
 
 def _order(values: Iterable[Any]) -> list[Any]:
     """The distinct values: numbers in ascending order, then the others in their given order."""
-    found = list(dict.fromkeys(values))
-    return sorted(filter(_is_number, found)) + [v for v in found if not _is_number(v)]
+    distinct = list(dict.fromkeys(values))
+    return sorted(filter(_is_number, distinct)) + [v for v in distinct if not _is_number(v)]
 
 
 def _is_number(value: Any) -> bool:

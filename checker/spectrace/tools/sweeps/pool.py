@@ -37,7 +37,7 @@ Task = tuple[str, SweepRun]
 class WorkerProcess:
     """A worker process.
 
-    task: its current run, assigned at the time `since`.  data: the part of its answer read so
+    task: its current run, assigned at the time `since`. data: the part of its answer read so
     far.
     """
 
@@ -138,9 +138,9 @@ class WorkerPool:
         elif worker.data.endswith(b"\n") and worker.task:
             (key, run) = worker.task
             worker.task = None
-            found = msgspec.json.decode(worker.data)
+            reply = msgspec.json.decode(worker.data)
             worker.data = b""
-            yield key, run, found
+            yield key, run, reply
         elif not data:
             yield from self._remove(worker, "")
 
@@ -160,7 +160,7 @@ class WorkerPool:
         worker.end()
         if not worker.ready:
             raise UsageError(
-                f"a process for the runs does not start: {_reason(worker)}",
+                f"a worker process cannot start: {_reason(worker)}",
                 "SPECTRACE_DEBUG=1 shows why",
             )
         if worker.task:
@@ -176,7 +176,7 @@ class WorkerPool:
 
 
 def make_failure_row(seconds: float, late: bool, why: str) -> Row:
-    """The row stored for a run without an answer.  late: the run overran its time limit."""
+    """The row stored for a run without an answer. late: the run overran its time limit."""
     verdict, code = ("unknown", Exit.UNKNOWN) if late else ("crashed", Exit.BUG)
     stopped_by = "time" if late else None
     return {
@@ -192,7 +192,7 @@ def make_failure_row(seconds: float, late: bool, why: str) -> Row:
 def _reason(worker: WorkerProcess) -> str:
     code = worker.process.returncode
     if code == -signal.SIGKILL:
-        return "killed, perhaps since the memory was full"
+        return "killed, perhaps because it ran out of memory"
     return signal.Signals(-code).name if code < 0 else f"exit code {code}"
 
 

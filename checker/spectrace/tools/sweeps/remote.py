@@ -19,7 +19,7 @@ from spectrace.tools.sweeps.worker import measure_run
 
 
 class RemotePool:
-    """Runs tasks on a cluster.  jobs: how many at a time (default: one for each processor)."""
+    """Runs tasks on a cluster. jobs: how many at a time (default: one for each processor)."""
 
     def __init__(self, cluster: RayCluster, models: Mapping[str, Model], jobs: int | None) -> None:
         self.cluster = cluster

@@ -61,7 +61,7 @@ class Sweep(CommandResult):
                 title,
                 *(f"  {line}" for line in table.align_table(shown)),
             ]
-            lines += [f"  … and {rest:,} lines more; -o FILE.csv writes all"] if rest > 0 else []
+            lines += [f"  … and {rest:,} more lines; -o FILE.csv writes all"] if rest > 0 else []
         failed = [row for row in self.rows if row["verdict"] in FAILED]
         # the first run with each message
         reasons = {row["message"]: row for row in reversed(failed)}
@@ -72,9 +72,10 @@ class Sweep(CommandResult):
         return [*lines, "", runs + (f", {stored:,} of them stored before" if stored else "")]
 
     def data(self) -> dict[str, Any]:
-        found = self.columns
+        columns = self.columns
         rows = [
-            dict(zip(found, values, strict=True)) for values in zip(*found.values(), strict=True)
+            dict(zip(columns, values, strict=True))
+            for values in zip(*columns.values(), strict=True)
         ]
         return {
             "verdict": self.verdict,
@@ -95,9 +96,9 @@ class Sweep(CommandResult):
 
     def save(self, output: str | Path) -> list[str]:
         """Writes a file in the format given by its extension: csv, json, parquet, html, svg, png or
-        pdf.  `-` is csv on stdout.
+        pdf. `-` is csv on stdout.
 
-        With several plots, each file name also has the plot's name.  Returns the files.  Raises
+        With several plots, each file name also has the plot's name. Returns the files. Raises
         UsageError.
         """
         path = validate_output(output, self.plan)
@@ -135,7 +136,9 @@ def validate_output(output: str | Path, plan: SweepPlan) -> Path:
     if not path.parent.is_dir():
         raise UsageError(f"cannot write {output}: there is no folder {path.parent}")
     if path.suffix not in ENDINGS and str(path) != "-":
-        raise UsageError(f"{output}: the ending says what to write", f"one of {', '.join(ENDINGS)}")
+        raise UsageError(
+            f"{output}: the file extension must name a known format", f"one of {', '.join(ENDINGS)}"
+        )
     if path.suffix in PICTURES and not plan.plots:
         raise UsageError(
             f"{output}: the sweep describes no plot",

@@ -50,14 +50,14 @@ COMMIT_DELAY = 0.2  # seconds until a postponed commit
 
 
 class RunStore:
-    """The stored runs.  Each is committed when it is added, so a sweep that is killed loses none.
+    """The stored runs. Each is committed when it is added, so a sweep that is killed loses none.
 
     Only if runs end so fast that commits would slow the sweep down, a timer commits them
     together.
     """
 
     def __init__(self, path: Path | None) -> None:
-        """path: None keeps the runs in memory.  Raises UsageError."""
+        """path: None keeps the runs in memory. Raises UsageError."""
         self.path = path
         self._opened = time.monotonic()
         self._commit_seconds = 0.0
@@ -107,13 +107,13 @@ class RunStore:
             raise UsageError(f"cannot {verb} {self.path}: {text.lower()}", hint) from None
 
     def _prepare(self) -> None:
-        (found,) = self.base.execute("PRAGMA user_version").fetchone()
+        (stored_format,) = self.base.execute("PRAGMA user_version").fetchone()
         tables = [name for (name,) in self.base.execute("SELECT name FROM sqlite_master")]
-        if found not in (0, FORMAT) or (tables and not found):
+        if stored_format not in (0, FORMAT) or (tables and not stored_format):
             raise sqlite3.DatabaseError(
-                "it is of another program, or of a later version of spectrace"
+                "it was written by another program, or by a later version of spectrace"
             )
-        if not found:
+        if not stored_format:
             columns = ", ".join(f"{name} {kind}" for name, kind in COLUMNS.items())
             self.base.execute("BEGIN IMMEDIATE")
             self.base.execute(f"CREATE TABLE runs ({columns})")
@@ -136,7 +136,7 @@ class RunStore:
         return found
 
     def add(self, key: str, run: SweepRun, spec: str, found: Row, repeated_by: str) -> None:
-        """Stores a finished run.  Raises UsageError."""
+        """Stores a finished run. Raises UsageError."""
         figures = {name: value for name, value in found.items() if name not in COLUMNS}
         row = {
             **{
@@ -177,7 +177,7 @@ class RunStore:
                 self._timer.start()
 
     def commit(self) -> None:
-        """Writes the pending runs.  Raises UsageError."""
+        """Writes the pending runs. Raises UsageError."""
         with self._base_lock:
             if self._timer is not None:
                 self._timer.cancel()
@@ -202,7 +202,7 @@ class RunStore:
 
 
 def is_done(run: SweepRun, row: Row | None, retry: bool) -> bool:
-    """Can the stored row be reused for this run?  Not if it hit a limit that has since been raised,
+    """Can the stored row be reused for this run? Not if it hit a limit that has since been raised,
     nor, with `retry`, if it failed.
     """
     if row is None or (retry and row["verdict"] in FAILED):
@@ -231,7 +231,7 @@ def _locked(path: Path) -> Iterator[None]:
 
 
 def _try_lock(lock: Path, held: contextlib.ExitStack) -> bool:
-    """Locks a file until `held` closes.  False if its last owner has deleted it meanwhile."""
+    """Locks a file until `held` closes. False if its last owner has deleted it meanwhile."""
     number = os.open(lock, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW, 0o666)
     held.callback(os.close, number)
     try:
@@ -245,11 +245,11 @@ def get_versions() -> str:
     """The versions of spectrace, Python, llvmlite and Z3."""
     # No import statement: the checker may not depend on the cluster, which the package imports.
     own = import_module("spectrace").__version__
-    found = [f"spectrace {own}", f"Python {platform.python_version()}"]
+    versions = [f"spectrace {own}", f"Python {platform.python_version()}"]
     for name in ("llvmlite", "z3-solver"):
         with contextlib.suppress(PackageNotFoundError):
-            found.append(f"{name} {version(name)}")
-    return ", ".join(found)
+            versions.append(f"{name} {version(name)}")
+    return ", ".join(versions)
 
 
 def describe_machine() -> str:

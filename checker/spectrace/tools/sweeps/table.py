@@ -53,15 +53,15 @@ def flatten_row(stored: Mapping[str, Any]) -> Row:
 
 def figures_of(plan: SweepPlan) -> dict[str, Figure]:
     """The figures that the plan asks for; by default all that its commands can measure."""
-    found = {
+    by_name = {
         f.name: f
         for c in dict.fromkeys(run.command for run in plan.runs.values())
         for f in kind_of(c).figures
     }
     return (
-        {name: f for name in plan.measure if (f := find_figure(name, found))}
+        {name: f for name in plan.measure if (f := find_figure(name, by_name))}
         if plan.measure
-        else found
+        else by_name
     )
 
 
@@ -142,9 +142,9 @@ def axes_of(rows: Sequence[Row]) -> list[str]:
     """The columns that identify what was run: instance, sizes and settings, except seed and
     repetition.
     """
-    found = dict.fromkeys(name for row in rows for name in row)
+    present = dict.fromkeys(name for row in rows for name in row)
     others = {*AFTER, *BASE, *REPEATED} - {"instance"}
-    return [name for name in found if name not in others and not _measured(name, rows)]
+    return [name for name in present if name not in others and not _measured(name, rows)]
 
 
 def _measured(name: str, rows: Sequence[Row]) -> bool:
@@ -233,7 +233,7 @@ def _answers(rows: list[Row]) -> str:
 
 
 def align_table(cells: list[list[str]]) -> list[str]:
-    """The lines of a table.  Columns of numbers are aligned on the right."""
+    """The lines of a table. Columns of numbers are aligned on the right."""
     widths = [max(map(len, column)) for column in zip(*cells, strict=True)]
     right = [
         all(not x or x[0].isdigit() or x[0] == "-" for x in column[1:])
@@ -269,7 +269,7 @@ def _plain(value: Any) -> Any:
 
 
 def to_parquet(found: Mapping[str, list[Any]]) -> bytes:
-    """The columns as a Parquet file, written by pyarrow or Polars.  Raises UsageError."""
+    """The columns as a Parquet file, written by pyarrow or Polars. Raises UsageError."""
     file = io.BytesIO()
     try:
         import pyarrow

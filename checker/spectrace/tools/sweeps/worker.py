@@ -1,8 +1,8 @@
 """A worker process that executes runs one after another, so that start-up and imports are paid only
 once.
 
-It writes an empty line when it is ready.  Then it reads requests and writes answers, one JSON
-object per line.  It exits when its input is closed, even in the middle of a run.
+It writes an empty line when it is ready. Then it reads requests and writes answers, one JSON
+object per line. It exits when its input is closed, even in the middle of a run.
 """
 
 from __future__ import annotations
@@ -67,14 +67,14 @@ def _listen(requests: queue.SimpleQueue[bytes]) -> None:
 
 
 def measure_run(model: Model, run: SweepRun) -> Row:
-    """Executes a run and returns its figures.  An exception becomes a verdict."""
+    """Executes a run and returns its figures. An exception becomes a verdict."""
     started = time.perf_counter()
     when = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
     try:
-        found = kind_of(run.command).measure(model, run)
+        figures = kind_of(run.command).measure(model, run)
     except Exception as why:
-        found = _failed(why)
-    return {**found, "seconds": time.perf_counter() - started, "started": when}
+        figures = _failed(why)
+    return {**figures, "seconds": time.perf_counter() - started, "started": when}
 
 
 def _failed(why: Exception) -> dict[str, Any]:

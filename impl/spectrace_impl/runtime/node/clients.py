@@ -80,13 +80,13 @@ class ClientHandler:
         if self.recorder:
             self._record("invoke", c, op=c.op, args=c.args)
         try:
-            found = replica.request(self.core, c, answer)
+            accepted = replica.request(self.core, c, answer)
         except ValueError as why:
             send(False, str(why))
             return
-        if isinstance(found, Ready):
-            self.take(found)
-        if not found:
+        if isinstance(accepted, Ready):
+            self.take(accepted)
+        if not accepted:
             send(False, self._refusal(replica))
         elif not replica.executes:
             send(False, True)
@@ -98,8 +98,9 @@ class ClientHandler:
         )
 
     def _refusal(self, replica: Replica) -> str | None:
-        """Why a node that is ready for commands has refused one; None if the client should ask
-        another node.  Also reports the reason to the user, once.
+        """Why a ready node refused a command; None if the client should ask another node.
+
+        Also reports the reason to the user, once.
         """
         me = self.core.address
         if not replica.ready(self.core):

@@ -1,6 +1,6 @@
 """Group commit: all steps of one turn of the event loop are one transaction, with one sync.
 
-The messages and answers of a step are sent after its sync.  After a disk error nothing more is
+The messages and answers of a step are sent after its sync. After a disk error nothing more is
 sent.
 """
 

@@ -1,7 +1,8 @@
-"""The disk of a node (SQLite): its durable variables and, in a reliable network, messages that are
-not handled or not delivered.
+"""The disk of a node (SQLite).
 
-A batch of steps is one transaction; it is synced when `commit` returns.  The transaction also holds
+It holds the durable variables and, in a reliable network, unhandled and undelivered messages.
+
+A batch of steps is one transaction; it is synced when `commit` returns. The transaction also holds
 the latest lines of the node's record, so that a node that crashed can complete its file
 (records/journal.py).
 """
@@ -25,12 +26,17 @@ from spectrace_impl.runtime.wire import DECODER, ENCODER, describe_shape, pack, 
 TABLES = """
 create table if not exists about (types text);
 create table if not exists vars (name text primary key, value blob) without rowid;
-create table if not exists items (name text, number integer, value blob, primary key (name, number)) without rowid;
-create table if not exists pairs (name text, key blob, value blob, primary key (name, key)) without rowid;
+create table if not exists items
+    (name text, number integer, value blob, primary key (name, number)) without rowid;
+create table if not exists pairs
+    (name text, key blob, value blob, primary key (name, key)) without rowid;
 create table if not exists counters (name text primary key, value integer) without rowid;
-create table if not exists inbox (source text, number integer, body blob, primary key (source, number)) without rowid;
-create table if not exists recorded (one integer primary key, piece integer, place integer, lines blob);
-create table if not exists outbox (target text, number integer, body blob, primary key (target, number)) without rowid;
+create table if not exists inbox
+    (source text, number integer, body blob, primary key (source, number)) without rowid;
+create table if not exists recorded
+    (one integer primary key, piece integer, place integer, lines blob);
+create table if not exists outbox
+    (target text, number integer, body blob, primary key (target, number)) without rowid;
 """
 
 DISK_ERRORS = {
@@ -54,33 +60,32 @@ class DiskError(Exception):
 
 @dataclass
 class WriteBatch:
-    """One transaction, for several steps.
+    """One transaction, for several steps."""
 
-    `persist`: changed durable variables.
-    `inbox`: messages that arrived and are not handled yet, by sender and number.
-    `handled`: messages of earlier transactions that are handled now.
-    `outbox`: messages to other nodes, (target, number, body).
-    `acknowledged`: target → highest number that it has on disk.
-    `steps`: steps to record; `lines`: their lines.
-    `then`: functions to call after the sync."""
-
+    # Changed durable variables.
     persist: dict[str, Value] = field(default_factory=dict)
+    # Messages that arrived and are not handled yet, by sender and number.
     inbox: dict[tuple[str, int], bytes] = field(default_factory=dict)
+    # Messages of earlier transactions that are handled now.
     handled: list[tuple[str, int]] = field(default_factory=list)
+    # Messages to other nodes: target, number and body.
     outbox: list[tuple[str, int, bytes]] = field(default_factory=list)
+    # For each target, the highest number that it has on disk.
     acknowledged: dict[str, int] = field(default_factory=dict)
+    # Steps to record, and their lines.
     steps: list[Ready] = field(default_factory=list)
     lines: JournalChunk | None = None
+    # Functions to call after the sync.
     then: list[Callable[[], None]] = field(default_factory=list)
 
     def handle(self, source: str, number: int) -> None:
-        """Marks a message as handled.  One that arrived in this batch is not written at all."""
+        """Marks a message as handled. One that arrived in this batch is not written at all."""
         if self.inbox.pop((source, number), None) is None:
             self.handled.append((source, number))
 
 
 class Disk:
-    """The file of one node.  `types`: of its variables.  Raises DiskError."""
+    """The file of one node. `types`: of its variables. Raises DiskError."""
 
     def __init__(self, path: Path, types: dict[str, Type]) -> None:
         self.path = path
@@ -107,7 +112,7 @@ class Disk:
         if before is None:
             self.db.execute("insert into about values (?)", (types,))
         elif before != (types,):
-            raise DiskError(f"{self.path} is of a spec with other variables")
+            raise DiskError(f"{self.path} was written for a spec with different variables")
 
     def close(self) -> None:
         self.db.close()
@@ -115,7 +120,7 @@ class Disk:
     # reading
 
     def boot(self, lines: JournalChunk = NO_LINES) -> int:
-        """Increments and returns the number of starts.  Synced at once, as message ids contain it.
+        """Increments and returns the number of starts. Synced at once, as message ids contain it.
         `lines`: the position in the record.
         """
         n = self.count("boots")
@@ -128,7 +133,7 @@ class Disk:
         return JournalChunk(*row) if row and row != NO_LINES else None
 
     def count(self, name: str, value: int | None = None) -> int:
-        """Increments a counter, or sets it.  The next batch writes it."""
+        """Increments a counter, or sets it. The next batch writes it."""
         new = self.counters.get(name, 0) + 1 if value is None else value
         if new != self.counters.get(name):
             self.counters[name] = new
@@ -141,23 +146,25 @@ class Disk:
     def state(self) -> dict[str, Value] | None:
         """The variables; volatile ones are None.
 
-        None if the first start of the node was never committed.  Raises DiskError.
+        None if the first start of the node was never committed. Raises DiskError.
         """
         if not self.counter("started"):
             return None
         try:
-            kept = {
+            stored = {
                 n: self._read(n, b)
                 for n, b in self.db.execute("select * from vars")
                 if n in self.types
             }
         except (sqlite3.Error, msgspec.DecodeError, TypeError, ValueError) as why:
             raise DiskError(f"{self.path} cannot be read: {why}") from None
-        return {**dict.fromkeys(self.types), **kept}
+        return {**dict.fromkeys(self.types), **stored}
 
     def _read(self, name: str, data: bytes) -> Value:
-        """A variable.  Items of a sequence and pairs of a map are in tables of their own; `data`
-        then has only the length, or the default value of a sparse map.
+        """Reads a variable.
+
+        Items of a sequence and pairs of a map have their own tables; `data` then holds only the
+        length, or the default value of a sparse map.
         """
         t = self.types[name]
         # older files have the whole map here

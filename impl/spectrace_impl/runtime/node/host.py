@@ -1,6 +1,6 @@
 """Runs a `Core` with real connections, disk and clock.
 
-A step is persisted and synced before its messages leave.  In a reliable network (`Plan.reliable`) a
+A step is persisted and synced before its messages leave. In a reliable network (`Plan.reliable`) a
 message is delivered exactly once, in the order in which its sender sent it, across broken
 connections and restarts.
 """
@@ -34,8 +34,10 @@ MAX_STEPS = 100  # steps in one turn of the event loop
 
 
 class Host:
-    """A running node.  It stops when `finished` is set, by a caller, a spec fault (`fault`) or a
-    disk error (`failure`).  `tell` is called with reports for the user.
+    """A running node.
+
+    It stops when `finished` is set: by a caller, a spec fault (`fault`) or a disk error
+    (`failure`). `tell` is called with reports for the user.
     """
 
     def __init__(
@@ -85,7 +87,7 @@ class Host:
         return self.commits.failure
 
     async def run(self) -> None:
-        """Runs the node until `finished` is set.  Raises Failed."""
+        """Runs the node until `finished` is set. Raises NodeError."""
         await self.server.start()
         self.listening.set()
         links = [asyncio.create_task(link.run()) for link in self.links.values()]
@@ -130,11 +132,9 @@ class Host:
         self._work()
 
     def _work(self) -> None:
-        """Takes all steps that are possible now, yielding to the event loop after every
-        MAX_STEPS.
-        """
+        """Takes all possible steps, yielding to the event loop after every MAX_STEPS."""
         for _ in range(MAX_STEPS):
-            ready = self.core.poll() or self._eager()
+            ready = self.core.poll() or self._attempt_eager()
             self._forget_dropped()
             if ready is None:
                 return
@@ -149,20 +149,17 @@ class Host:
             if handled := self.stored.pop(e.id, None):
                 self.commits.batch.handle(*handled)
 
-    def _eager(self) -> Ready | None:
-        return next(
-            (
-                ready
-                for name in self.timers.eager()
-                if (ready := self.core.attempt(name)) is not None
-            ),
-            None,
-        )
+    def _attempt_eager(self) -> Ready | None:
+        for name in self.timers.eager():
+            ready = self.core.attempt(name)
+            if ready is not None:
+                return ready
+        return None
 
     def _fire(self, name: str) -> None:
         """Tries an action whose timer has expired."""
-        for known in self.core.attempts(name, self.plan.protocol.timer(name)):
-            ready = self.core.attempt(name, known)
+        for params in self.core.attempts(name, self.plan.protocol.timer(name)):
+            ready = self.core.attempt(name, params)
             if ready is not None:
                 self._take(ready)
         self._work()
@@ -173,7 +170,7 @@ class Host:
         self._work()
 
     def _take(self, ready: Ready) -> None:
-        """Adds a step to the current batch.  Its messages leave after the commit."""
+        """Adds a step to the current batch. Its messages leave after the commit."""
         batch = self.commits.batch
         ready, recorded = self.recording.filter(ready)
         batch.persist |= ready.persist
@@ -183,15 +180,13 @@ class Host:
             self._store_messages(ready)
         if recorded:
             batch.steps.append(ready)
-        batch.then.append(partial(self._committed, ready))
+        batch.then.append(partial(self._on_commit, ready))
         self.counts[ready.name] += 1
         self.timers.reset(ready.name)
         self.commits.schedule()
 
     def _store_messages(self, ready: Ready) -> None:
-        """In a reliable network, the batch also removes the handled message from the disk and adds
-        the sent ones.
-        """
+        """Removes the handled message from the disk and adds the sent ones, in this batch."""
         batch = self.commits.batch
         if ready.received and (handled := self.stored.pop(ready.received.id, None)):
             batch.handle(*handled)
@@ -200,11 +195,11 @@ class Host:
             body = self.codec.encode(e)
             if e.target == self.address.name:
                 batch.inbox[e.target, number] = body
-                batch.then.append(partial(self._soon, self._arrived_stored, e.target, number, e))
+                batch.then.append(partial(self._soon, self._on_stored_arrival, e.target, number, e))
             else:
                 batch.outbox.append((e.target, number, body))
 
-    def _committed(self, ready: Ready) -> None:
+    def _on_commit(self, ready: Ready) -> None:
         """Called once a step is on disk: sends its messages and answers clients."""
         for e in ready.send:
             if e.target != self.address.name:
@@ -213,7 +208,7 @@ class Host:
                     link.queue(self.codec.encode(e))
                 link.changed.set()
             elif not self.plan.reliable:
-                self._soon(self._arrived, e)
+                self._soon(self._on_arrival, e)
         self.clients.advance(ready.state)
 
     # messages that arrive
@@ -221,27 +216,27 @@ class Host:
     def _receive(
         self, source: str, connection: asyncio.StreamWriter, number: int, body: bytes
     ) -> None:
-        """Handles a frame from another node.  Raises BadFrame."""
+        """Handles a frame from another node. Raises BadFrame."""
         if number == PULSE:
             self.pulses.receive(source, body)
             return
         # before it is stored: an invalid message on disk would break every restart
         e = self.codec.decode(source, body)
         if not self.plan.reliable:
-            self._guard(self._arrived, e)
+            self._guard(self._on_arrival, e)
             return
         if number > self.disk.counter(f"from {source}"):
             self.disk.count(f"from {source}", number)
             self.commits.batch.inbox[source, number] = body
-            self._guard(self._arrived_stored, source, number, e)
+            self._guard(self._on_stored_arrival, source, number, e)
         self.commits.batch.then.append(partial(_acknowledge, connection, number))
         self.commits.schedule()
 
-    def _arrived(self, e: Envelope) -> None:
+    def _on_arrival(self, e: Envelope) -> None:
         self.core.deliver(e)
         self._work()
 
-    def _arrived_stored(self, source: str, number: int, e: Envelope) -> None:
+    def _on_stored_arrival(self, source: str, number: int, e: Envelope) -> None:
         self._deliver_stored(source, number, e)
         self._work()
 

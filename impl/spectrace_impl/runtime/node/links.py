@@ -1,7 +1,7 @@
-"""Connections to other nodes, for sending.  Each is opened again whenever it breaks.
+"""Connections to other nodes, for sending. Each is opened again whenever it breaks.
 
 In a reliable network (bag, fifo, or a set network with `Protocol.reliable`) a message stays in the
-outbox on disk until the receiver has it on its own disk.  Otherwise it is sent once and may be
+outbox on disk until the receiver has it on its own disk. Otherwise it is sent once and may be
 lost.
 """
 
@@ -37,7 +37,7 @@ class PeerLink:
         self.writer: asyncio.StreamWriter | None = None  # None while the link is down
 
     async def run(self) -> None:
-        """Keeps the connection open.  Ends when it is cancelled."""
+        """Keeps the connection open. Ends when it is cancelled."""
         pause = MIN_PAUSE
         while True:
             try:
@@ -97,15 +97,15 @@ class LossyLink(PeerLink):
         self.waiting: deque[bytes] = deque()
 
     def queue(self, body: bytes) -> None:
-        """Queues a message.  The oldest one is lost if there are too many."""
+        """Queues a message. The oldest one is lost if there are too many."""
         self.waiting.append(encode_frame([0, body]))
         if len(self.waiting) > (MAX_UNSENT if self.writer else MAX_WAITING):
             self.waiting.popleft()
 
     def due(self) -> list[bytes]:
-        found = list(self.waiting)
+        frames = list(self.waiting)
         self.waiting.clear()
-        return found
+        return frames
 
 
 class ReliableLink(PeerLink):

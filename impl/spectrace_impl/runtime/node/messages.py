@@ -22,28 +22,22 @@ class Codec:
             for m in plan.nodes.instance.messages.values()
         }
         self.decoders = {
-            m: msgspec.msgpack.Decoder(tuple[tuple(map(packed_type, ts))])
+            m: msgspec.msgpack.Decoder(tuple[tuple(map(packed_type, ts))])  # type: ignore[misc]
             for m, ts in self.types.items()
-        }  # type: ignore[misc]
+        }
 
     def encode(self, e: Envelope) -> bytes:
-        return ENCODER.encode(
-            [
-                e.id,
-                e.message,
-                [pack(v, t) for v, t in zip(e.fields, self.types[e.message], strict=True)],
-                e.clock,
-            ]
-        )
+        fields = [pack(v, t) for v, t in zip(e.fields, self.types[e.message], strict=True)]
+        return ENCODER.encode([e.id, e.message, fields, e.clock])
 
     def decode(self, source: str, body: bytes) -> Envelope:
-        """A message of the node `source`.  Raises BadFrame."""
+        """A message of the node `source`. Raises BadFrame."""
         try:
             number, message, fields, clock = BODY.decode(body)
             decoded = self.decoders[message].decode(fields)
             values = tuple(unpack(d, t) for d, t in zip(decoded, self.types[message], strict=True))
         except (msgspec.DecodeError, KeyError, ValueError) as why:
-            raise BadFrame(f"no message of this spec: {why}") from None
+            raise BadFrame(f"not a message of this spec: {why}") from None
         return Envelope(
             number,
             source,

@@ -92,7 +92,7 @@ def main() -> int:
             raise NodeError(f"{folder} has no cluster.json")
         host = asyncio.run(serve(cluster, folder, name))
     except Exception as why:
-        return _failed(name, why)
+        return _report_failure(name, why)
     if host.failure:
         notify_supervisor({"failed": host.failure, "alone": True})
         return Exit.USAGE
@@ -108,16 +108,20 @@ def main() -> int:
     return Exit.FAULT if fault else Exit.OK
 
 
-def _failed(name: str, why: Exception) -> int:
-    """Reports why a node cannot run, and returns the exit code.  In the report, `alone` says that
-    the reason is the node's disk, so the other nodes can go on.
+def _report_failure(name: str, why: Exception) -> int:
+    """Reports why a node cannot run, and returns the exit code.
+
+    In the report, `alone` means that the cause is the node's disk, so the others can continue.
     """
-    known = isinstance(why, NodeError | DiskError | UsageError)
+    is_expected = isinstance(why, NodeError | DiskError | UsageError)
     disk = isinstance(why, OSError) or (isinstance(why, DiskError) and why.disk)
     notify_supervisor(
-        {"failed": str(why) if known else f"{name}: {failure_from(why).message}", "alone": disk}
+        {
+            "failed": str(why) if is_expected else f"{name}: {failure_from(why).message}",
+            "alone": disk,
+        }
     )
-    return Exit.USAGE if known else failure_from(why).exit
+    return Exit.USAGE if is_expected else failure_from(why).exit
 
 
 if __name__ == "__main__":

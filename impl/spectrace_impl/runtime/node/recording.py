@@ -1,6 +1,6 @@
 """Decides which steps of a real node are recorded, and when their lines are written.
 
-Repeated steps are left out.  In a set network messages may arrive again, so a step that changes
+Repeated steps are left out. In a set network messages may arrive again, so a step that changes
 nothing and was already taken in the same state simply resends the same messages with the same ids.
 The record is valid without it, and an idle node writes nothing.
 """
@@ -38,7 +38,7 @@ class Recording:
         self.last_recorded: tuple[dict[str, int], int] = ({}, 0)
 
     def boot(self, disk: Disk) -> tuple[int, State | None]:
-        """Opens the record.  Returns the number of starts, and the variables on disk."""
+        """Opens the record. Returns the number of starts, and the variables on disk."""
         complete = self.journal is None or self.journal.open(disk.recorded())
         boots = disk.boot(self.journal.lines(b"") if self.journal else NO_LINES)
         stored = disk.state()
@@ -99,7 +99,7 @@ class Recording:
         return text
 
     def write(self, text: bytes) -> None:
-        """Writes the lines of a committed batch.  Raises OSError."""
+        """Writes the lines of a committed batch. Raises OSError."""
         if self.recorder and text:
             self.recorder.write(text)
             if self.journal and self.journal.full:

@@ -59,7 +59,7 @@ class NodeServer:
         self.next_report = 0.0
 
     async def start(self) -> None:
-        """Listens at the endpoint.  Raises NodeError."""
+        """Listens at the endpoint. Raises NodeError."""
         host, port = self.endpoint
         end = time.monotonic() + LISTEN_TIMEOUT
         while self.listener is None:
@@ -98,7 +98,7 @@ class NodeServer:
             if peer is None and why.partial:
                 self._report(writer, "it ends in the middle of a frame")
         except TimeoutError:
-            self._report(writer, "it does not say who it is")
+            self._report(writer, "it did not identify itself")
         except (OSError, asyncio.CancelledError):
             pass
         finally:  # always close, so that the peer does not wait for an answer
@@ -113,7 +113,7 @@ class NodeServer:
                 case [str() as session, int() as number, str() as op, *args]:
                     self.request(Command(session, number, op, tuple(args)), writer)
                 case other:
-                    raise BadFrame(f"{str(other)[:60]} is no request")
+                    raise BadFrame(f"{str(other)[:60]} is not a request")
 
     def _report(self, writer: asyncio.StreamWriter, why: str) -> None:
         """Reports an invalid connection, at most once in an interval."""
@@ -121,7 +121,7 @@ class NodeServer:
         if time.monotonic() >= self.next_report:
             who = ":".join(map(str, (writer.get_extra_info("peername") or ("somebody",))[:2]))
             more = f" ({self.invalid - 1:,} more since the last report)" if self.invalid > 1 else ""
-            self.tell({"odd": f"has closed a connection from {who}: {why}{more}"})
+            self.tell({"odd": f"closed a connection from {who}: {why}{more}"})
             self.invalid = 0
             self.next_report = time.monotonic() + REPORT_INTERVAL
 

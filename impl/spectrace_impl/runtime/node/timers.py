@@ -1,6 +1,4 @@
-"""The timers of a node's spontaneous actions, and the pulses (heartbeats) on which its failure
-detectors depend.
-"""
+"""The timers of a node's actions, and the pulses (heartbeats) for its failure detectors."""
 
 from __future__ import annotations
 
@@ -40,7 +38,7 @@ class Pulses:
             self.timer = asyncio.get_running_loop().call_later(PULSE_INTERVAL, self.send)
 
     def receive(self, source: str, body: bytes) -> None:
-        """Keeps the pulse that the node `source` has sent.  Raises BadFrame."""
+        """Keeps the pulse that the node `source` has sent. Raises BadFrame."""
         try:
             self.received[source] = time.monotonic(), DECODER.decode(body)
         except (msgspec.DecodeError, UnicodeDecodeError) as why:
@@ -58,7 +56,7 @@ class Pulses:
 
 
 class Timers:
-    """The timers of one node.  `fire`: called with the name of an action that is due."""
+    """The timers of one node. `fire`: called with the name of an action that is due."""
 
     def __init__(self, core: Core, pulses: Pulses, fire: Callable[[str], None]) -> None:
         self.core = core

@@ -1,9 +1,7 @@
-"""Encodes values as JSON with functions that are generated and compiled once for each type, as
-`dataclasses` does.
+"""Encodes values as JSON with functions that are generated once for each type.
 
 A generated function takes a value apart with a pattern of names and puts the names into an
-f-string: a record
-`Vote(bal, val)` becomes `_, [v1, v2] = given` and `{"bal":{v1},"val":{…v2…}}`.
+f-string: a record `Vote(bal, val)` becomes `_, [v1, v2] = given` and `{"bal":{v1},"val":{…v2…}}`.
 """
 
 from __future__ import annotations
@@ -49,7 +47,7 @@ def to_json(data: Any) -> str:
 
 
 class BoundedCache(dict[Any, Any]):
-    """Memoizes a function of one argument.  A full cache is emptied."""
+    """Memoizes a function of one argument. A full cache is emptied."""
 
     def __init__(self, compute: Callable[[Any], Any]) -> None:
         self.compute = compute
@@ -57,12 +55,12 @@ class BoundedCache(dict[Any, Any]):
     def __missing__(self, v: Any) -> Any:
         if len(self) >= CACHED_VALUES:
             self.clear()
-        self[v] = found = self.compute(v)
-        return found
+        self[v] = result = self.compute(v)
+        return result
 
 
 class Encoders:
-    """Generates the functions."""
+    """Generates the encoding function of each type."""
 
     def __init__(self, plain: JsonEncoder) -> None:
         self.plain = plain
@@ -85,9 +83,10 @@ class Encoders:
         return self.fields(fields, f'"message":"{name}"{"," if fields else ""}')
 
     def variable(self, name: str, t: Type) -> Callable[[dict[str, Any], Any], str]:
-        """A function that encodes a variable with its name.  Its first argument holds the last
-        encoded value of each variable, so that a sequence or map is encoded as a difference if at
-        most half of it changed.
+        """A function that encodes a variable with its name.
+
+        Its first argument holds the last encoded value of each variable, so that a sequence or map
+        is encoded as a difference if at most half of it changed.
         """
         name, prefix = repr(name), f'"{name}":'.translate(ESCAPED)
         pattern, template = self._template(t)
@@ -144,10 +143,10 @@ class Encoders:
         return name, "{" + self.expressions[t].replace("@", name) + "}"
 
     def _fields(self, fields: Sequence[tuple[str, Type]]) -> tuple[str, str]:
-        found = [(n, *self._template(t)) for n, t in fields]
-        return "[" + ", ".join(p for _, p, _ in found) + "]", ",".join(
-            f'"{n}":{template}' for n, _, template in found
-        )
+        parts = [(name, *self._template(t)) for name, t in fields]
+        patterns = ", ".join(pattern for _, pattern, _ in parts)
+        templates = ",".join(f'"{name}":{template}' for name, _, template in parts)
+        return f"[{patterns}]", templates
 
     def _expression(self, t: Type) -> str:
         """An expression that encodes `@`."""
@@ -183,14 +182,8 @@ class Encoders:
                 )
             case Seq(e, _):
                 pattern, template = self._template(e)
-                return (
-                    self._bind(
-                        self._function(
-                            "v", f"'[' + COMMA([f'{template}' for {pattern} in v]) + ']'"
-                        )
-                    )
-                    + "(@)"
-                )
+                body = f"'[' + COMMA([f'{template}' for {pattern} in v]) + ']'"
+                return self._bind(self._function("v", body)) + "(@)"
             case MapOf(_, e):
                 pattern, template = self._template(e)
                 each = f"[f'{{{self._keys()}[k]}}:{template}' for k, {pattern} in v.items()]"

@@ -1,12 +1,11 @@
-"""The record of one real node: a file of limited size that is consistent with the node's disk after
-any crash.
+"""The record of one real node: a size-limited file that matches the node's disk after any crash.
 
 The lines of a step are committed in the same transaction as the step (node/disk.py) and then
-written here.  `open` completes the file from the last transaction, so a crash in between, or in the
+written here. `open` completes the file from the last transaction, so a crash in between, or in the
 middle of a line, loses nothing.
 
-The record has two pieces: NAME.ndjson and the older NAME.ndjson.old.  A piece that has grown to
-half of the limit replaces the older one.  Each piece begins with the state of the node.
+The record has two pieces: NAME.ndjson and the older NAME.ndjson.old. A piece that has grown to
+half of the limit replaces the older one. Each piece begins with the state of the node.
 
 Invariant: from its first line on, a piece has every step of its node, except repeated ones
 (node/recording.py).
@@ -35,24 +34,25 @@ NO_LINES = JournalChunk(0, 0, b"")  # of a node that keeps no record
 
 
 class Journal:
-    """The two pieces of a record.  `limit`: bytes of both together."""
+    """The two pieces of a record. `limit`: bytes of both together."""
 
     def __init__(self, path: Path, limit: int = RECORD_BYTES) -> None:
         self.path = path
         self.limit = limit
-        self.piece = self.size = 0
+        self.piece = 0
+        self.size = 0
         self.file = -1
 
     def open(self, last: JournalChunk | None) -> bool:
-        """Opens the newest piece, completes it with `last`, the lines of the last transaction, and
-        returns True.  If there is no such piece or steps are missing from it, begins a new piece
-        and returns False.
+        """Opens the newest piece and completes it with `last`, the lines of the last transaction.
+
+        If there is no such piece or steps are missing from it, begins a new one and returns False.
         """
         # the transaction has the first lines of its piece
         begun = last is not None and last.offset == 0 and last.text
-        self.piece = read_segment_number(self.path) or (
-            last.piece if last and begun and self.path.exists() else 0
-        )
+        self.piece = read_piece_number(self.path) or 0
+        if not self.piece and last and begun and self.path.exists():
+            self.piece = last.piece
         if last and self.piece and self._complete(last):
             self.file = os.open(self.path, os.O_WRONLY | os.O_APPEND)
             return True
@@ -82,7 +82,7 @@ class Journal:
         if self.path.exists() and self.path.stat().st_size:
             os.replace(self.path, older_path(self.path))
         self.file = os.open(self.path, os.O_WRONLY | os.O_APPEND | os.O_CREAT | os.O_TRUNC, 0o666)
-        self.piece = self.piece + 1
+        self.piece += 1
         self.size = 0
 
     @property
@@ -94,7 +94,7 @@ class Journal:
         return JournalChunk(self.piece, self.size, text)
 
     def write(self, text: bytes) -> None:
-        """Appends lines.  Raises OSError."""
+        """Appends lines. Raises OSError."""
         rest = memoryview(text)
         while rest:
             rest = rest[os.write(self.file, rest) :]
@@ -111,22 +111,22 @@ def older_path(path: Path) -> Path:
     return path.with_name(path.name + ".old")
 
 
-def list_segments(path: Path) -> list[Path]:
+def list_pieces(path: Path) -> list[Path]:
     """The contiguous pieces of a record, the older one first."""
-    before = read_segment_number(older_path(path))
-    now = read_segment_number(path)
+    before = read_piece_number(older_path(path))
+    now = read_piece_number(path)
     return [older_path(path), path] if before and now == before + 1 else [path]
 
 
-def read_segment_number(path: Path) -> int | None:
+def read_piece_number(path: Path) -> int | None:
     """The piece number in the first line of a file; None if there is none."""
     try:
         with path.open("rb") as file:
             first = file.readline()
-        found = msgspec.json.decode(first).get("piece")
+        number = msgspec.json.decode(first).get("piece")
     except (OSError, msgspec.DecodeError, AttributeError, UnicodeDecodeError):
         return None
-    return found if type(found) is int else None
+    return number if type(number) is int else None
 
 
 def _cut_partial_line(file: BinaryIO) -> int:
@@ -136,9 +136,9 @@ def _cut_partial_line(file: BinaryIO) -> int:
     while at:
         start = max(0, at - (1 << 16))
         file.seek(start)
-        found = file.read(at - start).rfind(b"\n")
-        if found >= 0:
-            at = start + found + 1
+        newline = file.read(at - start).rfind(b"\n")
+        if newline >= 0:
+            at = start + newline + 1
             break
         at = start
     if at < end:
@@ -146,4 +146,4 @@ def _cut_partial_line(file: BinaryIO) -> int:
     return at
 
 
-__all__ = ["NO_LINES", "RECORD_BYTES", "Journal", "JournalChunk", "list_segments", "older_path"]
+__all__ = ["NO_LINES", "RECORD_BYTES", "Journal", "JournalChunk", "list_pieces", "older_path"]

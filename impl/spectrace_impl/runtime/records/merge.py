@@ -11,35 +11,36 @@ import msgspec
 from spectrace.conformance.logs.lines import Log, LogLine
 from spectrace.conformance.records.lines import RecordLines
 from spectrace.conformance.records.merge import merge_lines
-from spectrace_impl.runtime.records.journal import list_segments
+from spectrace_impl.runtime.records.journal import list_pieces
 
 
 def merge_records(files: list[Path]) -> Iterator[bytes]:
-    """The lines of several records as one record: first the line about the run, then all events in
-    a causal order.
-    """
+    """Merges records: first the header line, then all events in a causal order."""
     existing = [f for f in files if f.exists()]
-    headers = [next((x.data for x in _all(f)), {}) for f in existing]
+    headers = [next((x.data for x in _read_lines(f)), {}) for f in existing]
     n = 0
     if header := next((h for h in headers if h.get("event") == "run"), None):
         kept = {k: v for k, v in header.items() if k not in ("piece", "part")}
-        kept |= {"part": True} if any(h.get("part") for h in headers) else {}
-        yield msgspec.json.encode({**kept, "n": (n := 1)}) + b"\n"
-    for line in merge_lines([_events(f) for f in existing]):
-        yield msgspec.json.encode({**line.data, "n": (n := n + 1)}) + b"\n"
+        if any(h.get("part") for h in headers):
+            kept["part"] = True
+        n += 1
+        yield msgspec.json.encode({**kept, "n": n}) + b"\n"
+    for line in merge_lines([_read_events(f) for f in existing]):
+        n += 1
+        yield msgspec.json.encode({**line.data, "n": n}) + b"\n"
 
 
-def _all(path: Path) -> Iterator[LogLine]:
-    return chain.from_iterable(RecordLines(Log(str(p))) for p in list_segments(path))
+def _read_lines(path: Path) -> Iterator[LogLine]:
+    return chain.from_iterable(RecordLines(Log(str(p))) for p in list_pieces(path))
 
 
-def _events(path: Path) -> Iterator[LogLine]:
+def _read_events(path: Path) -> Iterator[LogLine]:
     """The events of all pieces.
 
     The second piece repeats the state of the node; that line is left out.
     """
     begun = False
-    for line in _all(path):
+    for line in _read_lines(path):
         event = line.data.get("event")
         if event != "run" and not (event == "resume" and begun):
             begun = True

@@ -1,20 +1,23 @@
 """Writes what a run did: one JSON object a line (NDJSON), in the order of events.
 
-    {"n": 1, "at": 0.0, "event": "run", "format": 1, "spec": "paxos", "text": "protocol paxos …", "instance": "small",
-     "sizes": {"Acceptor": 3, ...}, "names": {}, "network": "set",
+    {"n": 1, "at": 0.0, "event": "run", "format": 1, "spec": "paxos", "text": "protocol paxos …",
+     "instance": "small", "sizes": {"Acceptor": 3, ...}, "names": {}, "network": "set",
      "nodes": {"Acceptor1": ["Acceptor", "Acceptor1"], "Proposer-0": ["Proposer", 0], ...}}
-    {"n": 7, "at": 0.041213, "node": "Acceptor1", "event": "step", "action": "on Prepare", "params": {}, "choices": [],
+    {"n": 7, "at": 0.041213, "node": "Acceptor1", "event": "step", "action": "on Prepare",
+     "params": {}, "choices": [],
      "received": {"id": "Proposer-0.1.1", "from": "Proposer-0", "message": "Prepare", "bal": 0},
-     "sent": [{"id": "Acceptor1.1.1", "to": "Proposer-0", "message": "Promise", "acc": "Acceptor1", ...}],
-     "persisted": ["promised"], "clock": {"Acceptor1": 2, "Proposer-0": 2}, "state": {"promised": 0}}
+     "sent": [{"id": "Acceptor1.1.1", "to": "Proposer-0", "message": "Promise", ...}],
+     "persisted": ["promised"], "clock": {"Acceptor1": 2, "Proposer-0": 2},
+     "state": {"promised": 0}}
 
 The first line describes the run; checker/spectrace/conformance/records/ validates the others
-against the spec.  `clients` in it names the action that accepts commands of clients, and `service`
+against the spec. `clients` in it names the action that accepts commands of clients, and `service`
 says where the committed commands are.
 
 | key | meaning |
 |---|---|
-| `event` | `step`, `start`, `restart`, `crash`, `lost`, `duplicated`, `partition`, `heal`; `invoke`, `return`; `resume` |
+| `event` | `step`, `start`, `restart`, `resume`; for clients, `invoke` and `return` |
+| | for faults, `crash`, `lost`, `duplicated`, `partition` and `heal` |
 | `at` | seconds on the clock of the run |
 | `clock` | the vector clock after the step |
 | `cause` | of an action without a message: `"timer"`, or the client's request, [session, number] |
@@ -25,12 +28,12 @@ says where the committed commands are.
 has `part`.
 
 Values are plain JSON: identities by name, sets as sorted lists, maps as objects, integers of more
-than 63 bits as strings.  The size of a line depends on the change, not on the state.  If a node has
+than 63 bits as strings. The size of a line depends on the change, not on the state. If a node has
 recorded a sequence before, `{"keep": n, "add": [...]}` is its first n items and new ones; of a map,
-`[[key, value], ...]` are the changed pairs.  A map with a huge key type lists the pairs that differ
+`[[key, value], ...]` are the changed pairs. A map with a huge key type lists the pairs that differ
 from its default, which has the key "else".
 
-Recording must be cheap.  Steps are collected and encoded in batches, constant parts of lines are
+Recording must be cheap. Steps are collected and encoded in batches, constant parts of lines are
 cached, and a message to several nodes is encoded once.
 """
 
@@ -53,9 +56,7 @@ TIMER = '"timer"'
 
 
 class ConstantParts(NamedTuple):
-    """The constant parts of the lines of one action of one node, for one set of persisted
-    variables.
-    """
+    """The parts of an action's lines that are constant for a node and its persisted variables."""
 
     head: str
     # `_varying` is needed: there are parameters or choices, or all variables are written in full
@@ -143,9 +144,10 @@ class Recorder:
         clock: dict[str, int],
         sent: tuple[int, int],
     ) -> None:
-        """Writes the state of a node whose earlier steps are not in this record.  `sent`: the two
-        numbers in the id of its last message: how often the node has started, and how many messages
-        it has sent since.
+        """Writes the state of a node whose earlier steps are not in this record.
+
+        sent: the two numbers in the id of its last message: how often the node has started, and how
+            many messages it has sent since.
         """
         self.last[node] = {}
         variables = "{" + COMMA([self.variables[v]({}, x) for v, x in state.items()]) + "}"
@@ -170,23 +172,23 @@ class Recorder:
             if at > self.latest:  # the clock of a machine may be set back
                 self.latest = at
                 self.at = f"{at:.6f}"
-            lines.append(
-                f'{{"n":{n},"at":{self.at},{what}}}\n' if type(what) is str else self._step(n, what)
-            )  # type: ignore[arg-type]
+            if isinstance(what, str):
+                lines.append(f'{{"n":{n},"at":{self.at},{what}}}\n')
+            else:
+                lines.append(self._step(n, what))
         self.n += len(lines)
         self.pending.clear()
         return "".join(lines).encode()
 
     def _step(self, n: int, r: Ready) -> str:
         key = r.node, id(r.action), *r.persist
-        head, varies, spontaneous, persisted, last = self.constant_parts.get(
-            key
-        ) or self._constant_parts(key, r)
+        parts = self.constant_parts.get(key) or self._constant_parts(key, r)
+        head, varies, spontaneous, persisted, last = parts
         if varies:
             head += self._varying(r, last)
         if e := r.received:
-            known = self.contents.get(id(e.fields))
-            content = known[1] if known and known[0] == e.message else self._content(e)
+            cached = self.contents.get(id(e.fields))
+            content = cached[1] if cached and cached[0] == e.message else self._content(e)
             head = f'{head}"received":{{"id":"{e.id}","from":"{e.source}",{content}}},'
         elif spontaneous:
             head = f'{head}"cause":{to_json(r.request) if r.request else TIMER},'
@@ -198,16 +200,16 @@ class Recorder:
             if e.fields is not fields or e.message != message:
                 fields = e.fields
                 message = e.message
-                known = self.contents.get(id(fields))
-                content = known[1] if known and known[0] == message else self._content(e)
+                cached = self.contents.get(id(fields))
+                content = cached[1] if cached and cached[0] == message else self._content(e)
             sent.append(f'{{"id":"{e.id}","to":"{e.target}",{content}}}')
         state = ""
         variables = self.variables
         for v, x in (r.state if self.whole else r.changed).items():
             state = f"{state},{variables[v](last, x)}" if state else variables[v](last, x)
         return (
-            f'{{"n":{n},"at":{self.at},{head}"sent":[{COMMA(sent)}],"persisted":{persisted},"clock":{to_json(r.clock)},'
-            f'"state":{{{state}}}}}\n'
+            f'{{"n":{n},"at":{self.at},{head}"sent":[{COMMA(sent)}],"persisted":{persisted},'
+            f'"clock":{to_json(r.clock)},"state":{{{state}}}}}\n'
         )
 
     def _constant_parts(self, key: tuple[Any, ...], r: Ready) -> ConstantParts:
@@ -219,16 +221,18 @@ class Recorder:
             head += '"params":{},"choices":[],'
         elif r.params and id(r.action) not in self.params:
             self.params[id(r.action)] = self.encoders.fields(r.action.params)
-        found = ConstantParts(
+        parts = ConstantParts(
             head, varies, a.kind == "action", to_json(sorted(r.persist)), self.last[r.node]
         )
         # the id of an action stays valid: the plan keeps all actions
-        self.constant_parts[key] = found
-        return found
+        self.constant_parts[key] = parts
+        return parts
 
     def _varying(self, r: Ready, last: dict[str, Any]) -> str:
-        """The text of parameters and choices.  At a start or restart, and with `whole`, also clears
-        `last`, so that variables are written in full and not as differences.
+        """The text of parameters and choices.
+
+        At a start or restart, and with `whole`, also clears `last`, so that variables are written
+        in full.
         """
         if self.whole or r.action.action.kind in ("start", "restart"):
             last.clear()
@@ -242,11 +246,11 @@ class Recorder:
 
     def _content(self, e: Envelope) -> str:
         """The name of a message and its fields."""
-        found = self.messages[e.message](e.fields)
+        text = self.messages[e.message](e.fields)
         if len(self.contents) >= CACHED_MESSAGES:
             self.contents.clear()
-        self.contents[id(e.fields)] = e.message, found, e.fields
-        return found
+        self.contents[id(e.fields)] = e.message, text, e.fields
+        return text
 
 
 __all__ = ["Recorder"]

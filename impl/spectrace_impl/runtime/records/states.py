@@ -20,15 +20,14 @@ class StateCollector:
         self.states: list[dict[str, Any]] = []
 
     def step(self, r: Ready, state: dict[str, Value]) -> None:
-        """Adds the state after a step.  The starts of all nodes together make one initial state."""
+        """Adds the state after a step. The starts of all nodes together make one initial state."""
         starts = r.action.action.kind == "start"
         if starts and len(self.states) > 1:
             return
         n = 0 if starts else len(self.states)
-        meta = {
-            "index": n,
-            **({} if starts else {"action": r.name, "label": f"{r.node}: {r.name}"}),
-        }
+        meta: dict[str, Any] = {"index": n}
+        if not starts:
+            meta |= {"action": r.name, "label": f"{r.node}: {r.name}"}
         self.states[n:] = [
             {"#meta": meta, **{v: self.itf.encode(t, state[v]) for v, t in self.types.items()}}
         ]

@@ -36,7 +36,7 @@ def plan_cluster(
 ) -> ClusterPlan:
     """The plan of a cluster.
 
-    clients: the number of clients, if they are processes of the spec.  Raises UsageError,
+    clients: the number of clients, if they are processes of the spec. Raises UsageError,
     BindError.
     """
     from spectrace.engines.python.module import DomainTooLarge, NotLocal
@@ -72,16 +72,17 @@ def run(
 ) -> Run:
     """Runs a spec as a simulated cluster, with simulated time, network and disks.
 
-        assert spectrace.run("raft", faults=["crash", "loss"], duration=10).verdict == "nothing_found"
+        result = spectrace.run("raft", faults=["crash", "loss"], duration=10)
+        assert result.verdict == "nothing_found"
 
-    The same seed gives the same run.  nodes: the number of nodes of each kind of process.  faults:
+    The same seed gives the same run. nodes: the number of nodes of each kind of process. faults:
     a list of some of "crash", "leader", "partition", "loss", "duplicate", "torn", "delay" and
-    "drift", or a dict with their rates.  timers: after how many seconds nodes try an action:
-    {"Timeout": (0.15, 0.3)}; other actions keep the times of the protocol.  duration: simulated
-    seconds.  record: a file for the record of the run; with `whole_state` it has all variables
-    after each step.  check: also check the properties of the spec.  clients: how many clients use
-    the store that the protocol serves, with the `workload` "store" or "lock".  bug: a known mistake
-    to put into the runtime.  Raises the same errors as `bind`.
+    "drift", or a dict with their rates. timers: after how many seconds nodes try an action:
+    {"Timeout": (0.15, 0.3)}; other actions keep the times of the protocol. duration: simulated
+    seconds. record: a file for the record of the run; with `whole_state` it has all variables
+    after each step. check: also check the properties of the spec. clients: how many clients use
+    the store that the protocol serves, with the `workload` "store" or "lock". bug: a known mistake
+    to put into the runtime. Raises the same errors as `bind`.
     """
     from spectrace_impl.runtime.records.record import Recorder
     from spectrace_impl.runtime.records.states import StateCollector
@@ -111,7 +112,9 @@ def run(
             f"--clients {clients}: {plan.nodes.instance.model.name} does not serve a key-value "
             "store"
         )
-        own = "a spec of your own does with `def decided() = …`: see `spectrace docs compare`"
+        own = (
+            "to serve one from your own spec, add `def decided() = …`: see `spectrace docs compare`"
+        )
         raise UsageError(what, plan.protocol.instead or own)
     path = None if record is None else Path(record)
     shadow = Shadow(plan) if check else None

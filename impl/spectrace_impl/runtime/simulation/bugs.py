@@ -2,7 +2,7 @@
 
 Each bug is a subclass of the part that it breaks; the rest of the runtime does not know of it.
 They test the checks of a run: the spec that follows it, the validation of its record, the
-properties, and the linearizability of the answers to clients.  tests/impl/test_bugs.py says which
+properties, and the linearizability of the answers to clients. tests/impl/test_bugs.py says which
 check finds which bug.
 """
 
@@ -205,7 +205,7 @@ class Interleaved(Core):
         return ready
 
 
-class PartialStep(Core):
+class HalfAStep(Core):
     """A handler stops early: it has sent its messages, but one variable is not assigned."""
 
     def _ready(self, action: Any, way: LocalStep, params: Any, e: Envelope | None) -> Ready:
@@ -301,13 +301,13 @@ class EarlyAnswer(Replica):
     """A leader answers as soon as a command is in its own log."""
 
     def request(self, core: Core, c: Command, answer: Any) -> Ready | bool:
-        found = super().request(core, c, answer)
-        if isinstance(found, Ready) and (c.session, c.number) in self.waiting:
+        accepted = super().request(core, c, answer)
+        if isinstance(accepted, Ready) and (c.session, c.number) in self.waiting:
             del self.waiting[c.session, c.number]
             guess = StateMachine()
             guess.pairs = dict(self.machine.pairs)
             answer(guess.apply(c))
-        return found
+        return accepted
 
 
 class OutOfOrder(Replica):
@@ -370,24 +370,44 @@ class NewNumber(SimulatedClient):
 
 
 PARTS = (
-    UnsyncedVariable, LostWrite, SentBeforeSync, TornWrite, OldSnapshot, KeptAcrossCrash,
-    AlteredMessage, WrongNode, VoteCountedTwice, DeliveredTwice, Overtaken,
-    Interleaved, PartialStep, FalseGuard,
-    DuplicateCommand, ForgottenSession, TornTransaction, Unfenced, StaleRead, EarlyAnswer, OutOfOrder, SkippedEntry,
-    ClockBackwards, ClockForwards, NewNumber,
-)  # fmt: skip
+    UnsyncedVariable,
+    LostWrite,
+    SentBeforeSync,
+    TornWrite,
+    OldSnapshot,
+    KeptAcrossCrash,
+    AlteredMessage,
+    WrongNode,
+    VoteCountedTwice,
+    DeliveredTwice,
+    Overtaken,
+    Interleaved,
+    HalfAStep,
+    FalseGuard,
+    DuplicateCommand,
+    ForgottenSession,
+    TornTransaction,
+    Unfenced,
+    StaleRead,
+    EarlyAnswer,
+    OutOfOrder,
+    SkippedEntry,
+    ClockBackwards,
+    ClockForwards,
+    NewNumber,
+)
 BUGS: dict[str, type[Any]] = {
     "".join("_" * c.isupper() + c.lower() for c in p.__name__)[1:]: p for p in PARTS
 }
 
 
 def simulator_class(bug: str | None) -> type[Simulator]:
-    """The simulator with a bug (None: without one).  Raises UsageError."""
+    """The simulator with a bug (None: without one). Raises UsageError."""
     if bug is None:
         return Simulator
     if bug not in BUGS:
         raise UsageError(
-            f"--bug {bug}: there is none of this name",
+            f"--bug {bug}: there is no such bug",
             suggest_name(bug, BUGS) or f"there are {', '.join(BUGS)}",
         )
     part = BUGS[bug]

@@ -1,7 +1,7 @@
 """Simulated clients of the key-value store.
 
-Each client runs a workload, a generator like those of store/locks.py.  It retries a command at
-different nodes until it is answered.  For the lock workload, a `LockMonitor` checks the guarantees
+Each client runs a workload, a generator like those of store/locks.py. It retries a command at
+different nodes until it is answered. For the lock workload, a `LockMonitor` checks the guarantees
 that no single client can see.
 """
 
@@ -33,7 +33,7 @@ LEASE_TIME = 0.6  # seconds
 
 @dataclass
 class ClientOperation:
-    """A command as its client saw it.  `returned`: None if it was never answered."""
+    """A command as its client saw it. `returned`: None if it was never answered."""
 
     client: str
     op: str
@@ -181,11 +181,11 @@ class SimulatedClient:
             s.after(s.delay(), self._answered, number, result)
 
     def _answered(self, number: int, result: Any) -> None:
-        o = self.current
-        if o is None or number != self.number:
+        operation = self.current
+        if operation is None or number != self.number:
             return
-        o.returned = self.simulation.now
-        o.result = result
+        operation.returned = self.simulation.now
+        operation.result = result
         self.current = None
         self.simulation.note("return", self.name, number=number, result=result)
         self._continue(result)
@@ -195,7 +195,7 @@ class SimulatedClient:
 
 
 def store_workload(client: SimulatedClient) -> Script:
-    """Reads, writes, compares and runs transactions on a few keys.  No value is written twice."""
+    """Reads, writes, compares and runs transactions on a few keys. No value is written twice."""
     rng = client.rng
     seen = dict[str, Any]()
     while True:
@@ -248,7 +248,7 @@ WORKLOADS: dict[str, Callable[[SimulatedClient], Script]] = {
 
 @dataclass
 class LockMonitor:
-    """Checks the guarantees of the lock across all clients.  `report`: called with the name of a
+    """Checks the guarantees of the lock across all clients. `report`: called with the name of a
     violated guarantee and a message.
     """
 
@@ -274,7 +274,9 @@ class LockMonitor:
         before.
         """
         if count in self.counts:
-            self.report("NothingLost", f"{client.name} has counted to {count}, and so has another")
+            self.report(
+                "NothingLost", f"{client.name} has counted to {count}, and so has another client"
+            )
         self.counts.add(count)
 
     def _holders(self) -> Iterator[SimulatedClient]:

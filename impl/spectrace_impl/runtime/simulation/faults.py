@@ -29,7 +29,7 @@ PROBABILITIES = ("loss", "duplicate", "torn")
 
 @dataclass(frozen=True)
 class FaultRates:
-    """Zero means never.  `leader`: crashes of nodes that lead.  `torn`: the probability that a
+    """Zero means never. `leader`: crashes of nodes that lead. `torn`: the probability that a
     transaction survives a crash before its sync.
     """
 
@@ -45,7 +45,7 @@ class FaultRates:
 
 
 def parse_faults(text: str) -> FaultRates:
-    """Reads the value of `--faults`.  Raises UsageError."""
+    """Reads the value of `--faults`. Raises UsageError."""
     return make_fault_rates(parse_rates(text))
 
 
@@ -54,26 +54,26 @@ def parse_rates(text: str) -> dict[str, float | None]:
 
     Raises UsageError.
     """
-    found: dict[str, float | None] = {}
+    rates: dict[str, float | None] = {}
     for item in filter(None, (part.strip() for part in text.split(","))):
         name, equals, number = (part.strip() for part in item.partition("="))
         try:
-            found[name] = float(number) if equals else None
+            rates[name] = float(number) if equals else None
         except ValueError:
             raise UsageError(
                 f"--faults {item}: `{number}` is not a number", f"for example {name}=0.1"
             ) from None
-    return found
+    return rates
 
 
 def make_fault_rates(given: Mapping[str, float | None] | Iterable[str]) -> FaultRates:
-    """The named faults, with the given numbers or the default ones.  Raises UsageError."""
+    """The named faults, with the given numbers or the default ones. Raises UsageError."""
     if not isinstance(given, Iterable):
         raise UsageError(
             f"faults={given!r}: it takes names of faults, or a dict with numbers",
             f"there are {', '.join(DEFAULTS)}",
         )
-    found = FaultRates()
+    fault_rates = FaultRates()
     rates = (
         given
         if isinstance(given, Mapping)
@@ -98,5 +98,5 @@ def make_fault_rates(given: Mapping[str, float | None] | Iterable[str]) -> Fault
             raise UsageError(
                 f"--faults {item}: out of range", f"for example {name}={DEFAULTS[name]}"
             )
-        found = replace(found, **{name: rate})
-    return found
+        fault_rates = replace(fault_rates, **{name: rate})
+    return fault_rates

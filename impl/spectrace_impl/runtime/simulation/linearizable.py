@@ -1,7 +1,7 @@
-"""Checks that the history of the simulated clients is linearizable.  With transactions, which span
+"""Checks that the history of the simulated clients is linearizable. With transactions, which span
 several keys, the whole store is one object; otherwise each key is checked separately.
 
-The search is that of checker/spectrace/conformance/objects/linearize.py.  The sequential object is
+The search is that of checker/spectrace/conformance/objects/linearize.py. The sequential object is
 the state machine of the replicas, without network and crashes.
 """
 
@@ -42,24 +42,24 @@ class StoreModel:
         return self.known[key]
 
     def reads_only(self, c: int) -> bool:
-        o = self.calls[c]
-        return o.f == "get" or (o.f == "txn" and all(x[0] == "get" for x in o.given[1]))
+        call = self.calls[c]
+        return call.f == "get" or (call.f == "txn" and all(x[0] == "get" for x in call.given[1]))
 
     def after(self, s: int, c: int) -> tuple[int, ...]:
-        found = self.reached.get((s, c))
-        if found is None:
-            found = self.reached[s, c] = self._after(s, c)
-        return found
+        successor = self.reached.get((s, c))
+        if successor is None:
+            successor = self.reached[s, c] = self._after(s, c)
+        return successor
 
     def _after(self, s: int, c: int) -> tuple[int, ...]:
-        o = self.calls[c]
+        call = self.calls[c]
         machine = StateMachine()
         machine.pairs = dict(self.states[s])
-        answer = machine.apply(Command("one", 1, o.f, o.given))
-        return (self._number(machine.pairs),) if not o.known or answer == o.answer else ()
+        answer = machine.apply(Command("one", 1, call.f, call.given))
+        return (self._number(machine.pairs),) if not call.known or answer == call.answer else ()
 
     def hides(self, c: int, before: int) -> bool:
-        """Is `before` unobservable right before `c`?  False is always correct, and only slower."""
+        """Is `before` unobservable right before `c`? False is always correct, and only slower."""
         return False
 
     def _number(self, pairs: dict[str, Any]) -> int:
@@ -74,20 +74,27 @@ def find_nonlinearizable(history: Iterable[ClientOperation]) -> ClientOperation 
     """An operation whose answer no order explains; None if the history is linearizable, or too
     large to decide.
     """
-    operations = sorted(history, key=lambda o: o.invoked)
-    if any(o.op == "txn" for o in operations):
+    operations = sorted(history, key=lambda operation: operation.invoked)
+    if any(operation.op == "txn" for operation in operations):
         return _unexplained(operations)
     parts: dict[Any, list[ClientOperation]] = {}
-    for o in operations:
-        parts.setdefault(o.args[0], []).append(o)
+    for operation in operations:
+        parts.setdefault(operation.args[0], []).append(operation)
     return next(filter(None, map(_unexplained, parts.values())), None)
 
 
 def _unexplained(operations: list[ClientOperation]) -> ClientOperation | None:
     """`find_nonlinearizable` for the operations on one object, sorted by call time."""
-    times = sorted({t for o in operations for t in (o.invoked, o.returned) if t is not None})
+    times = sorted(
+        {
+            t
+            for operation in operations
+            for t in (operation.invoked, operation.returned)
+            if t is not None
+        }
+    )
     place = {t: 2 * i for i, t in enumerate(times)}
-    part = Subhistory(StoreModel(), [_converted(o, place) for o in operations])
+    part = Subhistory(StoreModel(), [_converted(operation, place) for operation in operations])
     result = part.search(MAX_CONFIGURATIONS)
     return operations[part.levels[result.level].number] if result.verdict == "reject" else None
 

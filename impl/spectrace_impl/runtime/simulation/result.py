@@ -60,21 +60,21 @@ class Run(CommandResult):
     outcome: RunOutcome = field(repr=False)
 
     def lines(self) -> list[str]:
-        o = self.outcome
+        outcome = self.outcome
         instance = self.plan.nodes.instance
-        seconds = f"{round(o.seconds, 6):g} simulated seconds"
+        seconds = f"{round(outcome.seconds, 6):g} simulated seconds"
         place = f" ({self.place})" if self.place else ""
         verdicts = {
             "nothing_found": f"nothing wrong seen in {seconds}, which proves nothing",
             "violated": f"{self.property} is violated after {seconds}"
             + (f": {self.message}" if self.message else ""),
-            "diverged": f"a node does what the spec does not do, after {seconds}: {self.message}",
+            "diverged": f"a node diverges from the spec, after {seconds}: {self.message}",
             "spec_fault": f"spec fault: {self.message}{place}",
         }
         events = "".join(
-            f", {report.format_count(o.counts[e], *names)}"
+            f", {report.format_count(outcome.counts[e], *names)}"
             for e, names in EVENTS.items()
-            if o.counts[e]
+            if outcome.counts[e]
         )
         bug = f"; with the bug {self.bug}" if self.bug else ""
         lines: list[str | Text] = [
@@ -82,9 +82,9 @@ class Run(CommandResult):
         ]
         lines += [
             verdicts[self.verdict],
-            f"  {report.format_count(o.steps, 'step')}{events}; seed {o.seed}{bug}",
+            f"  {report.format_count(outcome.steps, 'step')}{events}; seed {outcome.seed}{bug}",
         ]
-        lines += [f"  {name} was reached by step {n:,}" for name, n in o.witnesses.items()]
+        lines += [f"  {name} was reached by step {n:,}" for name, n in outcome.witnesses.items()]
         if self.unchecked:
             lines.append(
                 "  not checked, as it needs too many or too large values: "
@@ -126,7 +126,7 @@ class Run(CommandResult):
         )
 
     def data(self) -> dict[str, Any]:
-        o = self.outcome
+        outcome = self.outcome
         instance = self.plan.nodes.instance
         return {
             "spec": instance.model.name,
@@ -136,13 +136,15 @@ class Run(CommandResult):
             "message": self.message,
             "place": self.place,
             "nodes": list(self.plan.addresses),
-            "seed": o.seed,
+            "seed": outcome.seed,
             "bug": self.bug,
-            "seconds": round(o.seconds, 6),
-            "steps": o.steps,
-            "events": {e: o.counts[e] for e in EVENTS},
-            "actions": {a: n for a, n in sorted(o.counts.items()) if a not in (*EVENTS, "heal")},
-            "witnesses": o.witnesses,
+            "seconds": round(outcome.seconds, 6),
+            "steps": outcome.steps,
+            "events": {e: outcome.counts[e] for e in EVENTS},
+            "actions": {
+                a: n for a, n in sorted(outcome.counts.items()) if a not in (*EVENTS, "heal")
+            },
+            "witnesses": outcome.witnesses,
             "unchecked": self.unchecked,
             "recorded": self.recorded,
             "trace": JsonEncoder(instance).trace(self.trace),

@@ -109,7 +109,7 @@ class Shadow(Follower):
             m for m in sent if self._has_receiver(m)
         }:
             raise Divergence(
-                f"{ready.node}: {ready.name}: it sends other messages than in the spec"
+                f"{ready.node}: {ready.name}: it sends different messages than the spec"
             )
 
     def _has_receiver(self, m: Rec) -> bool:

@@ -1,8 +1,8 @@
-"""A whole cluster in one thread with simulated time.  Network, disks, clocks and faults are drawn
+"""A whole cluster in one thread with simulated time. Network, disks, clocks and faults are drawn
 from one seed, so a run can be repeated byte for byte.
 
 A step that changes durable variables occupies its node until the disk has synced; then its messages
-leave.  A crash in between loses the step, or with the probability `torn` only its messages.  In a
+leave. A crash in between loses the step, or with the probability `torn` only its messages. In a
 reliable network (`Plan.reliable`) a lost message is sent again until it arrives, and messages that
 a node had not handled before a crash are delivered again.
 """
@@ -38,7 +38,7 @@ MAX_STEPS = 1000  # steps of one node at one instant; more are a loop of eager a
 class SimulatedNode:
     """A node, its disk and its timers.
 
-    `core` is None while it is down.  `writing`: a step that is not synced yet.
+    `core` is None while it is down. `writing`: a step that is not synced yet.
     """
 
     address: Address
@@ -57,7 +57,7 @@ class SimulatedNode:
 
 @dataclass
 class RunOutcome:
-    """The result of a run.  `finding`: a violated property or a divergence; `fault`: a spec fault;
+    """The result of a run. `finding`: a violated property or a divergence; `fault`: a spec fault;
     `leaderless`: seconds from a crash of the leader until another node led; `latencies`: seconds
     until clients were answered.
     """
@@ -74,7 +74,7 @@ class RunOutcome:
 
 
 class Simulator:
-    """One run.  `shadow`: checks the properties of the spec (None: they are not checked).
+    """One run. `shadow`: checks the properties of the spec (None: they are not checked).
     `clients`: how many use the key-value store, each with `workload`.
     """
 
@@ -168,10 +168,10 @@ class Simulator:
             min(self.end, self.now) if self.outcome.finding or self.outcome.fault else self.end
         )
         self.outcome.latencies = [
-            o.returned - o.invoked
+            operation.returned - operation.invoked
             for c in self.clients
-            for o in c.history
-            if o.returned is not None
+            for operation in c.history
+            if operation.returned is not None
         ]
         if self.shadow:
             self.outcome.witnesses = self.shadow.witnesses
@@ -182,10 +182,12 @@ class Simulator:
         if self.shadow and not self.outcome.finding:
             self.outcome.finding = self.shadow.end()
         if not self.outcome.finding and (
-            bad := find_nonlinearizable(o for c in self.clients for o in c.history)
+            bad := find_nonlinearizable(operation for c in self.clients for operation in c.history)
         ):
             asked = f"{bad.client}: {bad.op} {' '.join(map(str, bad.args))}"
-            self.violated("Linearizable", f"{asked}: nothing explains the answer {bad.result}")
+            self.violated(
+                "Linearizable", f"{asked}: no linearization allows the result {bad.result}"
+            )
 
     def violated(self, name: str, text: str) -> None:
         """Records that clients saw a guarantee of the store violated."""
@@ -245,7 +247,7 @@ class Simulator:
         return None
 
     def _take(self, node: SimulatedNode, ready: Ready, work: bool = True) -> None:
-        """Persists a step, then completes it.  `work`: if there is nothing to persist, go on at
+        """Persists a step, then completes it. `work`: if there is nothing to persist, go on at
         once with the node's next steps (after a sync it always does).
         """
         if ready.persist:
@@ -305,10 +307,10 @@ class Simulator:
         if node.writing:
             self.after(RETRY_DELAY, self.request, name, command, answer, refuse)
             return
-        found = node.replica.request(node.core, command, answer)
-        if isinstance(found, Ready):
-            self._take(node, found)
-        elif not found:
+        accepted = node.replica.request(node.core, command, answer)
+        if isinstance(accepted, Ready):
+            self._take(node, accepted)
+        elif not accepted:
             refuse()
 
     # timers
@@ -345,13 +347,13 @@ class Simulator:
         """Tries an action with each of these parameters, after the disk has synced the step
         before.
         """
-        for n, known in enumerate(attempts):
+        for n, params in enumerate(attempts):
             if node.core is None:
                 return
             if node.writing:
                 self.after(RETRY_DELAY, self._attempt, node, name, attempts[n:])
                 return
-            ready = node.core.attempt(name, known)
+            ready = node.core.attempt(name, params)
             if ready is not None:
                 self._take(node, ready)
 
@@ -372,7 +374,7 @@ class Simulator:
     # the network
 
     def send(self, e: Envelope) -> None:
-        """Sends a message.  It may be lost or duplicated."""
+        """Sends a message. It may be lost or duplicated."""
         if self.is_local(e):
             self.after(0.0, self._arrive, e)
         elif self.plan.reliable:

@@ -17,7 +17,7 @@ class Reply(CommandResult):
     """The answer of the store.
 
     result: the value for `get` (None if the key is absent), the token for `lock`, a list of answers
-    for `txn`.  It is False, and the verdict "refused", if the store has another value, holder or
+    for `txn`. It is False, and the verdict "refused", if the store has another value, holder or
     token than the request needs.
     """
 
@@ -54,9 +54,9 @@ def client(
         spectrace.client(["put", "colour", "red"], data="cluster")
         assert spectrace.client(["get", "colour"], data="cluster").result == "red"
 
-    request: the words of `spectrace client`.  Numbers are sent as text, and None is `none`, the
-    value of an absent key.  data: the folder of `spectrace run --data`.  ttl: the seconds for which
-    a lock is leased.  wait: the seconds to wait for a lock.  Raises Mistake if the request was not
+    request: the words of `spectrace client`. Numbers are sent as text, and None is `none`, the
+    value of an absent key. data: the folder of `spectrace run --data`. ttl: the seconds for which
+    a lock is leased. wait: the seconds to wait for a lock. Raises UsageError if the request was not
     executed, and Unanswered if that is unknown.
     """
     from spectrace_impl.runtime.store.client import Session

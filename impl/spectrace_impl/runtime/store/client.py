@@ -1,6 +1,6 @@
-"""A client of a real cluster.  It sends a command to one node after another until one answers.
+"""A client of a real cluster. It sends a command to one node after another until one answers.
 
-A repeated command keeps its session and number, so it is executed once.  A refusal is final only if
+A repeated command keeps its session and number, so it is executed once. A refusal is final only if
 no node can have accepted the command before.
 """
 
@@ -36,7 +36,7 @@ class RefusedByNode(Exception):
 class Session:
     """A session with the cluster in a folder.
 
-    `limit`: seconds for each command.  Raises UsageError if there is no cluster.
+    `limit`: seconds for each command. Raises UsageError if there is no cluster.
     """
 
     def __init__(self, folder: Path, limit: float = 10.0) -> None:
@@ -94,7 +94,7 @@ class Session:
             self.nodes = cycle(self.endpoints)
 
     def _answer(self, request: list[Any]) -> Any:
-        """Asks nodes until one answers.  Raises RefusedByNode, UsageError, NoReplyError."""
+        """Asks nodes until one answers. Raises RefusedByNode, UsageError, NoReplyError."""
         self.accepted = self.unknown = 0
         self.leader_asked = float("-inf")
         why = ""
@@ -153,7 +153,7 @@ class Session:
                 time.sleep(step)
 
     def _try(self, request: list[Any]) -> tuple[bool, Any]:
-        """Asks one node.  Returns whether the command was executed, and its answer.  A known leader
+        """Asks one node. Returns whether the command was executed, and its answer. A known leader
         is asked first, at most once a second.
         """
         if self.leader and request[1] and time.monotonic() - self.leader_asked >= ANSWER_TIMEOUT:
@@ -179,7 +179,7 @@ class Session:
         return done, result
 
     def _exchange(self, node: socket.socket, request: list[Any]) -> tuple[bool, Any]:
-        """Sends a request and reads the reply (node/clients.py).  Raises RefusedByNode; OSError or
+        """Sends a request and reads the reply (node/clients.py). Raises RefusedByNode; OSError or
         EOFError if there is no valid reply.
         """
         node.settimeout(ANSWER_TIMEOUT)

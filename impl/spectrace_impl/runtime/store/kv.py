@@ -1,17 +1,17 @@
 """The replicated key-value store: get, put, cas and transactions over several keys, each executed
 exactly once.
 
-Every command, reads included, goes through the log of the protocol.  A replica executes committed
+Every command, reads included, goes through the log of the protocol. A replica executes committed
 commands in order.
 
-A client numbers its commands and repeats one until it is answered.  A replica remembers the last
-answer of each session, so a command that is in the log twice is executed once.  It remembers the
-`SESSIONS` sessions that were served last.  All replicas forget the same ones, as the order of the
+A client numbers its commands and repeats one until it is answered. A replica remembers the last
+answer of each session, so a command that is in the log twice is executed once. It remembers the
+`SESSIONS` sessions that were served last. All replicas forget the same ones, as the order of the
 log decides.
 
 A replica cannot tell a new session from a forgotten one, so a session has the name NAME@N, where N
-commands had been executed when it began.  `floor` is the position of the last command of any
-forgotten session.  An unknown session with N < `floor` is refused.
+commands had been executed when it began. `floor` is the position of the last command of any
+forgotten session. An unknown session with N < `floor` is refused.
 
 A command is a value of the protocol's sort: its index is the encoded command, read as one number.
 """
@@ -59,7 +59,7 @@ class Refusal:
     why: str
 
 
-EXPIRED = Refusal("the session has expired, as others were served since")
+EXPIRED = Refusal("the session has expired because newer sessions replaced it")
 
 
 def session_name(name: str, executed: int) -> str:
@@ -88,7 +88,7 @@ def _valid_operation(x: Any) -> bool:
 
 
 def encode_command(c: Command, sort: str) -> Id:
-    """A command as an identity of a sort.  Raises ValueError if it is too long."""
+    """A command as an identity of a sort. Raises ValueError if it is too long."""
     data = b"\x01" + ENCODER.encode([c.session, c.number, c.op, *c.args])
     if len(data) > COMMAND_BYTES:
         raise ValueError(f"a command of {len(data)} bytes; at most {COMMAND_BYTES} fit")
@@ -102,12 +102,12 @@ def decode_command(v: Value) -> Command | None:
         session, number, op, *args = DECODER.decode(data[1:])
     except (msgspec.DecodeError, ValueError, TypeError):
         return None
-    known = isinstance(session, str) and isinstance(number, int) and isinstance(op, str)
-    return Command(session, number, op, tuple(args)) if known else None
+    well_typed = isinstance(session, str) and isinstance(number, int) and isinstance(op, str)
+    return Command(session, number, op, tuple(args)) if well_typed else None
 
 
 class StateMachine:
-    """The replicated state machine.  `max_sessions`: sessions that it remembers."""
+    """The replicated state machine. `max_sessions`: sessions that it remembers."""
 
     def __init__(self, max_sessions: int = SESSIONS) -> None:
         self.max_sessions = max_sessions
@@ -190,14 +190,14 @@ class Replica:
         return self.accepts and self.service.ready(core.state, core.address.identity)
 
     def request(self, core: Core, c: Command, answer: Callable[[Any], None]) -> Ready | bool:
-        """Handles a request.  Returns the step that puts it into the log; True if `answer` was or
-        will be called; False if the client has to ask another node.  Raises ValueError if the
+        """Handles a request. Returns the step that puts it into the log; True if `answer` was or
+        will be called; False if the client has to ask another node. Raises ValueError if the
         command is too long.
         """
-        last, known = self.machine.last(c.session)
-        if c.number <= last or known is EXPIRED:
+        last, latest = self.machine.last(c.session)
+        if c.number <= last or latest is EXPIRED:
             if c.number >= last:  # the client no longer waits for an older number
-                answer(known)
+                answer(latest)
             return True
         ready = None
         if self.ready(core):

@@ -1,19 +1,19 @@
 """A distributed lock with leases and fencing tokens, built from transactions of the replicated
 store.
 
-The key `lock/NAME` has the token, which grows by one with every grant.  The key `lease/NAME` has
+The key `lock/NAME` has the token, which grows by one with every grant. The key `lease/NAME` has
 [owner, ttl, renewals] while the lock is held.
 
-Servers need no clocks.  A client that finds the lock held watches the lease.  It takes the lock
+Servers need no clocks. A client that finds the lock held watches the lease. It takes the lock
 when the lease has not changed for its ttl times `MARGIN` on the client's own clock, as the lock
-client of DynamoDB does.  The holder counts the ttl from before its request.  So two clients hold
+client of DynamoDB does. The holder counts the ttl from before its request. So two clients hold
 the lock at the same time only if a clock is wrong.
 
-A client that is suspended for longer than its lease still believes that it holds the lock.  Its
+A client that is suspended for longer than its lease still believes that it holds the lock. Its
 writes to the store are safe if they have the condition `fence(name, token)`.
 
-The functions are generators.  They yield a request, (op, args), and receive its answer; or they
-yield seconds to wait.  `client.Session.do` runs them against a real cluster, and
+The functions are generators. They yield a request, (op, args), and receive its answer; or they
+yield seconds to wait. `client.Session.do` runs them against a real cluster, and
 simulation/clients.py in a simulation.
 """
 
@@ -55,7 +55,7 @@ def fencing_condition(name: str, token: int) -> list[Any]:
 def acquire(
     name: str, owner: str, ttl: float, clock: Callable[[], float], timeout: float = float("inf")
 ) -> Script:
-    """Takes a lock.  Returns a Lease, or None if another client held the lock until the timeout."""
+    """Takes a lock. Returns a Lease, or None if another client held the lock until the timeout."""
     begun = clock()
     seen = None
     since = 0.0
@@ -111,13 +111,13 @@ def renew(lease: Lease, clock: Callable[[], float]) -> Script:
 
 def renew_token(name: str, token: int, clock: Callable[[], float]) -> Script:
     """`renew` for a caller that has only the token."""
-    found, lease = yield read_request(name)
-    if found != token or lease is None:
+    reply, lease = yield read_request(name)
+    if reply != token or lease is None:
         return None
     return (yield from renew(Lease(name, token, clock(), (lease[0], lease[1], lease[2])), clock))
 
 
 def release(name: str, token: int) -> Script:
-    """Releases a lock.  Returns False if it has been granted again since this token."""
+    """Releases a lock. Returns False if it has been granted again since this token."""
     done = yield "txn", ([fencing_condition(name, token)], [["put", f"lease/{name}", None]])
     return done is not False

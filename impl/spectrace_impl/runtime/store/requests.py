@@ -27,14 +27,14 @@ Answer = tuple[Any, str]
 def perform(session: Callable[[], Session], words: list[str], ttl: str, wait: str) -> Answer:
     """Executes a request.
 
-    Returns the answer (False if the store refused it) and its text.  Raises UsageError.
+    Returns the answer (False if the store refused it) and its text. Raises UsageError.
     """
     op, *args = words
     if op not in USAGE:
-        raise UsageError(f"`{op}` is no request", "; ".join(usage for _, usage in USAGE.values()))
+        raise UsageError(f"`{op}` is not a request", "; ".join(usage for _, usage in USAGE.values()))
     count, usage = USAGE[op]
     if count not in (None, len(args)):
-        raise UsageError(f"`{' '.join(words)}` is no request", usage)
+        raise UsageError(f"`{' '.join(words)}` is not a request", usage)
     match op:
         case "txn":
             conditions, operations = parse_transaction(args)
@@ -96,7 +96,7 @@ def parse_transaction(words: list[str]) -> tuple[list[Any], list[Any]]:
                 case "put":
                     operations.append(["put", next(rest), parse_value(next(rest))])
                 case _:
-                    raise UsageError(f"`{word}` is no part of a transaction", USAGE["txn"][1])
+                    raise UsageError(f"`{word}` is not part of a transaction", USAGE["txn"][1])
     except StopIteration:
         raise UsageError(f"`txn {' '.join(words)}` is cut off", USAGE["txn"][1]) from None
     return conditions, operations
