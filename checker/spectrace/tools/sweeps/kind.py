@@ -43,10 +43,11 @@ class SweepRun:
 class SweepSetting:
     """A setting of a command.
 
-    flag: None for an internal setting that is derived from the figures to measure. read: returns
-    the validated value, or raises UsageError. switch: for a flag without argument, the value that it
-    selects; None for other flags. several: the value is a comma-separated list, and the flag is
-    repeated for each item. fits: raises UsageError if the value is invalid for the spec.
+    flag: None for an internal setting that is derived from the figures to measure.
+    read: returns the validated value, or raises UsageError.
+    switch: for a flag without argument, the value that it selects; None for other flags.
+    several: the value is a comma-separated list, and the flag is repeated for each item.
+    fits: raises UsageError if the value is invalid for the spec.
     """
 
     flag: str | None

@@ -1,6 +1,5 @@
-"""A whole cluster in one thread: nodes, network, disks, clocks, faults and clients, all determined
-by a seed.
+"""A whole cluster in one thread: nodes, network, disks, clocks, faults and clients.
 
-`simulator` runs it; `shadow` checks it against the spec; `bugs` breaks it on purpose. `driver`
-makes nodes repeat behaviours of the spec instead.
+A seed determines the run. `simulator` runs it, `shadow` checks it against the spec, and `bugs`
+breaks it on purpose.
 """

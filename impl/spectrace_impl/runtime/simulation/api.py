@@ -1,4 +1,4 @@
-"""`spectrace run`: runs a spec as a cluster, over TCP or simulated."""
+"""`spectrace.run`: runs a spec as a simulated cluster."""
 
 from __future__ import annotations
 
@@ -75,14 +75,21 @@ def run(
         result = spectrace.run("raft", faults=["crash", "loss"], duration=10)
         assert result.verdict == "nothing_found"
 
-    The same seed gives the same run. nodes: the number of nodes of each kind of process. faults:
-    a list of some of "crash", "leader", "partition", "loss", "duplicate", "torn", "delay" and
-    "drift", or a dict with their rates. timers: after how many seconds nodes try an action:
-    {"Timeout": (0.15, 0.3)}; other actions keep the times of the protocol. duration: simulated
-    seconds. record: a file for the record of the run; with `whole_state` it has all variables
-    after each step. check: also check the properties of the spec. clients: how many clients use
-    the store that the protocol serves, with the `workload` "store" or "lock". bug: a known mistake
-    to put into the runtime. Raises the same errors as `bind`.
+    nodes: the number of nodes of each kind of process.
+    seed: the same seed gives the same run.
+    faults: a list of some of "crash", "leader", "partition", "loss", "duplicate", "torn", "delay"
+        and "drift", or a dict with their rates.
+    timers: after how many seconds nodes try an action, as in {"Timeout": (0.15, 0.3)}. Other
+        actions keep the times of the protocol.
+    duration: simulated seconds.
+    record: a file for the record of the run.
+    whole_state: record all variables after each step.
+    check: also check the properties of the spec.
+    clients: how many clients use the store that the protocol serves.
+    workload: what they do, "store" or "lock".
+    bug: a known bug to inject into the runtime.
+
+    Raises the same errors as `bind`.
     """
     from spectrace_impl.runtime.records.record import Recorder
     from spectrace_impl.runtime.records.states import StateCollector

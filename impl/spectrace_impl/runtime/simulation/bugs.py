@@ -1,4 +1,4 @@
-"""Typical mistakes of implementations, put into the simulated runtime on purpose: `--bug NAME`.
+"""Typical implementation bugs, injected into the simulated runtime on purpose: `--bug NAME`.
 
 Each bug is a subclass of the part that it breaks; the rest of the runtime does not know of it.
 They test the checks of a run: the spec that follows it, the validation of its record, the
@@ -8,6 +8,7 @@ check finds which bug.
 
 from __future__ import annotations
 
+import re
 from collections import deque
 from dataclasses import replace
 from typing import Any
@@ -119,7 +120,9 @@ class KeptAcrossCrash(Simulator):
 
 def alter(x: Any) -> Any:
     """A different number or bool; any other value is returned unchanged."""
-    return not x if isinstance(x, bool) else x + 1 if isinstance(x, int) else x
+    if isinstance(x, bool):
+        return not x
+    return x + 1 if isinstance(x, int) else x
 
 
 class AlteredMessage(Simulator):
@@ -187,9 +190,7 @@ class Overtaken(Simulator):
 
 
 class Interleaved(Core):
-    """Two handlers run concurrently: the second one reads the state from before the first, and
-    overwrites its changes.
-    """
+    """Two handlers run concurrently, and the second overwrites the first one's changes."""
 
     before: dict[str, Any] | None = None
 
@@ -358,9 +359,7 @@ class ClockForwards(SimulatedClient):
 
 
 class NewNumber(SimulatedClient):
-    """A repeated command is sent under a new session name, so the store takes it for a new
-    command.
-    """
+    """A retry uses a new session name, so the store takes it for a new command."""
 
     tries = 0
 
@@ -396,8 +395,9 @@ PARTS = (
     ClockForwards,
     NewNumber,
 )
+# The names that `--bug` takes are the class names in snake case.
 BUGS: dict[str, type[Any]] = {
-    "".join("_" * c.isupper() + c.lower() for c in p.__name__)[1:]: p for p in PARTS
+    re.sub(r"(?<=.)(?=[A-Z])", "_", part.__name__).lower(): part for part in PARTS
 }
 
 
@@ -414,14 +414,7 @@ def simulator_class(bug: str | None) -> type[Simulator]:
     if issubclass(part, Simulator):
         return part
     if issubclass(part, StateMachine):
-        return type(
-            "Buggy",
-            (Simulator,),
-            {"make_replica": type("Buggy", (Replica,), {"make_machine": part})},
-        )
-    slot = next(
-        f"make_{base.__name__.lower()}"
-        for base in (Core, Replica, SimulatedClient)
-        if issubclass(part, base)
-    )
-    return type("Buggy", (Simulator,), {slot: part})
+        part = type("Buggy", (Replica,), {"make_machine": part})
+    factories = {Core: "make_core", Replica: "make_replica", SimulatedClient: "make_client"}
+    factory = next(name for base, name in factories.items() if issubclass(part, base))
+    return type("Buggy", (Simulator,), {factory: part})

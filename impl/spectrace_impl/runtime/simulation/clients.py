@@ -116,9 +116,7 @@ class SimulatedClient:
         return Command(self.name, self.number, self.current.op, self.current.args)
 
     def _send(self, number: int) -> None:
-        """Sends the command with this number, and again later to other nodes unless it is
-        answered.
-        """
+        """Sends the command with this number, and schedules a retry."""
         s = self.simulation
         if self.current is None or self.number != number:
             return
@@ -142,15 +140,13 @@ class SimulatedClient:
             s.after(s.delay(), s.request, target, self.command(), answer, refuse)
 
     def _nodes_by_role(self) -> list[list[str]]:
-        """The nodes that execute commands, and those that accept them, if these are different
-        processes.
-        """
+        """The nodes that execute commands, then those that accept them if they differ."""
         plan = self.simulation.plan
         service = plan.protocol.service
         assert service
-        roles = (
-            [service.executes] if service.replica is None else [service.executes, service.accepts]
-        )
+        roles = [service.executes]
+        if service.replica is not None:
+            roles.append(service.accepts)
         return [
             [a.name for a in plan.addresses.values() if has_role(plan.process(a))]
             for has_role in roles
@@ -160,9 +156,9 @@ class SimulatedClient:
         """A node redirects the client to another one; the reply may be lost."""
         s = self.simulation
         if s.rng.random() >= s.faults.loss:
-            s.after(s.delay(), self._refused, number, role, node)
+            s.after(s.delay(), self._on_refusal, number, role, node)
 
-    def _refused(self, number: int, role: int, node: str) -> None:
+    def _on_refusal(self, number: int, role: int, node: str) -> None:
         if (
             self.current is not None
             and self.number == number
@@ -178,9 +174,9 @@ class SimulatedClient:
         """A node answers; the answer may be lost."""
         s = self.simulation
         if s.rng.random() >= s.faults.loss:
-            s.after(s.delay(), self._answered, number, result)
+            s.after(s.delay(), self._on_answer, number, result)
 
-    def _answered(self, number: int, result: Any) -> None:
+    def _on_answer(self, number: int, result: Any) -> None:
         operation = self.current
         if operation is None or number != self.number:
             return
@@ -220,13 +216,13 @@ def store_workload(client: SimulatedClient) -> Script:
 def lock_workload(client: SimulatedClient) -> Script:
     """Increments a counter under a lock.
 
-    Sometimes the client is suspended for longer than its lease, and then goes on.
+    Sometimes the client is suspended for longer than its lease, and then resumes.
     """
     rng = client.rng
     monitor = client.simulation.monitor
     while True:
         client.lease = yield from acquire("l", client.name, LEASE_TIME, client.clock)
-        monitor.granted(client)
+        monitor.check_grant(client)
         count = (yield "get", ("count",)) or 0
         if rng.random() < 0.3:
             yield LEASE_TIME * rng.uniform(0.2, 3.0)
@@ -234,7 +230,7 @@ def lock_workload(client: SimulatedClient) -> Script:
             client.lease = (yield from renew(client.lease, client.clock)) or client.lease
         token = client.lease.token
         if (yield "txn", ([fencing_condition("l", token)], [["put", "count", count + 1]])):
-            monitor.incremented(client, count + 1)
+            monitor.check_increment(client, count + 1)
         client.lease = None
         yield from release("l", token)
         yield rng.expovariate(1 / PAUSE)
@@ -248,8 +244,9 @@ WORKLOADS: dict[str, Callable[[SimulatedClient], Script]] = {
 
 @dataclass
 class LockMonitor:
-    """Checks the guarantees of the lock across all clients. `report`: called with the name of a
-    violated guarantee and a message.
+    """Checks the guarantees of the lock across all clients.
+
+    report: called with the name of a violated guarantee and a message.
     """
 
     clients: list[SimulatedClient]
@@ -257,10 +254,8 @@ class LockMonitor:
     tokens: set[int] = field(default_factory=set)
     counts: set[int] = field(default_factory=set)
 
-    def granted(self, client: SimulatedClient) -> None:
-        """Checks, when a client gets the lock, that its token is new and that no other client has a
-        valid lease.
-        """
+    def check_grant(self, client: SimulatedClient) -> None:
+        """Checks that a granted token is new, and that no other client has a valid lease."""
         assert client.lease
         if client.lease.token in self.tokens:
             self.report("FencingToken", f"the token {client.lease.token} is given twice")
@@ -269,10 +264,8 @@ class LockMonitor:
             if other is not client:
                 self.report("MutualExclusion", f"{other.name} and {client.name} hold the lock")
 
-    def incremented(self, client: SimulatedClient, count: int) -> None:
-        """Checks, when a client has written the counter, that this number was not written
-        before.
-        """
+    def check_increment(self, client: SimulatedClient, count: int) -> None:
+        """Checks that no client has written this value of the counter before."""
         if count in self.counts:
             self.report(
                 "NothingLost", f"{client.name} has counted to {count}, and so has another client"

@@ -29,17 +29,20 @@ PROBABILITIES = ("loss", "duplicate", "torn")
 
 @dataclass(frozen=True)
 class FaultRates:
-    """Zero means never. `leader`: crashes of nodes that lead. `torn`: the probability that a
-    transaction survives a crash before its sync.
-    """
+    """How often each fault occurs; zero means never."""
 
+    # Mean seconds between crashes of any node, crashes of a leader, and partitions.
     crash: float = 0.0
     leader: float = 0.0
     partition: float = 0.0
+    # Probabilities for each message.
     loss: float = 0.0
     duplicate: float = 0.0
+    # The probability that a transaction survives a crash before its sync.
     torn: float = 0.5
+    # The mean delay of a message in seconds.
     delay: float = 0.005
+    # The largest relative error of a clock.
     drift: float = 0.0
     outage: float = 0.5  # mean seconds until a crashed node restarts or a partition heals
 
@@ -74,11 +77,9 @@ def make_fault_rates(given: Mapping[str, float | None] | Iterable[str]) -> Fault
             f"there are {', '.join(DEFAULTS)}",
         )
     fault_rates = FaultRates()
-    rates = (
-        given
-        if isinstance(given, Mapping)
-        else dict.fromkeys([given] if isinstance(given, str) else given)
-    )
+    if isinstance(given, str):
+        given = [given]
+    rates = given if isinstance(given, Mapping) else dict.fromkeys(given)
     for name, number in rates.items():
         item = name if number is None else f"{name}={number}"
         if name not in DEFAULTS:

@@ -1,5 +1,7 @@
-"""Checks that the history of the simulated clients is linearizable. With transactions, which span
-several keys, the whole store is one object; otherwise each key is checked separately.
+"""Checks that the history of the simulated clients is linearizable.
+
+With transactions, which span several keys, the whole store is one object; otherwise each key is
+checked separately.
 
 The search is that of checker/spectrace/conformance/objects/linearize.py. The sequential object is
 the state machine of the replicas, without network and crashes.
@@ -29,17 +31,17 @@ class StoreModel:
     def __init__(self) -> None:
         self.numbers: dict[bytes, int] = {}
         self.states: list[dict[str, Any]] = []
-        self.known: dict[bytes, int] = {}
+        self.call_numbers: dict[bytes, int] = {}
         self.calls: list[histories.ClientOperation] = []
         self.reached: dict[tuple[int, int], tuple[int, ...]] = {}
         self.initial = [self._number({})]
 
     def operation(self, o: histories.ClientOperation) -> int:
         key = ENCODER.encode([o.f, o.given, o.answer if o.known else None, o.known])
-        if key not in self.known:
-            self.known[key] = len(self.calls)
+        if key not in self.call_numbers:
+            self.call_numbers[key] = len(self.calls)
             self.calls.append(o)
-        return self.known[key]
+        return self.call_numbers[key]
 
     def reads_only(self, c: int) -> bool:
         call = self.calls[c]
@@ -71,19 +73,20 @@ class StoreModel:
 
 
 def find_nonlinearizable(history: Iterable[ClientOperation]) -> ClientOperation | None:
-    """An operation whose answer no order explains; None if the history is linearizable, or too
-    large to decide.
+    """Finds an operation whose result no linearization allows.
+
+    Returns None if the history is linearizable, or too large to decide.
     """
     operations = sorted(history, key=lambda operation: operation.invoked)
     if any(operation.op == "txn" for operation in operations):
-        return _unexplained(operations)
+        return _check_object(operations)
     parts: dict[Any, list[ClientOperation]] = {}
     for operation in operations:
         parts.setdefault(operation.args[0], []).append(operation)
-    return next(filter(None, map(_unexplained, parts.values())), None)
+    return next(filter(None, map(_check_object, parts.values())), None)
 
 
-def _unexplained(operations: list[ClientOperation]) -> ClientOperation | None:
+def _check_object(operations: list[ClientOperation]) -> ClientOperation | None:
     """`find_nonlinearizable` for the operations on one object, sorted by call time."""
     times = sorted(
         {
@@ -94,12 +97,14 @@ def _unexplained(operations: list[ClientOperation]) -> ClientOperation | None:
         }
     )
     place = {t: 2 * i for i, t in enumerate(times)}
-    part = Subhistory(StoreModel(), [_converted(operation, place) for operation in operations])
+    part = Subhistory(
+        StoreModel(), [_to_history_operation(operation, place) for operation in operations]
+    )
     result = part.search(MAX_CONFIGURATIONS)
     return operations[part.levels[result.level].number] if result.verdict == "reject" else None
 
 
-def _converted(o: ClientOperation, place: dict[float, int]) -> histories.ClientOperation:
+def _to_history_operation(o: ClientOperation, place: dict[float, int]) -> histories.ClientOperation:
     ret = histories.NEVER if o.returned is None else place[o.returned] + 1
     return histories.ClientOperation(
         o.op, None, o.args, o.client, place[o.invoked], LogLine("", 0, {}), o.result, True, ret

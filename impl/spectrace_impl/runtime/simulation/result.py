@@ -37,24 +37,24 @@ EVENTS = {  # event in a record → its name in the text, for one and for severa
 
 @dataclass
 class Run(CommandResult):
-    """The result of a simulated run.
+    """The result of a simulated run."""
 
-    verdict: "nothing_found", "violated", "spec_fault", or "diverged" (a node did what the spec does
-    not allow).
-    property: the violated property.
-    place: file and line of a spec fault.
-    trace: the last steps before a violation.
-    unchecked: properties that were not checked, as they range over too many values or compute
-    numbers that are too large.
-    """
-
+    # "nothing_found", "violated", "spec_fault", or "diverged": a node did what the spec does not
+    # allow.
     verdict: str
+    # The violated property.
     property: str | None
     message: str | None
+    # The file and line of a spec fault.
     place: str | None
+    # The last steps before a violation.
     trace: Trace | None
+    # Properties that were not checked, because they range over too many values or compute numbers
+    # that are too large.
     unchecked: list[str]
+    # The injected bug.
     bug: str | None
+    # The file with the record.
     recorded: str | None
     plan: ClusterPlan = field(repr=False)
     outcome: RunOutcome = field(repr=False)
@@ -93,9 +93,9 @@ class Run(CommandResult):
         lines += [f"  {line}" for line in liveness.skipped_lines(instance)]
         if self.recorded:
             lines.append(f"  recorded in {self.recorded}")
-        return to_lines([*lines, *self._behaviour()])
+        return to_lines([*lines, *self._format_last_steps()])
 
-    def _behaviour(self) -> list[Text]:
+    def _format_last_steps(self) -> list[Text]:
         """The last steps, as `check` shows a trace."""
         if not self.trace:
             return []
@@ -103,7 +103,7 @@ class Run(CommandResult):
         taken = self.outcome.steps - len(self.plan.addresses)  # without the starts of the nodes
         if taken > len(self.trace):
             first = Text(f"the last {len(self.trace)} steps, of {taken:,}; before them")
-        return [first, *map(_shortened, steps)]
+        return [first, *map(_shorten, steps)]
 
     def pictured(self) -> bool:
         return bool(self.trace)
@@ -113,7 +113,7 @@ class Run(CommandResult):
         from spectrace.report.diagrams.formats import render_diagram
 
         instance = self.plan.nodes.instance
-        (title, claim, *facts) = self.lines()
+        title, claim, *facts = self.lines()
         if not self.trace:
             return render_diagram(
                 Diagram(title, claim, self.verdict != "nothing_found", facts), form
@@ -161,7 +161,12 @@ def result_of(
     """The result of a run that `shadow` followed."""
     finding = outcome.finding
     fault = outcome.fault
-    verdict = "spec_fault" if fault else VERDICTS[finding.kind] if finding else "nothing_found"
+    if fault:
+        verdict = "spec_fault"
+    elif finding:
+        verdict = VERDICTS[finding.kind]
+    else:
+        verdict = "nothing_found"
     in_spec = fault or (finding and finding.kind in ("invariant", "step", "fault"))
     message, node = (str(fault), fault.fault.node) if fault else (None, None)
     if finding and not fault:
@@ -169,14 +174,15 @@ def result_of(
         if finding.fault:
             message = f"{finding.name}: {message}"
             node = finding.fault.node
+    trace = None
+    if shadow and in_spec:
+        trace = TraceNamer(plan.nodes.instance).trace(shadow.behaviour())
     return Run(
         verdict,
         property=finding.name if finding and verdict == "violated" else None,
         message=message,
         place=plan.nodes.instance.model.place(node) if node else None,
-        trace=TraceNamer(plan.nodes.instance).trace(shadow.behaviour())
-        if shadow and in_spec
-        else None,
+        trace=trace,
         unchecked=shadow.unchecked() if shadow else [],
         bug=bug,
         recorded=recorded,
@@ -185,7 +191,7 @@ def result_of(
     )
 
 
-def _shortened(line: Text) -> Text:
+def _shorten(line: Text) -> Text:
     """A long line without its middle."""
     return line if len(line) <= MAX_LINE else line[: MAX_LINE - 50] + " … " + line[-40:]
 

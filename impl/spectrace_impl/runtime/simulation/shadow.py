@@ -105,9 +105,9 @@ class Shadow(Follower):
                 raise Divergence(
                     f"{ready.node}: {ready.name}: `{v}` is {here} here and {there} in the spec"
                 )
-        if {self.plan.record_of(e) for e in ready.send} != {
-            m for m in sent if self._has_receiver(m)
-        }:
+        sent_by_node = {self.plan.record_of(envelope) for envelope in ready.send}
+        sent_by_spec = {message for message in sent if self._has_receiver(message)}
+        if sent_by_node != sent_by_spec:
             raise Divergence(
                 f"{ready.node}: {ready.name}: it sends different messages than the spec"
             )

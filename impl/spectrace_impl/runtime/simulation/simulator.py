@@ -57,25 +57,27 @@ class SimulatedNode:
 
 @dataclass
 class RunOutcome:
-    """The result of a run. `finding`: a violated property or a divergence; `fault`: a spec fault;
-    `leaderless`: seconds from a crash of the leader until another node led; `latencies`: seconds
-    until clients were answered.
-    """
+    """The result of a run."""
 
     seed: int
     seconds: float = 0.0
     steps: int = 0
     counts: Counter[str] = field(default_factory=Counter)
+    # A violated property or a divergence.
     finding: PropertyFinding | None = None
     fault: SpecFault | None = None
     witnesses: dict[str, int] = field(default_factory=dict)
+    # Seconds from each crash of the leader until another node led.
     leaderless: list[float] = field(default_factory=list)
+    # Seconds until each client request was answered.
     latencies: list[float] = field(default_factory=list)
 
 
 class Simulator:
-    """One run. `shadow`: checks the properties of the spec (None: they are not checked).
-    `clients`: how many use the key-value store, each with `workload`.
+    """One simulated run.
+
+    shadow: checks the properties of the spec (None: they are not checked).
+    clients: how many clients use the key-value store, each with `workload`.
     """
 
     # bugs.py replaces them
@@ -129,7 +131,7 @@ class Simulator:
         self.clients = [
             self.make_client(f"client{i}", self, rng, workload) for i, rng in enumerate(sources, 1)
         ]
-        self.monitor = LockMonitor(self.clients, self.violated)
+        self.monitor = LockMonitor(self.clients, self.report_violation)
         self.states: StateCollector | None = None  # set by a caller that wants all states
         # the leaders at the last leader crash; cleared when another node leads
         self.former_leaders: set[str] = set()
@@ -181,15 +183,16 @@ class Simulator:
         """Checks the properties that need the complete run."""
         if self.shadow and not self.outcome.finding:
             self.outcome.finding = self.shadow.end()
-        if not self.outcome.finding and (
-            bad := find_nonlinearizable(operation for c in self.clients for operation in c.history)
-        ):
+        if self.outcome.finding:
+            return
+        bad = find_nonlinearizable(call for client in self.clients for call in client.history)
+        if bad:
             asked = f"{bad.client}: {bad.op} {' '.join(map(str, bad.args))}"
-            self.violated(
+            self.report_violation(
                 "Linearizable", f"{asked}: no linearization allows the result {bad.result}"
             )
 
-    def violated(self, name: str, text: str) -> None:
+    def report_violation(self, name: str, text: str) -> None:
         """Records that clients saw a guarantee of the store violated."""
         self.outcome.finding = self.outcome.finding or PropertyFinding("service", name, text)
 
@@ -233,13 +236,13 @@ class Simulator:
             core = node.core
             if core is None or node.writing or self.outcome.finding:
                 return
-            ready = core.poll() or self._eager(core)
+            ready = core.poll() or self._attempt_eager(core)
             if ready is None:
                 return
             self._take(node, ready, work=False)
         self.after(RETRY_DELAY, self.work, node)
 
-    def _eager(self, core: Core) -> Ready | None:
+    def _attempt_eager(self, core: Core) -> Ready | None:
         for name in self.eager[core.process.name]:
             ready = core.attempt(name)
             if ready is not None:
@@ -247,12 +250,14 @@ class Simulator:
         return None
 
     def _take(self, node: SimulatedNode, ready: Ready, work: bool = True) -> None:
-        """Persists a step, then completes it. `work`: if there is nothing to persist, go on at
-        once with the node's next steps (after a sync it always does).
+        """Persists a step, then completes it.
+
+        work: if there is nothing to persist, continue at once with the node's next steps. After a
+            sync it always does.
         """
         if ready.persist:
             node.writing = ready
-            self.after(self.sync_time(node), self._synced, node, ready)
+            self.after(self.sync_time(node), self._on_sync, node, ready)
         else:
             self._complete(node, ready)
             if work:
@@ -262,7 +267,7 @@ class Simulator:
         """Seconds until a step is on disk."""
         return self.rng.uniform(0.0002, 0.004)
 
-    def _synced(self, node: SimulatedNode, ready: Ready) -> None:
+    def _on_sync(self, node: SimulatedNode, ready: Ready) -> None:
         if node.writing is ready:
             node.writing = None
             self._complete(node, ready)
@@ -344,9 +349,7 @@ class Simulator:
             self._attempt(node, name, attempts)
 
     def _attempt(self, node: SimulatedNode, name: str, attempts: list[dict[str, Any]]) -> None:
-        """Tries an action with each of these parameters, after the disk has synced the step
-        before.
-        """
+        """Tries an action with each of these parameters, waiting for the disk in between."""
         for n, params in enumerate(attempts):
             if node.core is None:
                 return
@@ -379,7 +382,7 @@ class Simulator:
             self.after(0.0, self._arrive, e)
         elif self.plan.reliable:
             self._queue(e)
-        elif self._cut(e) or self.rng.random() < self.faults.loss:
+        elif self._is_partitioned(e) or self.rng.random() < self.faults.loss:
             self.note("lost", e.target, id=e.id)
         else:
             self.after(self.delay(e), self._arrive, e)
@@ -395,7 +398,7 @@ class Simulator:
         """Seconds that a message takes (None: one from or to a client)."""
         return 0.0002 + self.rng.expovariate(1 / self.faults.delay) if self.faults.delay else 0.0
 
-    def _cut(self, e: Envelope) -> bool:
+    def _is_partitioned(self, e: Envelope) -> bool:
         return bool(self.sides) and self.sides[e.source] != self.sides[e.target]
 
     def _queue(self, e: Envelope) -> None:
@@ -404,7 +407,7 @@ class Simulator:
         self.after(self.delay(e), self._deliver, e)
 
     def _deliver(self, e: Envelope) -> None:
-        if self._cut(e) or self.rng.random() < self.faults.loss:
+        if self._is_partitioned(e) or self.rng.random() < self.faults.loss:
             self.after(RESEND_DELAY, self._deliver, e)
             return
         channel = self.channels[e.source, e.target]
@@ -444,10 +447,8 @@ class Simulator:
         self.after(self.rng.expovariate(1 / self.faults.leader), self._crash_leader)
         leaders = [n for n in self.nodes.values() if n.disk is not None and self.leads(n)]
         if leaders:
-            self.former_leaders, self.leader_crashed_at = (
-                {n.address.name for n in leaders},
-                self.now,
-            )
+            self.former_leaders = {leader.address.name for leader in leaders}
+            self.leader_crashed_at = self.now
             self.crash(self.rng.choice(leaders))
 
     def leads(self, node: SimulatedNode) -> bool:

@@ -55,9 +55,12 @@ def client(
         assert spectrace.client(["get", "colour"], data="cluster").result == "red"
 
     request: the words of `spectrace client`. Numbers are sent as text, and None is `none`, the
-    value of an absent key. data: the folder of `spectrace run --data`. ttl: the seconds for which
-    a lock is leased. wait: the seconds to wait for a lock. Raises UsageError if the request was not
-    executed, and Unanswered if that is unknown.
+        value of an absent key.
+    data: the folder of `spectrace run --data`.
+    ttl: the seconds for which a lock is leased.
+    wait: the seconds to wait for a lock.
+
+    Raises UsageError if the request was not executed, and NoReplyError if that is unknown.
     """
     from spectrace_impl.runtime.store.client import Session
     from spectrace_impl.runtime.store.requests import NONE, perform

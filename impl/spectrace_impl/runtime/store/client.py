@@ -64,7 +64,7 @@ class Session:
     def ask(self, op: str, *args: Any) -> Any:
         """Executes a command and returns its answer.
 
-        Raises UsageError if it was not executed, Unanswered if that is unknown.
+        Raises UsageError if it was not executed, NoReplyError if that is unknown.
         """
         self.number += 1
         if self.session is None:
@@ -74,7 +74,7 @@ class Session:
             if len(msgspec.msgpack.encode(request)) >= COMMAND_BYTES:
                 raise UsageError(f"a request of more than {COMMAND_BYTES} bytes")
             try:
-                return self._answer(request)
+                return self._ask_until_answered(request)
             except RefusedByNode as why:
                 if str(why) != EXPIRED.why:
                     raise UsageError(str(why)) from None
@@ -86,14 +86,16 @@ class Session:
         Its name includes the number of commands that some node has executed.
         """
         try:
-            self.session = session_name(self.name, self._answer([self.name, 0, "begin"]))
+            self.session = session_name(
+                self.name, self._ask_until_answered([self.name, 0, "begin"])
+            )
         except RefusedByNode as why:
             raise UsageError(str(why)) from None
         if not self.leader:  # a node that executes commands need not accept them
             self.close()
             self.nodes = cycle(self.endpoints)
 
-    def _answer(self, request: list[Any]) -> Any:
+    def _ask_until_answered(self, request: list[Any]) -> Any:
         """Asks nodes until one answers. Raises RefusedByNode, UsageError, NoReplyError."""
         self.accepted = self.unknown = 0
         self.leader_asked = float("-inf")
@@ -101,7 +103,7 @@ class Session:
         begun = time.monotonic()
         while time.monotonic() - begun < self.limit:
             try:
-                done, result = self._try(request)
+                done, result = self._ask_one_node(request)
                 if done:
                     return result
             except (OSError, EOFError):
@@ -123,7 +125,7 @@ class Session:
                     "start the cluster: spectrace run SPEC --data DIR",
                 )
             time.sleep(RETRY_INTERVAL)
-        hint = "is the cluster running, and a majority of it?"
+        hint = "is a majority of the cluster running?"
         if request[1] and (self.accepted or self.unknown):
             raise NoReplyError(
                 f"no answer in {self.limit:g} seconds{why}; the request may have been executed, "
@@ -152,7 +154,7 @@ class Session:
             else:
                 time.sleep(step)
 
-    def _try(self, request: list[Any]) -> tuple[bool, Any]:
+    def _ask_one_node(self, request: list[Any]) -> tuple[bool, Any]:
         """Asks one node. Returns whether the command was executed, and its answer. A known leader
         is asked first, at most once a second.
         """
@@ -187,9 +189,8 @@ class Session:
         node.sendall(encode_frame(request))
         while True:
             try:
-                number, done, result = DECODER.decode(
-                    _receive_exactly(node, int.from_bytes(_receive_exactly(node, 4), "big"))
-                )
+                length = int.from_bytes(_receive_exactly(node, 4), "big")
+                number, done, result = DECODER.decode(_receive_exactly(node, length))
             except (msgspec.DecodeError, ValueError, TypeError):  # another program listens there
                 raise EOFError from None
             if number == request[1]:
@@ -198,7 +199,7 @@ class Session:
         if isinstance(result, str) and not done:
             raise RefusedByNode(result)
         if result and not done:
-            self.accepted = self.accepted + 1
+            self.accepted += 1
             self.leader_asked = time.monotonic()
         return done, result
 

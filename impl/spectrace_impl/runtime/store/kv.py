@@ -59,7 +59,8 @@ class Refusal:
     why: str
 
 
-EXPIRED = Refusal("the session has expired because newer sessions replaced it")
+# Clients recognise this refusal by its text, so the text is part of the wire protocol.
+EXPIRED = Refusal("the session has expired, as others were served since")
 
 
 def session_name(name: str, executed: int) -> str:
@@ -76,11 +77,11 @@ def is_valid_request(c: Command) -> bool:
             pairs = all(
                 isinstance(x, list) and len(x) == 2 and isinstance(x[0], str) for x in conditions
             )
-            return pairs and all(_valid_operation(x) for x in operations)
+            return pairs and all(_is_valid_operation(x) for x in operations)
     return False
 
 
-def _valid_operation(x: Any) -> bool:
+def _is_valid_operation(x: Any) -> bool:
     match x:
         case ["get", str()] | ["put", str(), _]:
             return True
@@ -190,14 +191,15 @@ class Replica:
         return self.accepts and self.service.ready(core.state, core.address.identity)
 
     def request(self, core: Core, c: Command, answer: Callable[[Any], None]) -> Ready | bool:
-        """Handles a request. Returns the step that puts it into the log; True if `answer` was or
-        will be called; False if the client has to ask another node. Raises ValueError if the
-        command is too long.
+        """Handles a request. Raises ValueError if the command is too long.
+
+        Returns the step that puts it into the log; True if `answer` was or will be called; False if
+        the client has to ask another node.
         """
-        last, latest = self.machine.last(c.session)
-        if c.number <= last or latest is EXPIRED:
+        last, last_answer = self.machine.last(c.session)
+        if c.number <= last or last_answer is EXPIRED:
             if c.number >= last:  # the client no longer waits for an older number
-                answer(latest)
+                answer(last_answer)
             return True
         ready = None
         if self.ready(core):

@@ -10,7 +10,7 @@ client of DynamoDB does. The holder counts the ttl from before its request. So t
 the lock at the same time only if a clock is wrong.
 
 A client that is suspended for longer than its lease still believes that it holds the lock. Its
-writes to the store are safe if they have the condition `fence(name, token)`.
+writes to the store are safe if they have the condition `fencing_condition(name, token)`.
 
 The functions are generators. They yield a request, (op, args), and receive its answer; or they
 yield seconds to wait. `client.Session.do` runs them against a real cluster, and
@@ -95,11 +95,9 @@ def _take(
 
 
 def renew(lease: Lease, clock: Callable[[], float]) -> Script:
-    """Returns the Lease with its full time again; None if the lock was released or granted to
-    another client.
-    """
+    """Renews a lease. Returns None if the lock was released or granted to another client."""
     now = clock()
-    (owner, ttl, renewals) = lease.stored
+    owner, ttl, renewals = lease.stored
     mine = (owner, ttl, renewals + 1)
     conditions = [
         fencing_condition(lease.name, lease.token),
@@ -111,8 +109,8 @@ def renew(lease: Lease, clock: Callable[[], float]) -> Script:
 
 def renew_token(name: str, token: int, clock: Callable[[], float]) -> Script:
     """`renew` for a caller that has only the token."""
-    reply, lease = yield read_request(name)
-    if reply != token or lease is None:
+    current_token, lease = yield read_request(name)
+    if current_token != token or lease is None:
         return None
     return (yield from renew(Lease(name, token, clock(), (lease[0], lease[1], lease[2])), clock))
 

@@ -31,14 +31,16 @@ def perform(session: Callable[[], Session], words: list[str], ttl: str, wait: st
     """
     op, *args = words
     if op not in USAGE:
-        raise UsageError(f"`{op}` is not a request", "; ".join(usage for _, usage in USAGE.values()))
+        raise UsageError(
+            f"`{op}` is not a request", "; ".join(usage for _, usage in USAGE.values())
+        )
     count, usage = USAGE[op]
     if count not in (None, len(args)):
         raise UsageError(f"`{' '.join(words)}` is not a request", usage)
     match op:
         case "txn":
             conditions, operations = parse_transaction(args)
-            return _answer(session().ask("txn", conditions, operations))
+            return _with_text(session().ask("txn", conditions, operations))
         case "lock":
             return _lock(session(), args[0], parse_duration(ttl), parse_duration(wait))
         case "renew" | "unlock":
@@ -51,7 +53,7 @@ def perform(session: Callable[[], Session], words: list[str], ttl: str, wait: st
             )
             done = session().do(script)
             return bool(done), "ok" if done else "another token"
-    return _answer(session().ask(op, *map(parse_value, args)))
+    return _with_text(session().ask(op, *map(parse_value, args)))
 
 
 def _lock(session: Session, name: str, ttl: float, wait: float) -> Answer:
@@ -59,14 +61,14 @@ def _lock(session: Session, name: str, ttl: float, wait: float) -> Answer:
     return (lease.token, str(lease.token)) if lease else (False, "held by another")
 
 
-def _answer(answer: Any) -> Answer:
+def _with_text(answer: Any) -> Answer:
     if isinstance(answer, list):
-        return answer, "\n".join(_answer(x)[1] for x in answer) or "ok"
+        return answer, "\n".join(_with_text(x)[1] for x in answer) or "ok"
     if answer is None:
         return answer, NONE
-    return answer, ("ok" if answer else "another value") if isinstance(answer, bool) else str(
-        answer
-    )
+    if isinstance(answer, bool):
+        return answer, "ok" if answer else "another value"
+    return answer, str(answer)
 
 
 def parse_value(word: str) -> str | None:
