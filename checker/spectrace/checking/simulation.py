@@ -62,9 +62,9 @@ INITIAL_SAMPLE = 1_000  # random initial states, where there are too many to lis
 class Walks(Sequence[Trace]):
     """A lazy sequence of traces: each is built on access."""
 
-    def __init__(self, number: int, made: Callable[[int], Trace]) -> None:
+    def __init__(self, number: int, build: Callable[[int], Trace]) -> None:
         self._number = number
-        self._made = made
+        self._build = build
 
     def __len__(self) -> int:
         return self._number
@@ -75,7 +75,7 @@ class Walks(Sequence[Trace]):
     def __getitem__(self, at: slice) -> list[Trace]: ...
     def __getitem__(self, at: int | slice) -> Trace | list[Trace]:
         chosen = range(self._number)[at]
-        return self._made(chosen) if isinstance(chosen, int) else [self._made(n) for n in chosen]
+        return self._build(chosen) if isinstance(chosen, int) else [self._build(n) for n in chosen]
 
     def __eq__(self, other: object) -> bool:
         return isinstance(other, Sequence) and list(self) == list(other)
@@ -95,10 +95,11 @@ class Walks(Sequence[Trace]):
 
 @dataclass
 class Simulation(CommandResult):
-    """Random walks. If one shows something wrong, `result` has its trace; otherwise the verdict of
-    `result` is "unknown". `result` has the same text, data and exit code as the simulation.
+    """The result of random walks.
 
-    traces: all walks, up to the one that found something. Each is built on access.
+    result: has the trace of the failing walk, or else the verdict "unknown". Its text, data and
+        exit code are those of the simulation.
+    traces: all walks, up to the failing one. Each is built on access.
     """
 
     seed: int
@@ -141,17 +142,15 @@ class Simulation(CommandResult):
             f"{report.format_count(self.steps, 'step')}, seed {self.seed}"
         )
         lines = [report.format_title(instance)]
-        lines += (
-            report.format_walk_failure(r, seen)
-            if self.wrong
-            else report.format_walk_success(seen, r, instance)
-        )
-        lines += [Text(f"  {r.message}")] if r.message and not self.wrong else []
-        lines += (
-            [Text(f"  wrote {files[0]}" + (f" … {files[-1]}" if len(files) > 1 else ""))]
-            if files
-            else []
-        )
+        if self.wrong:
+            lines += report.format_walk_failure(r, seen)
+        else:
+            lines += report.format_walk_success(seen, r, instance)
+            if r.message:
+                lines.append(Text(f"  {r.message}"))
+        if files:
+            last = f" … {files[-1]}" if len(files) > 1 else ""
+            lines.append(Text(f"  wrote {files[0]}{last}"))
         if r.trace is not None:
             lines += [Text(""), *report.format_trace(instance, r.trace)]
         return to_lines(lines + self.report.explain().why())
@@ -170,7 +169,13 @@ class Simulation(CommandResult):
         }
 
     def draw(self, form: str = "html") -> str:
-        return self.report.draw(form)
+        from spectrace.report.diagrams.formats import render_diagram
+
+        # The report's headline is that of an exhaustive search, which a walk is not.
+        diagram = self.report.picture()
+        diagram.claim = str(self.lines()[1])
+        diagram.facts = [report.format_sizes(self.report.instance)]
+        return render_diagram(diagram, form)
 
     def pictured(self) -> bool:
         return self.report.pictured()

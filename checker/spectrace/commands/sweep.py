@@ -12,7 +12,7 @@ from spectrace.base.errors import Error
 from spectrace.base.exits import Exit
 from spectrace.commands import options
 from spectrace.report.output import is_stdout
-from spectrace.tools.sweeps.api import ProgressCallback, _store, run_plan
+from spectrace.tools.sweeps.api import ProgressCallback, choose_store, run_plan
 from spectrace.tools.sweeps.plan import SweepPlan, read_plan
 from spectrace.tools.sweeps.result import Sweep, validate_output
 
@@ -52,7 +52,7 @@ def command(
     """
     plan = read_plan(file)
     resume_hint = "run the same command to resume"
-    store_path = _store(file, store)
+    store_path = choose_store(file, store)
     return run_and_report(
         plan,
         lambda bar: run_plan(plan, jobs, store_path, retry, bar, ray),

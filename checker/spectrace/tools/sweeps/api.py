@@ -1,6 +1,4 @@
-"""`spectrace sweep`: many runs over sizes, parameters, faults and seeds, as a table and as
-plots.
-"""
+"""`spectrace.sweep`: many runs over sizes, parameters, faults and seeds."""
 
 from __future__ import annotations
 
@@ -29,31 +27,32 @@ def sweep(
     ray: str | None = None,
     progress: Callable[[int, int, str], None] | None = None,
 ) -> Sweep:
-    """Runs what a file describes, or a dict with the same keys, and returns a table with one row
-    for each run.
+    """Runs the sweep that a file or a dict describes, and returns a table with a row per run.
 
         run = {"spec": "two_phase_commit", "sizes": {"RM": range(1, 4)}}
         rows = spectrace.sweep({"run": run}, jobs=1)
         assert [row["orbits"] for row in rows] == [12, 34, 80]
 
-    jobs: how many runs at the same time (default: one for each core). store: a SQLite file that
-    keeps the runs, so that only new ones are run the next time (default: for a file, the one beside
-    it with the ending .sqlite). retry: run again what failed. ray: the address of a Ray cluster
-    that runs them, or "local". progress: is called with the number of finished runs, the number of
-    all, and the title of the last one. Raises UsageError.
+    jobs: the number of parallel runs (default: one per core).
+    store: a SQLite file that keeps the runs, so that only new ones are executed the next time
+        (default: for a file, the one beside it with the extension .sqlite).
+    retry: repeat the runs that failed.
+    ray: the address of a Ray cluster to run on, or "local".
+    progress: called with the number of finished runs, the total, and the title of the last run.
+
+    Raises UsageError.
     """
     arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
-    return run_plan(read_plan(file), jobs, _store(file, store), retry, progress, ray)
+    return run_plan(read_plan(file), jobs, choose_store(file, store), retry, progress, ray)
 
 
-def _store(file: str | Path | Mapping[str, object], store: str | Path | None) -> Path | None:
-    return (
-        Path(store)
-        if store is not None
-        else None
-        if isinstance(file, Mapping)
-        else Path(file).with_suffix(".sqlite")
-    )
+def choose_store(file: str | Path | Mapping[str, object], store: str | Path | None) -> Path | None:
+    """The database of finished runs; None if they are not kept."""
+    if store is not None:
+        return Path(store)
+    if isinstance(file, Mapping):
+        return None
+    return Path(file).with_suffix(".sqlite")
 
 
 def run_plan(
@@ -77,18 +76,18 @@ def run_plan(
             (key, run) for key, run in plan.runs.items() if not is_done(run, stored.get(key), retry)
         ]
         report(count - len(missing), count, "")
-        with _results(plan, missing, jobs, ray) as results:
+        with _execute(plan, missing, jobs, ray) as results:
             for done, (key, run, measured) in enumerate(results, count - len(missing) + 1):
                 store.add(key, run, names[run.source], measured, shlex.join(command_line_of(run)))
                 report(done, count, describe_run(run))
         stored = store.rows(plan.runs)
-    answer = Sweep(rows_of([stored[key] for key in plan.runs]), plan, len(missing))
-    answer.total = time.perf_counter() - started
-    return answer
+    result = Sweep(rows_of([stored[key] for key in plan.runs]), plan, len(missing))
+    result.total = time.perf_counter() - started
+    return result
 
 
 @contextmanager
-def _results(
+def _execute(
     plan: SweepPlan, tasks: list[tuple[str, SweepRun]], jobs: int | None, ray: str | None
 ) -> Iterator[Iterable[tuple[str, SweepRun, Row]]]:
     """The runs with their measurements, in order of completion; locally or on a Ray cluster."""
@@ -129,7 +128,8 @@ def command_line_of(run: SweepRun) -> list[str]:
         argv += ["-D", f"{name}={format_value(value)}"]
     for name, value in run.settings.items():
         argv += kind.keys[name].words(value)
-    if kind.has_limits:
-        argv += ["--time-limit", format_value(run.time_limit)] if run.time_limit else []
-        argv += ["--max-memory", str(run.max_memory)] if run.max_memory else []
+    if kind.has_limits and run.time_limit:
+        argv += ["--time-limit", format_value(run.time_limit)]
+    if kind.has_limits and run.max_memory:
+        argv += ["--max-memory", str(run.max_memory)]
     return argv

@@ -1,4 +1,4 @@
-"""Mistakes in the file of a sweep: all of them, each with its line and key."""
+"""Collects all errors in a sweep file, each with its line and key."""
 
 from __future__ import annotations
 
@@ -18,35 +18,39 @@ MAX_SHOWN = 20
 
 @dataclass
 class ErrorCollector:
-    """Collects mistakes. file: "" for a sweep given as a dict."""
+    """Collects errors. file: "" for a sweep given as a dict."""
 
     file: str
     text: str
-    found: list[tuple[int, str, str | None]] = field(default_factory=list)
+    errors: list[tuple[int, str, str | None]] = field(default_factory=list)
 
     def __post_init__(self) -> None:
-        self.lines = {(): 0} | _lines(self.text)
+        self.lines = {(): 0} | _index_lines(self.text)
 
     def note(self, path: Path, text: str, hint: str | None = None) -> None:
-        """A mistake in the value at a path."""
-        line = self._line(path)
-        where = f"{self.file}:{line}: " if line else f"{self.file}: " if self.file else ""
-        mistake = line, f"{where}{_shown(path)}{text}", hint
-        if mistake not in self.found:
-            self.found.append(mistake)
+        """Notes an error in the value at a path."""
+        line = self._find_line(path)
+        where = ""
+        if line:
+            where = f"{self.file}:{line}: "
+        elif self.file:
+            where = f"{self.file}: "
+        error = line, f"{where}{_format_path(path)}{text}", hint
+        if error not in self.errors:
+            self.errors.append(error)
 
     def check(self) -> None:
         """Raises UsageError if there are any."""
-        if not self.found:
+        if not self.errors:
             return
-        errors = sorted(self.found, key=lambda m: m[0])
+        errors = sorted(self.errors, key=lambda m: m[0])
         if len(errors) == 1:
             raise UsageError(errors[0][1], errors[0][2])
         lines = [text + (f" ({hint})" if hint else "") for _, text, hint in errors]
         more = [f"and {len(lines) - MAX_SHOWN} more"] if len(lines) > MAX_SHOWN else []
-        raise UsageError("\n  ".join([f"{len(lines)} mistakes", *lines[:MAX_SHOWN], *more]))
+        raise UsageError("\n  ".join([f"{len(lines)} errors", *lines[:MAX_SHOWN], *more]))
 
-    def _line(self, path: Path) -> int:
+    def _find_line(self, path: Path) -> int:
         """The line of a value, or of the nearest enclosing table whose line is known.
 
         0 if unknown.
@@ -61,29 +65,29 @@ class ErrorCollector:
         return next((n for n, text in following if re.search(inside, text)), line)
 
 
-def _lines(text: str) -> dict[Path, int]:
+def _index_lines(text: str) -> dict[Path, int]:
     """The line number of each table and key, by its path."""
     line_numbers: dict[Path, int] = {}
     table: Path = ()
     seen: Counter[str] = Counter()
     for number, line in enumerate(text.split("\n"), 1):
         if head := TABLE.match(line):
-            first, *rest = _parts(head[2])
+            first, *rest = _split_key(head[2])
             seen[first] += head[1] == "[[" and not rest
             table = (first, seen[first] - 1, *rest) if seen[first] else (first, *rest)
             line_numbers.setdefault(table, number)
         elif key := KEY.match(line):
-            parts = _parts(key[1])
+            parts = _split_key(key[1])
             for n in range(1, len(parts) + 1):
                 line_numbers.setdefault((*table, *parts[:n]), number)
     return line_numbers
 
 
-def _parts(dotted: str) -> list[str]:
+def _split_key(dotted: str) -> list[str]:
     return [part.strip("\"'") for part in re.findall(PART, dotted)]
 
 
-def _shown(path: Path) -> str:
+def _format_path(path: Path) -> str:
     """A path as the prefix of a message, such as `run 2, sizes.RM: `."""
     words = [str(p) for p in path if isinstance(p, str)]
     number = next((p for p in path if isinstance(p, int)), None)

@@ -11,7 +11,7 @@ from spectrace.base.errors import UsageError
 from spectrace.core.typed.model import Model
 from spectrace.language.settings import parse_duration, parse_memory
 
-FAILED = ("error", "crashed")  # verdicts of runs that have no answer
+FAILED = ("error", "crashed")  # verdicts of runs that have no result
 Row = dict[str, Any]
 BASE = ("command", "spec", "instance", "repetition", "verdict", "property", "message", "stopped_by")
 """Columns that every run has.
@@ -63,7 +63,7 @@ class SweepSetting:
         if self.several:
             return [word for part in split_commas(value) for word in (self.flag, part)]
         if self.switch is not None:
-            return [self.flag] * (value == self.switch)
+            return [self.flag] if value == self.switch else []
         return [self.flag, format_value(value)]
 
 
@@ -74,29 +74,27 @@ def split_commas(value: str) -> list[str]:
 
 @dataclass(frozen=True)
 class Figure:
-    """A measured quantity. unit: "s", "B" (bytes), or none. by_message: it is also measured for
-    each kind of message,
-    as `NAME.MESSAGE`.
-    """
+    """A measured quantity."""
 
     name: str
     label: str
+    # "s", "B" (bytes), or empty.
     unit: str = ""
+    # Whether it is also measured for each kind of message, as `NAME.MESSAGE`.
     by_message: bool = False
 
 
 @dataclass(frozen=True)
 class RunKind:
-    """A command that a sweep can run.
+    """A command that a sweep can run."""
 
-    words: the command's name on the command line. measure: runs it, and returns `verdict`, `sizes`
-    and the figures. choose: adds the settings that the requested figures need.
-    """
-
+    # The command's name on the command line.
     words: tuple[str, ...]
     keys: Mapping[str, SweepSetting]
     figures: tuple[Figure, ...]
+    # Runs it, and returns `verdict`, `sizes` and the figures.
     measure: Callable[[Any, SweepRun], Row]
+    # Adds the settings that the requested figures need.
     choose: Callable[[dict[str, list[Any]], set[str]], None] = lambda settings, measured: None
     has_limits: bool = True  # does the command have the flags --time-limit and --max-memory?
 
@@ -105,36 +103,29 @@ class RunKind:
         return find_figure(name, {f.name: f for f in self.figures})
 
     def column(self, size: str) -> str:
-        """The column of a size or parameter: its name, or `sizes.NAME` if another column has that
-        name.
-        """
-        return (
-            f"sizes.{size}"
-            if size in {*BASE, *AFTER, *self.keys, *(f.name for f in self.figures)}
-            else size
-        )
+        """The column of a size or parameter: its name, or `sizes.NAME` if that is taken."""
+        taken = {*BASE, *AFTER, *self.keys, *(figure.name for figure in self.figures)}
+        return f"sizes.{size}" if size in taken else size
 
 
-def find_figure(name: str, known: Mapping[str, Figure]) -> Figure | None:
+def find_figure(name: str, figures: Mapping[str, Figure]) -> Figure | None:
     """Looks up a figure. `NAME.MESSAGE` is the figure NAME restricted to one kind of message."""
     whole, dot, message = name.partition(".")
-    figure = known.get(whole)
-    if dot and figure:
-        return (
-            Figure(name, f"{figure.label}: {message}", figure.unit) if figure.by_message else None
-        )
-    return figure
+    figure = figures.get(whole)
+    if not dot or figure is None:
+        return figure
+    if not figure.by_message:
+        return None
+    return Figure(name, f"{figure.label}: {message}", figure.unit)
 
 
 def format_value(value: Any) -> str:
     """A value as the command line and the files of a sweep write it."""
-    return (
-        str(value).lower()
-        if isinstance(value, bool)
-        else f"{value:g}"
-        if isinstance(value, float)
-        else str(value)
-    )
+    if isinstance(value, bool):
+        return str(value).lower()
+    if isinstance(value, float):
+        return f"{value:g}"
+    return str(value)
 
 
 def format_label(value: Any) -> str:
@@ -180,13 +171,13 @@ def read_text(value: Any) -> str:
     return value
 
 
-def choice_reader(*known: str) -> Callable[[Any], str]:
+def choice_reader(*choices: str) -> Callable[[Any], str]:
     """A validator that accepts only these words."""
 
     def read(value: Any) -> str:
-        if value not in known:
-            hint = suggest_name(value, known) if isinstance(value, str) else None
-            raise UsageError(f"{quote_value(value)} is none of {', '.join(known)}", hint)
+        if value not in choices:
+            hint = suggest_name(value, choices) if isinstance(value, str) else None
+            raise UsageError(f"{quote_value(value)} is none of {', '.join(choices)}", hint)
         return str(value)
 
     return read

@@ -35,17 +35,15 @@ Task = tuple[str, SweepRun]
 
 @dataclass(eq=False)
 class WorkerProcess:
-    """A worker process.
-
-    task: its current run, assigned at the time `since`. data: the part of its answer read so
-    far.
-    """
+    """A worker process."""
 
     process: subprocess.Popen[bytes]
     ready: bool = False  # has it reported that it is ready for requests?
-    known: set[str] = field(default_factory=set)  # hashes of the specs already sent to it
+    sent_specs: set[str] = field(default_factory=set)  # hashes of the specs already sent to it
+    # Its current run, assigned at the time `since`.
     task: Task | None = None
     since: float = 0.0
+    # The part of its reply that has been read so far.
     data: bytes = b""
 
     def send(self, message: Any) -> None:
@@ -83,9 +81,8 @@ class WorkerPool:
         waiting = deque(tasks)
         try:
             while waiting or any(w.task for w in self.workers):
-                while len(self.workers) < min(
-                    self.jobs, len(waiting) + sum(w.task is not None for w in self.workers)
-                ):
+                unfinished = len(waiting) + sum(w.task is not None for w in self.workers)
+                while len(self.workers) < min(self.jobs, unfinished):
                     self._start()
                 for worker in self.workers:
                     if waiting and worker.ready and not worker.task:
@@ -119,10 +116,10 @@ class WorkerPool:
         worker.since = time.monotonic()
         run = task[1]
         try:
-            if run.source not in worker.known:
+            if run.source not in worker.sent_specs:
                 source = self.models[run.source].source
                 worker.send({"source": run.source, "name": source.name, "text": source.text})
-                worker.known.add(run.source)
+                worker.sent_specs.add(run.source)
             worker.send(replace(run, max_memory=run.max_memory or self.memory))
         except BrokenPipeError:
             pass
@@ -136,7 +133,7 @@ class WorkerPool:
             worker.ready = True
             worker.data = b""
         elif worker.data.endswith(b"\n") and worker.task:
-            (key, run) = worker.task
+            key, run = worker.task
             worker.task = None
             reply = msgspec.json.decode(worker.data)
             worker.data = b""
@@ -145,7 +142,7 @@ class WorkerPool:
             yield from self._remove(worker, "")
 
     def _check_time(self, worker: WorkerProcess) -> Iterator[tuple[str, SweepRun, Row]]:
-        """Ends a worker whose run goes on after its time limit."""
+        """Ends a worker whose run exceeds its time limit."""
         limit = worker.task[1].time_limit if worker.task else None
         if limit is not None and time.monotonic() - worker.since > limit * 1.1 + GRACE:
             yield from self._remove(worker, "time")
@@ -164,19 +161,17 @@ class WorkerPool:
                 "SPECTRACE_DEBUG=1 shows why",
             )
         if worker.task:
-            why = (
-                "it did not end at the time limit"
-                if stopped_by
-                else f"its process ended: {_reason(worker)}"
-            )
-            yield (
-                *worker.task,
-                make_failure_row(time.monotonic() - worker.since, bool(stopped_by), why),
-            )
+            if stopped_by:
+                reason = "it did not end at the time limit"
+            else:
+                reason = f"its process ended: {_reason(worker)}"
+            key, run = worker.task
+            seconds = time.monotonic() - worker.since
+            yield key, run, make_failure_row(seconds, bool(stopped_by), reason)
 
 
 def make_failure_row(seconds: float, late: bool, why: str) -> Row:
-    """The row stored for a run without an answer. late: the run overran its time limit."""
+    """The row stored for a run without a result. late: the run overran its time limit."""
     verdict, code = ("unknown", Exit.UNKNOWN) if late else ("crashed", Exit.BUG)
     stopped_by = "time" if late else None
     return {

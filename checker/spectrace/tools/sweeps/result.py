@@ -56,12 +56,12 @@ class Sweep(CommandResult):
         for title, cells in self.tables():
             shown = cells[: MAX_LINES + 1]
             rest = len(cells) - MAX_LINES - 1
-            lines += [
-                *([""] if lines else []),
-                title,
-                *(f"  {line}" for line in table.align_table(shown)),
-            ]
-            lines += [f"  … and {rest:,} more lines; -o FILE.csv writes all"] if rest > 0 else []
+            if lines:
+                lines.append("")
+            lines.append(title)
+            lines += [f"  {line}" for line in table.align_table(shown)]
+            if rest > 0:
+                lines.append(f"  … and {rest:,} more lines; -o FILE.csv writes all")
         failed = [row for row in self.rows if row["verdict"] in FAILED]
         # the first run with each message
         reasons = {row["message"]: row for row in reversed(failed)}
@@ -95,11 +95,10 @@ class Sweep(CommandResult):
     # files
 
     def save(self, output: str | Path) -> list[str]:
-        """Writes a file in the format given by its extension: csv, json, parquet, html, svg, png or
-        pdf. `-` is csv on stdout.
+        """Writes a file in the format of its extension: csv, json, parquet, html, svg, png or pdf.
 
-        With several plots, each file name also has the plot's name. Returns the files. Raises
-        UsageError.
+        `-` is csv on stdout. With several plots, each file name also has the plot's name. Returns
+        the files. Raises UsageError.
         """
         path = validate_output(output, self.plan)
         if path.suffix in PICTURES:

@@ -1,7 +1,6 @@
-"""A worker process that executes runs one after another, so that start-up and imports are paid only
-once.
+"""A worker process that executes runs one after another, so that it starts up only once.
 
-It writes an empty line when it is ready. Then it reads requests and writes answers, one JSON
+It writes an empty line when it is ready. Then it reads requests and writes replies, one JSON
 object per line. It exits when its input is closed, even in the middle of a run.
 """
 
@@ -36,28 +35,26 @@ def main() -> None:
     """Serves the process that started this one."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     gc.set_threshold(100_000, 5, 100)  # most objects are long-lived, so collect rarely
-    answers = os.dup(1)
-    nothing = os.open(os.devnull, os.O_WRONLY)
-    os.dup2(nothing, 1)  # keep the output of libraries out of the answer stream
+    replies = os.dup(1)
+    devnull = os.open(os.devnull, os.O_WRONLY)
+    os.dup2(devnull, 1)  # keep the output of libraries out of the reply stream
     # let the OOM killer pick this process, not the parent that holds the results
     with contextlib.suppress(OSError):
         Path("/proc/self/oom_score_adj").write_text("500", encoding="ascii")
     requests: queue.SimpleQueue[bytes] = queue.SimpleQueue()
     threading.Thread(target=_listen, args=(requests,), daemon=True).start()
     models: dict[str, Model] = {}
-    os.write(answers, b"\n")  # ready
+    os.write(replies, b"\n")  # ready
     while True:
         request = msgspec.json.decode(requests.get())
         if "text" in request:
             models[request["source"]] = model_of(Source(request["name"], request["text"]))
             continue
         run = msgspec.convert(request, SweepRun)
-        answer = (
-            msgspec.json.encode(call_with_stack(partial(measure_run, models[run.source], run)))
-            + b"\n"
-        )
-        while answer:
-            answer = answer[os.write(answers, answer) :]
+        row = call_with_stack(partial(measure_run, models[run.source], run))
+        reply = msgspec.json.encode(row) + b"\n"
+        while reply:
+            reply = reply[os.write(replies, reply) :]
 
 
 def _listen(requests: queue.SimpleQueue[bytes]) -> None:
@@ -72,22 +69,30 @@ def measure_run(model: Model, run: SweepRun) -> Row:
     when = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
     try:
         figures = kind_of(run.command).measure(model, run)
-    except Exception as why:
-        figures = _failed(why)
+    except Exception as error:
+        figures = _row_for_error(error)
     return {**figures, "seconds": time.perf_counter() - started, "started": when}
 
 
-def _failed(why: Exception) -> dict[str, Any]:
-    said = failure_from(why)
-    kind = (
-        why.kind
-        if isinstance(why, TimeLimitExceeded | MemoryLimitExceeded)
-        else "memory"
-        if isinstance(why, MemoryError)
-        else None
-    )
-    verdict = "unknown" if kind else "impossible" if isinstance(why, AssumptionFails) else "error"
-    return {"verdict": verdict, "message": said.message, "stopped_by": kind, "exit": int(said.exit)}
+def _row_for_error(error: Exception) -> dict[str, Any]:
+    failure = failure_from(error)
+    kind = None
+    if isinstance(error, TimeLimitExceeded | MemoryLimitExceeded):
+        kind = error.kind
+    elif isinstance(error, MemoryError):
+        kind = "memory"
+    if kind:
+        verdict = "unknown"
+    elif isinstance(error, AssumptionFails):
+        verdict = "impossible"
+    else:
+        verdict = "error"
+    return {
+        "verdict": verdict,
+        "message": failure.message,
+        "stopped_by": kind,
+        "exit": int(failure.exit),
+    }
 
 
 __all__ = ["main", "measure_run"]
