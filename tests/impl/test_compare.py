@@ -175,12 +175,9 @@ def test_mistakes(given: dict[str, Any], said: str) -> None:
 
 @pytest.fixture(scope="module")
 def guide_spec(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The path of the example spec of docs/guides/compare.md, with its .run.toml beside it."""
-    blocks = re.findall(
-        r"(?:^(?:    .*)?\n)+",
-        (REPO / "docs/guides/compare.md").read_text(encoding="utf-8"),
-        flags=re.M,
-    )
+    """The path of the example spec of docs/how-to/compare.md, with its .run.toml beside it."""
+    page = (REPO / "docs/how-to/compare.md").read_text(encoding="utf-8")
+    blocks = re.findall(r"^```\w+\n(.*?)^```", page, flags=re.M | re.S)
     texts = [textwrap.dedent(b).strip("\n") + "\n" for b in blocks]
     folder = tmp_path_factory.mktemp("own")
     (folder / "fixed_leader.run.toml").write_text(
@@ -192,7 +189,7 @@ def guide_spec(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 def test_the_protocol_of_the_guide(guide_spec: Path) -> None:
-    """The figures are those in docs/guides/compare.md."""
+    """The figures are those in docs/how-to/compare.md."""
     assert not spectrace.load(guide_spec).warnings
     model = spectrace.load(guide_spec)
     found = {

@@ -21,7 +21,7 @@ REFUSED: list[tuple[str, str, dict[str, Any], str]] = [
     ("run", "raft", {"timers": {"Heartbeat": 1e-20}}, "1e-20 seconds"),
     ("compare", "zab", {"nodes": 10**7}, "--nodes"),
     ("compare", "zab", {"sizes": {"Server": 10**7}}, "at most 10,000 nodes"),
-    ("compare", "zab", {"seed": range(10**30)}, "runs is the limit"),
+    ("compare", "zab", {"seed": range(10**30)}, "but the limit is"),
 ]
 
 

@@ -68,7 +68,7 @@ def flags_of(command: str) -> list[str]:
 def test_every_flag_can_be_given_in_python(command: str) -> None:
     function = getattr(spectrace, FUNCTIONS.get(command, command), None)
     assert inspect.isfunction(function), (
-        f"`{command}` has no function: see docs/guides/add-a-command.md"
+        f"`{command}` has no function: see docs/internals/add-a-command.md"
     )
     keywords = inspect.signature(function).parameters
     for flag in flags_of(command):
@@ -92,14 +92,14 @@ def test_the_tables_have_only_flags_that_exist() -> None:
 
 
 def test_the_page_states_the_names_that_differ() -> None:
-    page = (REPO / "docs" / "library.md").read_text(encoding="utf-8")
+    page = (REPO / "docs/reference/library.md").read_text(encoding="utf-8")
     section = page.partition("## Names that differ")[2].partition("\n## ")[0]
     rows = [set(re.findall(r"[\w-]+", line)) for line in section.splitlines()]
     methods = {flag: method.__name__ for flag, method in METHODS.items()}
     flags = {flag: name for flag, name in (KEYWORDS | methods).items() if "-" in flag}
     for typed, name in (FUNCTIONS | dict.fromkeys(NO_FUNCTION, "none") | flags).items():
         assert any({*typed.split(), name} <= row for row in rows), (
-            f"docs/library.md has no row for `{typed}`"
+            f"docs/reference/library.md has no row for `{typed}`"
         )
 
 

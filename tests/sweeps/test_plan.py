@@ -48,7 +48,7 @@ log = "z"
 name = "../a"
 """
 EXPECTED_REPORT = """\
-20 mistakes
+20 errors
   s.toml:1: tim_limit: there is no such key (did you mean `time_limit`?)
   s.toml:2: measure: there is no column `orbit` (did you mean `orbits`?)
   s.toml:4: run 1, spec: no file and no shipped protocol is called `two_phase_comit` (did you mean `two_phase_commit`?)
@@ -197,12 +197,8 @@ def test_spec_paths_are_relative_to_the_sweep_file(tmp_path: Path) -> None:
 
 
 def test_files_in_the_guide() -> None:
-    text = (Path(__file__).parents[2] / "docs" / "guides" / "sweep.md").read_text(encoding="utf-8")
-    blocks = [
-        re.sub("^    ", "", b, flags=re.M)
-        for b in re.findall(r"(?:^(?:    .*)?\n)+", text, flags=re.M)
-        if "[[run]]" in b
-    ]
+    text = (Path(__file__).parents[2] / "docs" / "how-to" / "sweep.md").read_text(encoding="utf-8")
+    blocks = re.findall(r"^```toml\n(.*?)^```", text, flags=re.M | re.S)
     assert [len(read_plan(tomllib.loads(b)).runs) for b in blocks] == [12, 64]
 
 
