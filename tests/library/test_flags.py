@@ -109,5 +109,5 @@ def test_a_type_checker_sees_the_public_names_and_no_others() -> None:
     exec(source.replace("TYPE_CHECKING = False", "TYPE_CHECKING = True"), seen)
     assert "__getattr__" not in seen  # with it, `from spectrace import Nonsense` passes mypy
     assert {name: seen.get(name) for name in spectrace.__all__} == {
-        name: getattr(spectrace, name) for name in spectrace._HOME
+        name: getattr(spectrace, name) for name in (*spectrace._HOME, *spectrace._RENAMED)
     }

@@ -170,13 +170,13 @@ def test_a_run_that_kills_its_process_is_a_row(
     broken = """
 from spectrace.tools.sweeps import worker
 import os, signal, time
-def measured(model, run):
+def measure_run(model, run):
     if run.repetition == 1:
         os.kill(os.getpid(), signal.SIGKILL)
     if run.repetition == 2:
         time.sleep(1000)
     return {"verdict": "holds", "exit": 0, "sizes": {}, "seconds": 0.0, "started": ""}
-worker.measured = measured
+worker.measure_run = measure_run
 main()"""
     monkeypatch.setattr(pool, "WORKER", pool.WORKER.replace("\nmain()", broken))
     monkeypatch.setattr(pool, "GRACE", 0.1)
