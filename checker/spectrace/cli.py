@@ -22,7 +22,7 @@ from typer.core import TyperGroup
 from spectrace import __version__
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
-from spectrace.base.stack import call_with_stack
+from spectrace.base.thread_stack import with_deep_stack
 from spectrace.report.output import (
     StdoutError,
     prepare_streams,
@@ -191,7 +191,7 @@ def top(
 def main() -> NoReturn:
     """Runs the command line and exits."""
     prepare_streams()
-    code = run_and_flush(lambda: call_with_stack(lambda: run(sys.argv[1:])))
+    code = run_and_flush(lambda: with_deep_stack(run)(sys.argv[1:]))
     gc.freeze()  # skips the garbage collection of all objects at exit
     sys.exit(code)
 

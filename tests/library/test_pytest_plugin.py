@@ -59,9 +59,7 @@ def test_each_instance_is_a_test(project: pytest.Pytester) -> None:
     found = project.runpytest("-p", "no:cacheprovider", "-rs", "--tb=short")
     found.assert_outcomes(passed=2, failed=2, skipped=1)
     found.stdout.fnmatch_lines(["*broken.spectrace:2: unknown name `y`"])
-    found.stdout.fnmatch_lines(
-        ["*lock.spec:11: it expects `holds`, and this is `violates Exclusive`"]
-    )
+    found.stdout.fnmatch_lines(["*lock.spec:11: expected `holds`, got `violates Exclusive`"])
     found.stdout.fnmatch_lines(["1  Take(Client1)", "*len(owner) <= 1 is false, as *"])
     found.stdout.fnmatch_lines(["SKIPPED*specs/lock.spec: slow: --spectrace-slow runs it"])
     assert "Traceback" not in found.stdout.str()

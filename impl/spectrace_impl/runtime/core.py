@@ -104,7 +104,7 @@ class Core:
         if ready is None and stored is None:
             blocked = next(
                 w
-                for w in action.ways(None, self.address.identity, (), (), None)
+                for w in action.outcomes(None, self.address.identity, (), (), None)
                 if isinstance(w, BlockedStep)
             )
             raise no_initial_state(self.plan.nodes.instance, blocked.node)
@@ -206,7 +206,7 @@ class Core:
         Raises EvaluationError.
         """
         fields, sender = (e.fields, e.sender) if e else ((), None)
-        for way in action.ways(state, self.address.identity, params, fields, sender):
+        for way in action.outcomes(state, self.address.identity, params, fields, sender):
             if isinstance(way, LocalStep) and wanted(way):
                 return self._ready(action, way, params, e)
         return None
@@ -223,7 +223,7 @@ class Core:
         handlers = self.process.handlers.get(e.message, ())
         if len(handlers) != 1 or handlers[0].discards is None:
             return False
-        way = next(handlers[0].ways(self.state, self.address.identity, (), e.fields, e.sender))
+        way = next(handlers[0].outcomes(self.state, self.address.identity, (), e.fields, e.sender))
         return isinstance(way, BlockedStep) and way.node is handlers[0].discards
 
     def _run(
@@ -239,7 +239,7 @@ class Core:
             if not action.chooses:
                 outcome = action.only(state, self.address.identity, params, fields, sender)
                 return self._ready(action, outcome, params, e) if outcome else None
-            every = action.ways(state, self.address.identity, params, fields, sender)
+            every = action.outcomes(state, self.address.identity, params, fields, sender)
             outcomes = list(islice((w for w in every if isinstance(w, LocalStep)), MAX_CHOICES))
         except EvaluationError as fault:
             raise SpecFault(self.address.name, action.action.name, fault) from None

@@ -14,7 +14,6 @@ import signal
 import sys
 import threading
 import time
-from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -23,7 +22,7 @@ import msgspec
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.base.errors import AssumptionFails
 from spectrace.base.source import Source
-from spectrace.base.stack import call_with_stack
+from spectrace.base.thread_stack import with_deep_stack
 from spectrace.core.typed.model import Model
 from spectrace.language.model_cache import model_of
 from spectrace.report.failures import failure_from
@@ -51,7 +50,7 @@ def main() -> None:
             models[request["source"]] = model_of(Source(request["name"], request["text"]))
             continue
         run = msgspec.convert(request, SweepRun)
-        row = call_with_stack(partial(measure_run, models[run.source], run))
+        row = with_deep_stack(measure_run)(models[run.source], run)
         reply = msgspec.json.encode(row) + b"\n"
         while reply:
             reply = reply[os.write(replies, reply) :]
