@@ -42,7 +42,7 @@ def test_initial_values_from_a_huge_domain(chosen: str) -> None:
         f"protocol p\ntype T = 0..{n}\nvar x: T in {chosen.format(n=n)}\naction A\n    x := 0\n"
         "terminal: true\n"
     )
-    with pytest.raises(BindError, match="too many to look at") as why:
+    with pytest.raises(BindError, match="too many to enumerate") as why:
         bind(load_model(Source("values.spec", text)))
     assert why.value.span and why.value.span.line == 3
 

@@ -24,39 +24,41 @@ class ActionBinder:
         self.variables = variables
         self.decl = decl
 
-    def action(self, a: Action) -> Transition:
+    def action(self, action: Action) -> Transition:
         """The action, with the conditions under which its process can take steps."""
         params: list[tuple[str, types.Type]] = []
         env: dict[str, types.Type] = {}
         head: list[ir.Stmt] = []
-        if a.process:
-            own, me = self.process_identity(a.process)
+        if action.process:
+            own, me = self.process_identity(action.process)
             params += own
-            head = self.running_guards(a.process, me)
-        params += [(n, self.binder.type(t)) for n, t in a.params]
+            head = self.running_guards(action.process, me)
+        params += [(n, self.binder.type(t)) for n, t in action.params]
         for _, t in params:
-            self.binder.check_enumerable(t, a)
+            self.binder.check_enumerable(t, action)
         env.update(params)
-        if a.receive:
-            m = self.binder.messages[a.receive.message]
-            env.update(zip(a.receive.fields, (t for _, t in m.payload.fields), strict=True))
-            if a.receive.sender:
-                assert m.sender
-                env[a.receive.sender] = m.sender
+        if action.receive:
+            message = self.binder.messages[action.receive.message]
+            env.update(
+                zip(action.receive.fields, (t for _, t in message.payload.fields), strict=True)
+            )
+            if action.receive.sender:
+                assert message.sender
+                env[action.receive.sender] = message.sender
         for _, t in params:
-            check_finite(t, ir.Node(span=a.span))
-        kind = "handler" if a.receive else "action"
-        body = (*head, *self._bind_block(a.body, env))
+            check_finite(t, ir.Node(span=action.span))
+        kind = "handler" if action.receive else "action"
+        body = (*head, *self._bind_block(action.body, env))
         return Transition(
-            a.name,
+            action.name,
             tuple(params),
             body,
-            a.process,
-            a.receive,
+            action.process,
+            action.receive,
             kind,
-            self._fair(a),
-            a.drawn,
-            span=a.span,
+            self._fair(action),
+            action.drawn,
+            span=action.span,
         )
 
     def _bind_block(
@@ -64,18 +66,16 @@ class ActionBinder:
     ) -> tuple[ir.Stmt, ...]:
         return limit_messages(self.binder, self.binder.block(body, env))
 
-    def _fair(self, a: Action) -> tuple[Fairness, ...]:
+    def _fair(self, action: Action) -> tuple[Fairness, ...]:
         """The fairness of an action: as the instance declares it, else as the action does."""
-        own = ("on", a.receive.message) if a.receive else ("action", a.name)
-        selectors = [("process", a.process), ("steps", a.steps), own]
+        own = ("on", action.receive.message) if action.receive else ("action", action.name)
+        selectors = [("process", action.process), ("steps", action.steps), own]
         declared = [fair for kind, name, fair in self.decl.fair if (kind, name) in selectors]
         last = max((i for i, fair in enumerate(declared) if fair is None), default=-1)
-        return tuple(f for f in declared[last + 1 :] if f) if declared else a.fair
+        return tuple(f for f in declared[last + 1 :] if f) if declared else action.fair
 
     def process_identity(self, process: str) -> tuple[tuple[tuple[str, types.Type], ...], ir.Expr]:
-        """The parameter for the identity of a process (none if it has no identities), and the
-        identity itself.
-        """
+        """The parameter `self` of a process (none without identities), and its value."""
         ident = self.model.processes[process].ident
         if ident is None:
             t: types.Type = types.Enum(process, (process,))
@@ -85,14 +85,12 @@ class ActionBinder:
 
     def running_guards(self, process: str, me: ir.Expr) -> list[ir.Stmt]:
         """The conditions that the process is neither stopped nor Byzantine."""
-        faulty = [
-            v
-            for fault in ("stopped", "byzantine")
-            if (v := self.variables.get(f"{fault} {process}"))
-        ]
-        return [
-            ir.Require(apply("not", apply("in_set", me, ir.Read(v.type, v.name)))) for v in faulty
-        ]
+        guards: list[ir.Stmt] = []
+        for fault in ("stopped", "byzantine"):
+            if faulty := self.variables.get(f"{fault} {process}"):
+                is_faulty = apply("in_set", me, ir.Read(faulty.type, faulty.name))
+                guards.append(ir.Require(apply("not", is_faulty)))
+        return guards
 
     def begin(self, process: str, me: ir.Expr) -> list[ir.Stmt]:
         """The statements that initialize the variables of the process `me`."""
@@ -115,38 +113,28 @@ class ActionBinder:
         ]
 
     def discards(self) -> list[DiscardRule]:
-        """The `discard` conditions of the handlers.
-
-        Only a message with a single handler can be discarded.
-        """
-        found = []
-        for h in self.model.actions:
-            if (
-                h.receive
-                and h.receive.discard is not None
-                and h.process
-                and len(self.model.handlers[h.receive.message]) == 1
-            ):
-                m = self.binder.messages[h.receive.message]
-                params, me = self.process_identity(h.process)
-                fields = dict(zip(h.receive.fields, m.payload.fields, strict=True))
-                env = {**dict(params), **{local: t for local, (_, t) in fields.items()}}
-                names = {local: name for local, (name, _) in fields.items()}
-                if h.receive.sender:
-                    assert m.sender
-                    env[h.receive.sender] = m.sender
-                    names[h.receive.sender] = "from"
-                if m.to and params:
-                    names["self"] = "to"
-                useless = self.binder.expr(h.receive.discard, env)
-                found.append(
-                    DiscardRule(
-                        m.name,
-                        m.full,
-                        ir.Read(self.variables[m.var].type, m.var),
-                        names,
-                        me,
-                        useless,
-                    )
-                )
-        return found
+        """The `discard` conditions. Only a message with a single handler can be discarded."""
+        rules = []
+        for handler in self.model.actions:
+            receive = handler.receive
+            if not receive or receive.discard is None or not handler.process:
+                continue
+            if len(self.model.handlers[receive.message]) != 1:
+                continue
+            message = self.binder.messages[receive.message]
+            params, me = self.process_identity(handler.process)
+            env = dict(params)
+            names = {}
+            for local, (field, t) in zip(receive.fields, message.payload.fields, strict=True):
+                env[local] = t
+                names[local] = field
+            if receive.sender:
+                assert message.sender
+                env[receive.sender] = message.sender
+                names[receive.sender] = "from"
+            if message.to and params:
+                names["self"] = "to"
+            useless = self.binder.expr(receive.discard, env)
+            network = ir.Read(self.variables[message.var].type, message.var)
+            rules.append(DiscardRule(message.name, message.full, network, names, me, useless))
+        return rules

@@ -1,4 +1,4 @@
-"""Model + sizes → Instance."""
+"""Builds an Instance from a Model and sizes."""
 
 from __future__ import annotations
 
@@ -34,6 +34,7 @@ from spectrace.core.typed.model import (
     InstanceDecl,
     Model,
     RefinementDecl,
+    Scenario,
     Temporal,
     VarDecl,
 )
@@ -54,9 +55,11 @@ def bind(
     overrides: dict[str, Value] | None = None,
     largest: int | None = None,
 ) -> Instance:
-    """The instance of this name (default: the first). `overrides`: other sizes and parameters; the
-    counts that the spec expects then no longer apply. `largest`: a sort with more identities is
-    refused. Raises BindError, AssumptionFails.
+    """Builds an instance of a model. Raises BindError, AssumptionFails.
+
+    name: the instance; by default the first.
+    overrides: other sizes and parameters. The counts that the spec expects then no longer apply.
+    largest: a sort with more identities is refused.
     """
     decl = find_declaration(model, name)
     whole = model.carried(decl)
@@ -69,27 +72,20 @@ def bind(
                     given = None if sort in (overrides or {}) else decl.sizes.get(sort)
                     text = (
                         f"the sort {sort} has {sizes[sort]:,} identities, "
-                        f"and {largest:,} are the most that can be looked at"
+                        f"but at most {largest:,} are supported"
                     )
                     raise BindError(text, given.span if given else None)
             binder = Binder(model, sizes)
             check_assumptions(binder)
             instance = InstanceBuilder(binder, decl, bool(overrides)).instance()
             return instance if model is whole else replace(instance, unhidden=whole)
-    except CapacityExceeded as why:
-        return bind(
-            replace(whole, capacities=enlarge_capacities(model.capacities, why.needs)),
-            name,
-            overrides,
-            largest,
-        )
-    except TypeMismatch as why:
-        raise BindError(str(why), why.span) from None
+    except CapacityExceeded as error:
+        larger = enlarge_capacities(model.capacities, error.needs)
+        return bind(replace(whole, capacities=larger), name, overrides, largest)
+    except TypeMismatch as error:
+        raise BindError(str(error), error.span) from None
     except RecursionError:
-        hint = (
-            "a definition is put in the place of its name: those that call one another in a long "
-            "row become one expression"
-        )
+        hint = "definitions are inlined, so a long chain of calls becomes one expression"
         raise BindError("definitions and expressions are nested too deeply", None, hint) from None
 
 
@@ -105,8 +101,10 @@ def bind_expression(instance: Instance, e: ir.Expr, env: dict[str, types.Type]) 
 
 
 class InstanceBuilder:
-    """Puts an instance together. `overridden`: its sizes are not the declared ones, so its
-    expected counts and its scenarios are dropped.
+    """Builds an instance from its declaration.
+
+    overridden: its sizes are not the declared ones, so its expected counts and its scenarios are
+        dropped.
     """
 
     abstract = False  # true for the abstract instance of a refinement
@@ -122,46 +120,49 @@ class InstanceBuilder:
 
     def instance(self) -> Instance:
         """The instance. Raises BindError."""
-        m = self.model
-        b = self.binder
-        for v in m.vars.values():
+        model = self.model
+        binder = self.binder
+        for v in model.vars.values():
             self._declare(v)
-        b.messages = self.network().declare()
+        binder.messages = self.network().declare()
         self.faults.declare()
-        b.vars = {v.name: v.type for v in self.variables.values()}
+        binder.vars = {v.name: v.type for v in self.variables.values()}
         for name, var in list(self.variables.items()):
             if not var.hidden:
-                self.variables[name] = self._initial(var, m.vars[name])
-        actions = [*(self.actions.action(a) for a in m.actions), *self.more_actions()]
+                self.variables[name] = self._initial(var, model.vars[name])
+        actions = [*(self.actions.action(a) for a in model.actions), *self.more_actions()]
         fair = any(a.fair for a in actions)
         instance = Instance(
-            model=m,
+            model=model,
             name=self.decl.name,
-            sizes=b.sizes,
+            sizes=binder.sizes,
             names=self.decl.names,
-            network=m.network.kind,
-            messages=b.messages,
+            network=model.network.kind,
+            messages=binder.messages,
             vars=self.variables,
             actions=tuple(add_discards(actions, self.discards())),
-            properties=tuple(replace(p, expr=b.expr(p.expr, {})) for p in m.properties),
-            terminal=b.expr(m.terminal, {}) if m.terminal else FALSE,
-            bound=b.expr(self.decl.bound, {}) if self.decl.bound else None,
+            properties=tuple(replace(p, expr=binder.expr(p.expr, {})) for p in model.properties),
+            terminal=binder.expr(model.terminal, {}) if model.terminal else FALSE,
+            bound=binder.expr(self.decl.bound, {}) if self.decl.bound else None,
             expect=self._expect(),
             records=self._records(),
-            temporal=tuple(self._temporal(t) for t in m.temporal if self._is_checked(t.name)),
+            temporal=tuple(self._temporal(t) for t in model.temporal if self._is_checked(t.name)),
             refinements=tuple(self.refinements(fair)),
-            # A scenario is about no instance only in a spec that declares none.
-            scenarios=()
-            if self.overridden
-            else tuple(s for s in m.scenarios if not s.instances or self.decl.name in s.instances),
-            view=tuple(b.expr(e, {}) for e in self.decl.view),
+            scenarios=self._scenarios(),
+            view=tuple(binder.expr(e, {}) for e in self.decl.view),
         )
-        instance = add_cuts(instance, b, self.decl)
-        return replace(
-            instance, depths={room.name: int(room) for room in b.unfolding.depths.values()}
-        )
+        instance = add_cuts(instance, binder, self.decl)
+        depths = {depth.name: int(depth) for depth in binder.unfolding.depths.values()}
+        return replace(instance, depths=depths)
 
-    # hooks that LocalAssembly overrides
+    def _scenarios(self) -> tuple[Scenario, ...]:
+        if self.overridden:
+            return ()
+        # A scenario names no instance only in a spec that declares none.
+        name = self.decl.name
+        return tuple(s for s in self.model.scenarios if not s.instances or name in s.instances)
+
+    # hooks that LocalInstanceBuilder overrides
 
     def network(self) -> NetworkBuilder:
         return NetworkBuilder(self.binder, self.variables)
@@ -188,32 +189,28 @@ class InstanceBuilder:
                     )
                 mapping = {}
                 for name, e in r.mapping.items():
-                    mapping[name] = fit(
-                        self.binder.expr(e, {}),
-                        abstract.vars[name].type,
-                        f"`{name}` of {r.name}",
-                        e.span,
-                    )
+                    value = self.binder.expr(e, {})
+                    target = f"`{name}` of {r.name}"
+                    mapping[name] = fit(value, abstract.vars[name].type, target, e.span)
                 yield BoundRefinement(r.name, abstract, mapping, span=r.span)
 
     def _abstract(self, r: RefinementDecl) -> Instance:
         """The abstract spec, bound with the sorts and parameters that the refinement gives it."""
         spec = replace(without_properties(r.spec), capacities=self.model.capacities)
         sorts = {name: self.binder.type(t) for name, t in r.sorts.items()}
-        given = {name: types.card(t) for name, t in sorts.items()} | {
-            n: self.binder.closed(e) for n, e in r.params.items()
-        }
+        sizes = {name: types.card(t) for name, t in sorts.items()}
+        sizes |= {name: self.binder.closed(e) for name, e in r.params.items()}
         decl = InstanceDecl(self.decl.name, names=self.decl.names)
         try:
-            binder = Binder(spec, sizes_of(spec, decl, given), sorts)
+            binder = Binder(spec, sizes_of(spec, decl, sizes), sorts)
             check_assumptions(binder)
-            assembly = InstanceBuilder(binder, decl, True)
-            assembly.abstract = True
-            found = assembly.instance()
-        except BindError as why:
-            raise type(why)(f"{r.name}: {why.text}", r.span, why.hint) from None
+            builder = InstanceBuilder(binder, decl, True)
+            builder.abstract = True
+            abstract = builder.instance()
+        except BindError as error:
+            raise type(error)(f"{r.name}: {error.text}", r.span, error.hint) from None
         own = {s.name: s.size for t in sorts.values() for s in types.sorts_in(t)}
-        return replace(found, model=replace(spec, sorts=tuple(own)), sizes=found.sizes | own)
+        return replace(abstract, model=replace(spec, sorts=tuple(own)), sizes=abstract.sizes | own)
 
     def _is_checked(self, name: str) -> bool:
         return self.model.checks(name, self.decl)
@@ -222,19 +219,16 @@ class InstanceBuilder:
         env: dict[str, types.Type] = {}
         binders = []
         for name, domain in t.binders:
-            found = self.binder.expr(domain, env)
-            env[name] = elem(found)
-            binders.append((name, found))
+            bound = self.binder.expr(domain, env)
+            env[name] = elem(bound)
+            binders.append((name, bound))
         then = self.binder.expr(t.then, env) if t.then is not None else None
         return replace(t, binders=tuple(binders), first=self.binder.expr(t.first, env), then=then)
 
     def _records(self) -> dict[str, types.Record]:
-        found = {
-            t.name: t
-            for d in self.model.types.values()
-            if isinstance(t := self.binder.type(d), types.Record)
-        }
-        return found | {m.name: m.full for m in self.binder.messages.values()}
+        declared = map(self.binder.type, self.model.types.values())
+        records = {t.name: t for t in declared if isinstance(t, types.Record)}
+        return records | {m.name: m.full for m in self.binder.messages.values()}
 
     def _expect(self) -> Expect | None:
         e = self.decl.expect
@@ -269,17 +263,13 @@ class InstanceBuilder:
         return replace(var, init=e)
 
     def _as_constant(self, e: ir.Expr, decl: VarDecl) -> ir.Expr:
-        """The set of initial values as a constant if it is the same for all processes: then its
-        exact size is known.
-        """
+        """The set of initial values as a constant, if possible, so that its size is known."""
         if isinstance(e, ir.Const) or is_all(e) or free_names(e) or self._is_too_costly_to_build(e):
             return e
         return ir.Const(e.type, self._value(e, None, decl), span=e.span)
 
     def _is_too_costly_to_build(self, e: ir.Expr) -> bool:
-        """Is `e` a filtered set so large that engines should enumerate it instead of building
-        it?
-        """
+        """Is `e` a filtered set that engines should enumerate instead of building it?"""
         return (
             as_filter(e) is not None
             and estimate_work(e) > MAX_BUILD_COST
@@ -287,9 +277,7 @@ class InstanceBuilder:
         )
 
     def _check_initial(self, e: ir.Expr, env: dict[str, types.Type], decl: VarDecl) -> None:
-        """Raises BindError if an initial value faults: there is no state yet in which to report a
-        spec fault.
-        """
+        """Raises BindError if an initial value fails: no state exists to report it in."""
         if is_all(e) or isinstance(e, ir.Const) or reads(e) or self._is_too_costly_to_build(e):
             return  # a value that reads other variables is checked when the initial states are made
         for me in types.values(env["self"]) if env else (None,):
@@ -299,35 +287,27 @@ class InstanceBuilder:
         if (n := largest_listed_set(e)) > MAX_INITIAL_DOMAIN:
             raise BindError(
                 f"the initial value of `{decl.name}` is found among {n:,} values, "
-                "too many to look at",
+                "too many to enumerate",
                 decl.span,
             )
         try:
             return evaluate(e, {"self": me})
-        except EvaluationError as f:
-            if f.needs:
-                raise CapacityExceeded(f.needs) from None
+        except EvaluationError as error:
+            if error.needs:
+                raise CapacityExceeded(error.needs) from None
             raise NoInitialValue(
-                f"`{decl.name}` has no initial value here: {f.text}", decl.span
+                f"`{decl.name}` has no initial value here: {error.text}", decl.span
             ) from None
 
 
 def _without_capacity(e: ir.Expr) -> ir.Expr:
     """`{x for x in S if P}` without the capacity that S was given, as it is never stored."""
-    if (
-        isinstance(e, ir.SetOf)
-        and isinstance(d := e.domain, ir.Fit)
-        and isinstance(d.type, types.Set)
-    ):
-        # a small set over a huge type is stored as a list, which needs a capacity
-        n = max_elements(d.value.type)
-        return replace(
-            e,
-            domain=replace(
-                d,
-                type=trim_capacity(
-                    d.type.elem, n if n is not None and n <= MAX_BUILD_COST else None
-                ),
-            ),
-        )
-    return e
+    if not isinstance(e, ir.SetOf):
+        return e
+    domain = e.domain
+    if not (isinstance(domain, ir.Fit) and isinstance(domain.type, types.Set)):
+        return e
+    # a small set over a huge type is stored as a list, which needs a capacity
+    size = max_elements(domain.value.type)
+    capacity = size if size is not None and size <= MAX_BUILD_COST else None
+    return replace(e, domain=replace(domain, type=trim_capacity(domain.type.elem, capacity)))

@@ -69,10 +69,10 @@ class Binder:
 
     def type(self, t: types.Type) -> types.Type:
         """The finite type that a model-level type has in this instance."""
-        found = self._types.get(t)
-        if found is None:
-            found = self._types[t] = self._type(t)
-        return found
+        finite = self._types.get(t)
+        if finite is None:
+            finite = self._types[t] = self._type(t)
+        return finite
 
     def _type(self, t: types.Type) -> types.Type:
         match t:
@@ -80,22 +80,16 @@ class Binder:
                 low = self._number(lo)
                 high = self._number(hi)
                 if low is not None and high is not None and low > high:
-                    raise BindError(
-                        f"the range {types.show(t) if name else ''} {low}..{high} is empty".replace(
-                            "  ", " "
-                        )
-                    )
+                    named = f"{types.show(t)} " if name else ""
+                    raise BindError(f"the range {named}{low}..{high} is empty")
                 return types.Int(low, high)
             case types.Sort(name, _):
                 return self.sorts.get(name) or types.Sort(name, self.sizes[name])
             case types.Set(e, cap):
                 elem = self.type(e)
-                return trim_capacity(
-                    elem,
-                    capacity_for_set(elem, t, self.model.capacities)
-                    if cap is None
-                    else self.capacity(cap),
-                )
+                if cap is None:
+                    return trim_capacity(elem, capacity_for_set(elem, t, self.model.capacities))
+                return trim_capacity(elem, self.capacity(cap))
             case types.BagOf(e, cap):
                 return types.BagOf(self.type(e), self.capacity(cap))
             case types.Seq(e, cap):
@@ -104,21 +98,21 @@ class Binder:
                 self.check_enumerable(self.type(k), ir.Node())
         return types.rebuild(t, self.type)
 
-    def _number(self, b: Any) -> int | None:
-        if isinstance(b, OpenSize):
-            return get_capacity(self.model.capacities, b.name)
-        return b if b is None or isinstance(b, int) else int(self.closed(b))
+    def _number(self, bound: Any) -> int | None:
+        if isinstance(bound, OpenSize):
+            return get_capacity(self.model.capacities, bound.name)
+        return bound if bound is None or isinstance(bound, int) else int(self.closed(bound))
 
-    def capacity(self, b: Any) -> int | None:
-        n = self._number(b)
+    def capacity(self, bound: Any) -> int | None:
+        n = self._number(bound)
         if n is not None and n < 0:
-            raise BindError(f"a capacity of {n}", getattr(b, "span", None))
+            raise BindError(
+                f"a capacity cannot be negative, but this one is {n}", getattr(bound, "span", None)
+            )
         return n
 
     def check_enumerable(self, t: types.Type, at: ir.Node) -> None:
-        """Raises BindError if the values of a type cannot be enumerated because the spec leaves out
-        one of its sizes.
-        """
+        """Raises BindError if a type cannot be enumerated because a size is left out."""
         if has_capacities(t):
             hint = "say how large they can be: `seq[T, n]`, `set[T, n]`, `0..n`"
             raise BindError(
@@ -133,10 +127,10 @@ class Binder:
         """The value of an expression that depends on parameters and sizes only."""
         try:
             return evaluate(self.expr(e, {}), {})
-        except EvaluationError as f:
-            if f.needs:
-                raise CapacityExceeded(f.needs) from None
-            raise BindError(f"this has no value here: {f.text}", e.span) from None
+        except EvaluationError as error:
+            if error.needs:
+                raise CapacityExceeded(error.needs) from None
+            raise BindError(f"this has no value here: {error.text}", e.span) from None
 
     def expr(self, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
         """The expression, typed for this instance; `env` types the locals."""
@@ -161,44 +155,42 @@ class Binder:
                 if e.var not in self.vars:
                     raise hidden_ghost_error(e.var, e)
                 return ir.Read(self.vars[e.var], e.var, e.primed, span=e.span)
-            case ir.If():
-                c = self.expr(e.cond, env)
-                if isinstance(c, ir.Const):
-                    taken, other = (e.then, e.orelse) if c.value else (e.orelse, e.then)
-                    a = self.expr(taken, env)
+            case ir.If():  # not a method: that would be one more frame for each level of nesting
+                cond = self.expr(e.cond, env)
+                if isinstance(cond, ir.Const):
+                    taken, dead = (e.then, e.orelse) if cond.value else (e.orelse, e.then)
+                    result = self.expr(taken, env)
                     # the dead branch may index an empty sequence
                     with self.unfolding.dead_branch(), suppress(TypeMismatch):
-                        return fit(a, join(a.type, self.expr(other, env).type))
-                    return a
-                a = self.expr(e.then, env)
-                b = self.expr(e.orelse, env)
-                if type(a) is ir.Const and (a, b) == (TRUE, FALSE):
-                    return c
-                t = join(a.type, b.type)
-                return ir.If(t, c, fit(a, t), fit(b, t), span=e.span)
+                        return fit(result, join(result.type, self.expr(dead, env).type))
+                    return result
+                then = self.expr(e.then, env)
+                orelse = self.expr(e.orelse, env)
+                if type(then) is ir.Const and (then, orelse) == (TRUE, FALSE):
+                    return cond
+                t = join(then.type, orelse.type)
+                return ir.If(t, cond, fit(then, t), fit(orelse, t), span=e.span)
             case ir.Param():
                 return self._constant(self.type(e.type), self.sizes[e.name])
             case ir.Size():
                 return number(self.sizes[e.sort])
             case ir.Let():
-                v = self.expr(e.value, env)
-                body = self.expr(e.body, {**env, e.name: v.type})
-                return replace(e, type=body.type, value=v, body=body)
+                value = self.expr(e.value, env)
+                body = self.expr(e.body, {**env, e.name: value.type})
+                return replace(e, type=body.type, value=value, body=body)
             case ir.Call():
                 return self._call(e, env)
             case ir.Fit():
                 return fit(self.expr(e.value, env), self.type(e.type), e.what, e.span)
             case ir.Quant():
-                d = self._domain(e.domain, env)
-                if _is_untyped_empty(d):
+                domain = self._domain(e.domain, env)
+                if _is_untyped_empty(domain):
                     return TRUE if e.kind == "forall" else FALSE
-                body = self.expr(e.body, {**env, e.name: elem(d)})
-                return replace(
-                    e,
-                    type=types.BOOL,
-                    domain=sized_subsets(d, e.name, premise(body) if e.kind == "forall" else body),
-                    body=body,
+                body = self.expr(e.body, {**env, e.name: elem(domain)})
+                domain = sized_subsets(
+                    domain, e.name, premise(body) if e.kind == "forall" else body
                 )
+                return replace(e, type=types.BOOL, domain=domain, body=body)
             case ir.SetOf():
                 return self._set_of(e, env)
             case ir.Fold():
@@ -215,9 +207,8 @@ class Binder:
             case ir.Byzantine():
                 return self._byzantine(e)
             case ir.Enabled():
-                return enabling_condition(
-                    self, e, [None if a is None else self.expr(a, env) for a in e.args]
-                )
+                args = [None if arg is None else self.expr(arg, env) for arg in e.args]
+                return enabling_condition(self, e, args)
         raise AssertionError(e)
 
     def _apply(self, e: ir.Apply, env: dict[str, types.Type]) -> ir.Expr:
@@ -243,14 +234,12 @@ class Binder:
             self.check_enumerable(attr, e)
         try:
             return build(e.op, tuple(args), attr, e.span)
-        except TypeMismatch as why:
-            why.span = why.span or e.span
+        except TypeMismatch as error:
+            error.span = error.span or e.span
             raise
 
     def _literal(self, e: ir.Const) -> types.Type:
-        """The smallest type of a literal; the elements of an empty collection have the type
-        Unknown.
-        """
+        """The smallest type of a literal. An empty collection has Unknown elements."""
         if isinstance(e.type, types.Int):
             return types.Int(e.value, e.value)
         if e.value is None:
@@ -268,7 +257,7 @@ class Binder:
             raise BindError(
                 f"{types.show(t)} has no identity left for `{v.name}`",
                 v.span,
-                "each such parameter is another one",
+                "each parameter of a sort needs an identity of its own",
             )
         return ir.Const(t, next(islice(types.values(t), len(v.after), None)))
 
@@ -276,71 +265,77 @@ class Binder:
         return ir.Const(types.Int(v, v) if isinstance(t, types.Int) else t, v)
 
     def _domain(self, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
-        d = self.expr(e, env)
-        return ir.Const(EMPTY_SET_TYPE, frozenset()) if isinstance(elem(d), types.Unknown) else d
+        domain = self.expr(e, env)
+        return (
+            ir.Const(EMPTY_SET_TYPE, frozenset())
+            if isinstance(elem(domain), types.Unknown)
+            else domain
+        )
 
     def _call(self, e: ir.Call, env: dict[str, types.Type]) -> ir.Expr:
-        d = self.model.defs[e.name]
+        definition = self.model.defs[e.name]
         if e.name in self.unfolding.names:
-            return self.unfolding.call(e, d, [self.expr(a, env) for a in e.args])
+            return self.unfolding.call(e, definition, [self.expr(a, env) for a in e.args])
         args = [
             fit(self.expr(a, env), self.type(t), n)
-            for a, (n, t) in zip(e.args, d.params, strict=True)
+            for a, (n, t) in zip(e.args, definition.params, strict=True)
         ]
-        body = self._body(d, tuple(a.type for a in args))
-        params = list(d.params)
-        for i, (name, t) in enumerate(d.params):
+        body = self._body(definition, tuple(a.type for a in args))
+        params = list(definition.params)
+        for i, (name, t) in enumerate(definition.params):
             # as in f(a, f(b, c))
             if name != "self" and any(binds(later, name) for later in args[i + 1 :]):
                 params[i] = fresh_name(ir.base_name(name)), t
                 body = subst(body, {name: ir.Local(args[i].type, params[i][0])})
         return inline_call(params, args, body, e.span)
 
-    def _body(self, d: Def, given: tuple[types.Type, ...]) -> ir.Expr:
-        """The body of a definition for arguments of these types. Calls share it, unless it may
-        depend on more: on the depth of a recursion, or on the names of rooms, which equality
-        ignores.
+    def _body(self, definition: Def, arg_types: tuple[types.Type, ...]) -> ir.Expr:
+        """The body of a definition for arguments of these types.
+
+        Calls share it, unless it may depend on more: on the depth of a recursion, or on the names
+        of capacities, which equality ignores.
         """
-        shared = not self.unfolding.names and not any(map(has_capacities, given))
-        found = self._bodies.get((d.name, given)) if shared else None
-        if found is None:
-            found = self.expr(d.body, {n: t for t, (n, _) in zip(given, d.params, strict=True)})
-            if shared and _height(found) <= MAX_SHARED_HEIGHT:
-                self._bodies[d.name, given] = found
-        return found
+        shared = not self.unfolding.names and not any(map(has_capacities, arg_types))
+        body = self._bodies.get((definition.name, arg_types)) if shared else None
+        if body is None:
+            body = self.expr(
+                definition.body,
+                {n: t for t, (n, _) in zip(arg_types, definition.params, strict=True)},
+            )
+            if shared and _height(body) <= MAX_SHARED_HEIGHT:
+                self._bodies[definition.name, arg_types] = body
+        return body
 
     def _set_of(self, e: ir.SetOf, env: dict[str, types.Type]) -> ir.Expr:
-        d = self._domain(e.domain, env)
-        if _is_untyped_empty(d):
+        domain = self._domain(e.domain, env)
+        if _is_untyped_empty(domain):
             return ir.Const(EMPTY_SET_TYPE, frozenset())
-        inner = {**env, e.name: elem(d)}
+        inner = {**env, e.name: elem(domain)}
         where = self.expr(e.where, inner)
         body = self.expr(e.body, inner)
-        d = sized_subsets(d, e.name, where)
-        if isinstance(d.type, types.Set) and d.type.cap is not None:
-            cap = d.type.cap
+        domain = sized_subsets(domain, e.name, where)
+        if isinstance(domain.type, types.Set) and domain.type.cap is not None:
+            cap = domain.type.cap
         else:
-            cap = card_of(elem(d))
-        return replace(e, type=result_set_type(body.type, cap), domain=d, where=where, body=body)
+            cap = card_of(elem(domain))
+        return replace(
+            e, type=result_set_type(body.type, cap), domain=domain, where=where, body=body
+        )
 
     def _fold_node(self, e: ir.Fold, env: dict[str, types.Type]) -> ir.Expr:
-        d = self._domain(e.domain, env)
+        domain = self._domain(e.domain, env)
         if e.kind in ("union", "concat"):
-            return self._collecting_fold(e, d, env)
-        if _is_untyped_empty(d):
+            return self._collecting_fold(e, domain, env)
+        if _is_untyped_empty(domain):
             if e.kind == "sum":
                 return number(0)
-            return replace(
-                e,
-                type=types.Int(0, 0),
-                domain=ir.Const(types.Set(types.Int(0, 0)), frozenset()),
-                where=TRUE,
-                body=number(0),
-            )
-        inner = {**env, e.name: elem(d)}
+            zero = number(0)
+            nothing = ir.Const(types.Set(zero.type), frozenset())
+            return replace(e, type=zero.type, domain=nothing, where=TRUE, body=zero)
+        inner = {**env, e.name: elem(domain)}
         where = self.expr(e.where, inner)
         body = self.expr(e.body, inner)
-        d = sized_subsets(d, e.name, where)
+        domain = sized_subsets(domain, e.name, where)
         t = body.type
         if (
             e.kind == "sum"
@@ -348,45 +343,49 @@ class Binder:
             and isinstance(t.lo, int)
             and isinstance(t.hi, int)
         ):
-            if isinstance(d.type, types.Set) and isinstance(d.type.cap, int):
-                n = d.type.cap
+            if isinstance(domain.type, types.Set) and isinstance(domain.type.cap, int):
+                n = domain.type.cap
             else:
-                n = card_of(elem(d))
+                n = card_of(elem(domain))
             t = types.Int(min(0, n * t.lo), max(0, n * t.hi))
-        return replace(e, type=t, domain=d, where=where, body=body)
+        return replace(e, type=t, domain=domain, where=where, body=body)
 
-    def _collecting_fold(self, e: ir.Fold, d: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
+    def _collecting_fold(self, e: ir.Fold, domain: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
         """A fold that makes a set or a sequence."""
         if e.kind == "union":
             empty = ir.Const(EMPTY_SET_TYPE, frozenset())
         else:
             empty = ir.Const(types.Seq(types.Unknown(), 0), ())
-        if _is_untyped_empty(d):
+        if _is_untyped_empty(domain):
             return empty
-        inner = {**env, e.name: elem(d)}
+        inner = {**env, e.name: elem(domain)}
         where = self.expr(e.where, inner)
         body = self.expr(e.body, inner)
         if isinstance(elem(body), types.Unknown):
             return empty
-        times, each = (
-            max_elements(d.type),
-            max_elements(body.type) if e.kind == "union" else body.type.cap,
-        )  # type: ignore[attr-defined]
+        t: types.Type
         if e.kind == "union":
-            t = result_set_type(elem(body), times * each)
+            t = result_set_type(elem(body), max_elements(domain.type) * max_elements(body.type))
         else:
-            t = types.Seq(elem(body), times * each)
-        return replace(e, type=t, domain=d, where=where, body=body)
+            assert isinstance(body.type, types.Seq)
+            t = types.Seq(elem(body), max_elements(domain.type) * body.type.cap)
+        return replace(e, type=t, domain=domain, where=where, body=body)
 
     def _sent(self, e: ir.Sent, env: dict[str, types.Type]) -> ir.Expr:
-        m = self.messages[e.message]
+        message = self.messages[e.message]
 
-        def one(a: ir.Expr | None, t: types.Type | None) -> ir.Expr | None:
+        def bind_pattern(a: ir.Expr | None, t: types.Type | None) -> ir.Expr | None:
             return None if a is None or t is None else self.expr(a, env)
 
-        args = tuple(one(a, t) for a, (_, t) in zip(e.args, m.payload.fields, strict=True))
+        args = tuple(
+            bind_pattern(a, t) for a, (_, t) in zip(e.args, message.payload.fields, strict=True)
+        )
         return replace(
-            e, type=types.BOOL, args=args, to=one(e.to, m.to), sender=one(e.sender, m.sender)
+            e,
+            type=types.BOOL,
+            args=args,
+            to=bind_pattern(e.to, message.to),
+            sender=bind_pattern(e.sender, message.sender),
         )
 
     def _fold_constant(self, e: ir.Expr) -> ir.Expr:
@@ -415,14 +414,14 @@ class Binder:
         process = self.model.processes[e.process]
         name = f"byzantine {e.process}"
         t = self.type(process.identities)
-        found: ir.Expr = (
+        faulty: ir.Expr = (
             ir.Read(self.vars[name], name)
             if name in self.vars
             else ir.Const(trim_capacity(t, None), frozenset())
         )
         if process.ident is not None:
-            return found
-        return apply("in_set", ir.Const(t, e.process), found)
+            return faulty
+        return apply("in_set", ir.Const(t, e.process), faulty)
 
     def _in_flight(self) -> ir.Expr:
         """The number of messages in all network variables."""
@@ -461,32 +460,23 @@ class Binder:
                         return (*out, ir.Require(FALSE, span=s.span))
                     env[s.name] = elem(d)
                     where = self.expr(s.where, env)
-                    out.append(
-                        replace(
-                            s, type=elem(d), domain=sized_subsets(d, s.name, where), where=where
-                        )
-                    )
+                    domain = sized_subsets(d, s.name, where)
+                    out.append(replace(s, type=elem(d), domain=domain, where=where))
                 case ir.Assign():
                     out.append(self.assign(s, env))
                 case ir.Send():
                     out.append(self._send(s, env))
                 case ir.IfStmt():
-                    c = self.expr(s.cond, env)
-                    out.append(
-                        replace(
-                            s,
-                            cond=c,
-                            then=self.block(s.then, env),
-                            orelse=self.block(s.orelse, env),
-                        )
-                    )
+                    cond = self.expr(s.cond, env)
+                    then = self.block(s.then, env)
+                    orelse = self.block(s.orelse, env)
+                    out.append(replace(s, cond=cond, then=then, orelse=orelse))
                 case ir.ForAll():
                     d = self._domain(s.domain, env)
                     if _is_untyped_empty(d):
                         continue
-                    out.append(
-                        replace(s, domain=d, body=self.block(s.body, {**env, s.name: elem(d)}))
-                    )
+                    inner = self.block(s.body, {**env, s.name: elem(d)})
+                    out.append(replace(s, domain=d, body=inner))
                 case _:
                     raise AssertionError(s)
         return tuple(out)
@@ -494,13 +484,13 @@ class Binder:
     def assign(self, s: ir.Assign, env: dict[str, types.Type]) -> ir.Assign:
         t = self.vars[s.var]
         path: list[ir.Expr | str] = []
-        for p in s.path:
-            if isinstance(p, str):
+        for selector in s.path:
+            if isinstance(selector, str):
                 assert isinstance(t, types.Record)
-                t = dict(t.fields)[p]
-                path.append(p)
+                t = dict(t.fields)[selector]
+                path.append(selector)
                 continue
-            key = self.expr(p, env)
+            key = self.expr(selector, env)
             assert isinstance(t, types.MapOf | types.Seq)
             path.append(fit(key, t.key, "the map's keys") if isinstance(t, types.MapOf) else key)
             t = t.val if isinstance(t, types.MapOf) else t.elem
@@ -544,7 +534,7 @@ def _height(e: ir.Expr) -> int:
     height = 0
     while level and height <= MAX_SHARED_HEIGHT:
         level = [p for x in level for p in parts(x)]
-        height = height + 1
+        height += 1
     return height
 
 

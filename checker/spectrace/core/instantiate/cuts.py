@@ -68,9 +68,7 @@ def add_cuts(instance: Instance, binder: Binder, decl: InstanceDecl) -> Instance
 
 
 class _StateBefore:
-    """Lets an action evaluate a condition with primes: it saves what the state was before the
-    step.
-    """
+    """Saves the state before a step, so that the action can evaluate primed conditions."""
 
     def __init__(self, instance: Instance, action: Transition) -> None:
         self.instance = instance
@@ -111,10 +109,8 @@ class _StateBefore:
             return variable
         message = self._received_message()
         if isinstance(variable.type, types.BagOf):
-            return fit(
-                apply("bag_add", variable, apply("inject", message, attr=elem(variable))),
-                variable.type,
-            )
+            element = apply("inject", message, attr=elem(variable))
+            return fit(apply("bag_add", variable, element), variable.type)
         return _prepend_to_channel(variable, message)
 
     def _received_message(self) -> ir.Expr:
@@ -227,7 +223,7 @@ class _Overflows:
                 inner = _Path()
                 body = self._block(statement.body, before, inner, KnownFacts())
                 if inner.may_be_cut:
-                    # Runs have no order, so the step is unfinished whichever of them overflows.
+                    # Iterations have no order, so an overflow in any leaves the step unfinished.
                     body = (ir.IfStmt(IS_CUT, (), body), self._unless_cut(()))
                     inner.may_have_ended = True
                 path.merge(inner)
@@ -282,8 +278,7 @@ class _Overflows:
         return ir.Let(types.BOOL, local.name, value, reduce(both, conditions))
 
     def _retype(self, e: ir.Expr, values: dict[str, ir.Local], primed: bool) -> ir.Expr:
-        """An expression of the model, in which the primed or the unprimed reads of some variables
-        are replaced by values of wider types."""
+        """Binds an expression with some primed or unprimed reads replaced by wider values."""
         declared = self.binder.vars
         wide = {name: join(declared[name], value.type) for name, value in values.items()}
         binder = Binder(self.binder.model, self.binder.sizes)  # it caches the types of definitions
@@ -396,9 +391,7 @@ def _is_variable_or_cell(t: types.Type, path: tuple[ir.Expr | str, ...]) -> bool
 
 
 def _replace_at(old: ir.Expr, path: tuple[ir.Expr | str, ...], new: ir.Expr) -> ir.Expr:
-    """`old` with a new value at the end of a path of keys, and a type that is wide enough for
-    it.
-    """
+    """`old` with a new value at the end of a path of keys, widened to hold it."""
     if not path:
         return new
     key = path[0]

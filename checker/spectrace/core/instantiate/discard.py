@@ -1,5 +1,4 @@
-"""Removes messages from a set network that no handler will use again, as the `discard` conditions
-of handlers say.
+"""Removes messages from a set network that no handler will use again (`discard`).
 
 Every action that can make a message useless, or send a useless one, ends with an assignment that
 removes such messages. Invariant: no state has a message that all its receivers discard.
@@ -20,41 +19,40 @@ from spectrace.core.typed.types import BOOL, Record, Union
 
 @dataclass(frozen=True)
 class DiscardRule:
-    """The condition `useless` under which the receiver `me` discards a `message` of type `record`
-    from the variable `net`.
-
-    `names` maps the locals of `useless` to the record fields that they stand for, including "self"
-    if the message has an addressee.
-    """
+    """The condition under which the receiver of a message discards it."""
 
     message: str
     record: Record
     net: ir.Read
+    """The variable that holds the messages."""
     names: dict[str, str]
+    """The record field for each local of `useless`, including "self" if the message is
+    addressed."""
     me: ir.Expr
+    """The receiver."""
     useless: ir.Expr
+    """The condition."""
 
     def of(self, x: ir.Expr) -> ir.Expr:
-        """Is `x`, an element of `net`, such a message, and does every possible receiver discard
-        it?
-        """
-        union = isinstance(x.type, Union)
-        m = apply("project", x, attr=self.message) if union else x
-        out = subst(
-            self.useless, {local: apply("field", m, attr=f) for local, f in self.names.items()}
+        """Is `x`, an element of `net`, such a message that all its receivers discard?"""
+        is_union = isinstance(x.type, Union)
+        message = apply("project", x, attr=self.message) if is_union else x
+        useless = subst(
+            self.useless,
+            {local: apply("field", message, attr=f) for local, f in self.names.items()},
         )
         if isinstance(self.me, ir.Local) and "self" not in self.names:
             receiver = ir.Local(self.me.type, fresh_name("receiver"))
             everyone = apply("all", attr=receiver.type)
-            out = ir.Quant(BOOL, "forall", receiver.name, everyone, subst(out, {"self": receiver}))
-        out = rewrite(out, _inline_simple_let)
-        return both(apply("is", x, attr=self.message), out) if union else out
+            useless = ir.Quant(
+                BOOL, "forall", receiver.name, everyone, subst(useless, {"self": receiver})
+            )
+        useless = rewrite(useless, _inline_simple_let)
+        return both(apply("is", x, attr=self.message), useless) if is_union else useless
 
 
 def _inline_simple_let(e: ir.Expr) -> ir.Expr:
-    """Inlines a Let of a constant, local or field: a binder name may occur only once in an
-    action.
-    """
+    """Inlines a Let of a constant, local or field: binder names must stay unique."""
     if isinstance(e, ir.Let) and (
         isinstance(e.value, ir.Const | ir.Local)
         or (isinstance(e.value, ir.Apply) and e.value.op == "field")
@@ -64,9 +62,7 @@ def _inline_simple_let(e: ir.Expr) -> ir.Expr:
 
 
 def add_discards(actions: Iterable[Any], discards: list[DiscardRule]) -> list[Any]:
-    """The transitions, each with an assignment that removes useless messages if it can cause
-    any.
-    """
+    """Appends the removal of useless messages to each transition that can cause any."""
     discards = [d for d in discards if d.useless != FALSE]
     # the statement that removes these messages, shared by all actions
     removals: dict[tuple[str, ...], ir.Stmt] = {}
@@ -74,18 +70,18 @@ def add_discards(actions: Iterable[Any], discards: list[DiscardRule]) -> list[An
 
 
 def _removals(
-    body: tuple[ir.Stmt, ...], discards: list[DiscardRule], known: dict[tuple[str, ...], ir.Stmt]
+    body: tuple[ir.Stmt, ...], discards: list[DiscardRule], shared: dict[tuple[str, ...], ir.Stmt]
 ) -> list[ir.Stmt]:
     inside = list(statements(body))
     sent = {s.message for s in inside if isinstance(s, ir.Send)}
     written = assigned_variables(body)
-    concerned: dict[str, list[DiscardRule]] = {}
-    for d in discards:
-        if d.message in sent or reads(d.useless) & written:
-            concerned.setdefault(d.net.var, []).append(d)
-    for ds in concerned.values():
-        known.setdefault(tuple(d.message for d in ds), _remove(ds))
-    return [known[tuple(d.message for d in ds)] for ds in concerned.values()]
+    by_variable: dict[str, list[DiscardRule]] = {}
+    for rule in discards:
+        if rule.message in sent or reads(rule.useless) & written:
+            by_variable.setdefault(rule.net.var, []).append(rule)
+    for rules in by_variable.values():
+        shared.setdefault(tuple(rule.message for rule in rules), _remove(rules))
+    return [shared[tuple(rule.message for rule in rules)] for rules in by_variable.values()]
 
 
 def _remove(discards: list[DiscardRule]) -> ir.Stmt:

@@ -39,14 +39,12 @@ State = dict[str, ir.Expr]
 
 
 def enabling_condition(binder: Any, e: ir.Enabled, args: list[ir.Expr | None]) -> ir.Expr:
-    """The condition under which the action can be taken; an argument that is None may be
-    anything.
-    """
-    found: ir.Expr = FALSE
-    for a in reversed(actions_named(binder.model, e)):
-        guard = GuardBuilder(binder, e, a).condition(args)
-        found = guard if found == FALSE else either(guard, found)
-    return found
+    """The condition under which the action can be taken. None matches any argument."""
+    result: ir.Expr = FALSE
+    for action in reversed(actions_named(binder.model, e)):
+        enabled = GuardBuilder(binder, e, action).condition(args)
+        result = enabled if result == FALSE else either(enabled, result)
+    return result
 
 
 def actions_named(model: Model, e: ir.Enabled) -> list[Action]:
@@ -67,9 +65,7 @@ class EnablingTranslator(ABC):
     def drawn(
         self, body: tuple[ir.Stmt, ...], args: Sequence[ir.Expr | None]
     ) -> tuple[ir.Stmt, ...]:
-        """The body with its leading choices, the quorum parameters, fixed to `args` where these are
-        not None.
-        """
+        """The body with its quorum parameters fixed to those `args` that are not None."""
         out = list(body)
         for i, (choice, arg) in enumerate(zip(body, args, strict=False)):
             if arg is not None and isinstance(choice, ir.Choose):
@@ -87,13 +83,8 @@ class EnablingTranslator(ABC):
             case ir.Require():
                 return both(self.now(s.cond, state), self.block(rest, state))
             case ir.LetStmt():
-                return ir.Let(
-                    types.BOOL,
-                    s.name,
-                    self.now(s.value, state),
-                    self.block(rest, state),
-                    span=s.span,
-                )
+                value = self.now(s.value, state)
+                return ir.Let(types.BOOL, s.name, value, self.block(rest, state), span=s.span)
             case ir.Choose():
                 inner = both(self.now(s.where, state), self.block(rest, state))
                 return ir.Quant(
@@ -130,8 +121,10 @@ class EnablingTranslator(ABC):
 
     @abstractmethod
     def unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
-        """Raises if a condition in `rest` may depend on what the loop or `send` s changes: such
-        effects are not tracked."""
+        """Raises if a condition in `rest` may depend on what the loop or `send` s changes.
+
+        Such effects are not tracked.
+        """
 
 
 class GuardBuilder(EnablingTranslator):
@@ -143,89 +136,86 @@ class GuardBuilder(EnablingTranslator):
         self.action = action
 
     def condition(self, args: list[ir.Expr | None]) -> ir.Expr:
-        a = self.action
+        action = self.action
         binder = self.binder
-        params: list[tuple[str, types.Type]] = [(n, binder.type(t)) for n, t in a.params]
+        params: list[tuple[str, types.Type]] = [(n, binder.type(t)) for n, t in action.params]
         me: ir.Expr | None = None
-        if a.process:
-            process = binder.model.processes[a.process]
+        if action.process:
+            process = binder.model.processes[action.process]
             t = binder.type(process.identities)
-            me = ir.Const(t, a.process) if process.ident is None else ir.Local(t, "self")
+            me = ir.Const(t, action.process) if process.ident is None else ir.Local(t, "self")
             params = params if process.ident is None else [("self", t), *params]
         env = dict(params)
         message = None
-        if a.receive:
-            message = binder.messages[a.receive.message]
-            env |= dict(zip(a.receive.fields, (t for _, t in message.payload.fields), strict=True))
-            if a.receive.sender and message.sender:
-                env[a.receive.sender] = message.sender
-        found = self.block(
-            self.drawn(binder.block(a.body, env), [] if a.receive else args[len(params) :]), {}
-        )
+        if action.receive:
+            message = binder.messages[action.receive.message]
+            env |= dict(
+                zip(action.receive.fields, (t for _, t in message.payload.fields), strict=True)
+            )
+            if action.receive.sender and message.sender:
+                env[action.receive.sender] = message.sender
+        quorums = [] if action.receive else args[len(params) :]
+        guard = self.block(self.drawn(binder.block(action.body, env), quorums), {})
         for fault in ("stopped", "byzantine"):
-            if me is not None and (faulty := f"{fault} {a.process}") in binder.vars:
-                found = both(
-                    apply("not", apply("in_set", me, ir.Read(binder.vars[faulty], faulty))), found
+            if me is not None and (faulty := f"{fault} {action.process}") in binder.vars:
+                guard = both(
+                    apply("not", apply("in_set", me, ir.Read(binder.vars[faulty], faulty))), guard
                 )
-        if a.receive and message:
-            found = self.received(message, found, args[len(params) :])
+        if action.receive and message:
+            guard = self.received(message, guard, args[len(params) :])
         for (name, t), arg in reversed(list(zip(params, args, strict=False))):
             own = ir.Local(t, fresh_name(ir.base_name(name)))
-            found = subst(found, {name: own})
+            guard = subst(guard, {name: own})
             if arg is None:
-                found = ir.Quant(
-                    types.BOOL, "exists", own.name, apply("all", attr=t), found, span=self.e.span
+                guard = ir.Quant(
+                    types.BOOL, "exists", own.name, apply("all", attr=t), guard, span=self.e.span
                 )
             else:
-                found = ir.Let(
-                    types.BOOL, own.name, fit(arg, t, ir.base_name(name)), found, span=self.e.span
+                guard = ir.Let(
+                    types.BOOL, own.name, fit(arg, t, ir.base_name(name)), guard, span=self.e.span
                 )
-        return found
+        return guard
 
     # messages
 
-    def received(self, m: MessageType, found: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
-        """The condition that a message with the `wanted` fields can be received and satisfies the
-        guard `found`.
-        """
+    def received(self, m: MessageType, guard: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
+        """Can a message with the `wanted` fields be received that satisfies the guard?"""
         receive = self.action.receive
         assert receive
         net: ir.Expr = ir.Read(self.binder.vars[m.var], m.var)
         if isinstance(net.type, types.MapOf):
-            return self._received_from_fifo(m, net, found, wanted)
+            return self._received_from_fifo(m, net, guard, wanted)
         x = ir.Local(elem(net), fresh_name("message"))
         return ir.Quant(
-            types.BOOL, "exists", x.name, net, self._message(m, x, found, wanted), span=self.e.span
+            types.BOOL, "exists", x.name, net, self._message(m, x, guard, wanted), span=self.e.span
         )
 
     def _message(
-        self, m: MessageType, x: ir.Expr, found: ir.Expr, wanted: list[ir.Expr | None]
+        self, m: MessageType, x: ir.Expr, guard: ir.Expr, wanted: list[ir.Expr | None]
     ) -> ir.Expr:
-        """The condition that x is a message of type m with the `wanted` fields and satisfies the
-        guard `found`.
-        """
+        """Is x a message of type m with the `wanted` fields that satisfies the guard?"""
         receive = self.action.receive
         assert receive
-        r = apply("project", x, attr=m.name) if isinstance(x.type, types.Union) else x
-        names = dict(zip(receive.fields, (f for f, _ in m.payload.fields), strict=True))
+        record = apply("project", x, attr=m.name) if isinstance(x.type, types.Union) else x
+        names = dict(zip(receive.fields, (field for field, _ in m.payload.fields), strict=True))
         if receive.sender:
             names[receive.sender] = "from"
-        found = subst(found, {local: apply("field", r, attr=f) for local, f in names.items()})
+        guard = subst(
+            guard, {local: apply("field", record, attr=field) for local, field in names.items()}
+        )
         ident = self.binder.model.processes[self.action.process].ident
         if m.to is not None and ident is not None:
             me = ir.Local(self.binder.type(ident), "self")
-            found = both(build("eq", (apply("field", r, attr="to"), me)), found)
-        for w, (f, _) in reversed(list(zip(wanted, m.payload.fields, strict=False))):
-            if w is not None:
-                found = both(build("eq", (apply("field", r, attr=f), w)), found)
-            else:
-                found = found
+            guard = both(build("eq", (apply("field", record, attr="to"), me)), guard)
+        for value, (field, _) in reversed(list(zip(wanted, m.payload.fields, strict=False))):
+            if value is not None:
+                guard = both(build("eq", (apply("field", record, attr=field), value)), guard)
         if isinstance(x.type, types.Union):
-            return both(apply("is", x, attr=m.name), found)
-        return found
+            return both(apply("is", x, attr=m.name), guard)
+        return guard
 
     def _received_from_fifo(
-        self, m: MessageType, net: ir.Expr, found: ir.Expr, wanted: list[ir.Expr | None]
+        self, m: MessageType, net: ir.Expr, guard: ir.Expr, wanted: list[ir.Expr | None]
     ) -> ir.Expr:
         """Like `received`, for fifo channels: only the head of a queue can be received."""
         assert isinstance(net.type, types.MapOf) and isinstance(net.type.val, types.MapOf)
@@ -235,7 +225,7 @@ class GuardBuilder(EnablingTranslator):
         queue = apply("index", apply("index", net, sender), me)
         first = apply("index", queue, number(0))
         is_nonempty = apply("lt", number(0), apply("len", queue))
-        inside = both(is_nonempty, self._message(m, first, found, wanted))
+        inside = both(is_nonempty, self._message(m, first, guard, wanted))
         return ir.Quant(
             types.BOOL,
             "exists",

@@ -44,17 +44,17 @@ class NotRunnable(BindError):
 
 def find_obstacles(model: Model) -> list[tuple[str, Node]]:
     """The reasons why a spec cannot run on a cluster, in the order of its text."""
-    found: list[tuple[str, Node]] = [
+    obstacles: list[tuple[str, Node]] = [
         (f"the action `{a.name}` is global: no process executes it", a)
         for a in model.actions
         if a.process is None
     ]
-    found += [
+    obstacles += [
         (f"the variable `{v.name}` is global: no process owns it", v)
         for v in model.vars.values()
         if v.process is None and not v.ghost and not v.constant
     ]
-    return sorted(found, key=lambda f: f[1].span.line if f[1].span else 0)
+    return sorted(obstacles, key=lambda f: f[1].span.line if f[1].span else 0)
 
 
 def bind_local(
@@ -82,15 +82,13 @@ def _bind_uncached(model: Model, name: str | None, overrides: dict[str, Value] |
 
 
 def find_discards(instance: Instance) -> list[DiscardRule]:
-    """The messages that a checker removes from the network, as the handlers of a local instance
-    say.
-    """
+    """The discard rules that a search would apply, for a local instance."""
     decl = replace(
         find_declaration(instance.model, instance.name), faults=(), bound=None, steps=None, view=()
     )
-    assembly = LocalInstanceBuilder(LocalBinder(instance.model, instance.sizes), decl, True)
-    assembly.instance()
-    return assembly.actions.discards()
+    builder = LocalInstanceBuilder(LocalBinder(instance.model, instance.sizes), decl, True)
+    builder.instance()
+    return builder.actions.discards()
 
 
 class LocalBinder(Binder):
@@ -123,13 +121,11 @@ class LocalInstanceBuilder(InstanceBuilder):
     """Puts a local instance together."""
 
     def instance(self) -> Instance:
-        found = super().instance()
+        instance = super().instance()
         if isinstance(self.binder, LocalBinder) and self.binder.reads_in_flight:
-            return replace(
-                found,
-                vars={**found.vars, IN_FLIGHT: hidden_var(IN_FLIGHT, IN_FLIGHT_TYPE, 0, "network")},
-            )
-        return found
+            counter = hidden_var(IN_FLIGHT, IN_FLIGHT_TYPE, 0, "network")
+            return replace(instance, vars={**instance.vars, IN_FLIGHT: counter})
+        return instance
 
     def network(self) -> NetworkBuilder:
         return LocalNetwork(self.binder, self.variables)
@@ -142,20 +138,13 @@ class LocalInstanceBuilder(InstanceBuilder):
         return iter(())  # only an exploration checks them
 
     def more_actions(self) -> list[Transition]:
-        return [self._start(p) for p in self.model.processes] + [
-            self._restart(p) for p in self.model.processes
-        ]
+        processes = self.model.processes
+        return [*map(self._start, processes), *map(self._restart, processes)]
 
     def _start(self, process: str) -> Transition:
         params, me = self.actions.process_identity(process)
-        return Transition(
-            f"start {process}",
-            params,
-            tuple(self.actions.begin(process, me)),
-            process,
-            None,
-            "start",
-        )
+        body = tuple(self.actions.begin(process, me))
+        return Transition(f"start {process}", params, body, process, None, "start")
 
     def _restart(self, process: str) -> Transition:
         params, _ = self.actions.process_identity(process)

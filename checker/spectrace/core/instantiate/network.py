@@ -27,7 +27,7 @@ from spectrace.core.typed.traversal import statements
 from spectrace.core.typed.values import Bag, Map, Value
 
 MASK_LIMIT = 4096  # a message type with more possible contents gets no bit mask
-NETWORK = "network"  # the name of the network's room, if the spec gives no capacity
+NETWORK = "network"  # the name of the network's capacity, if the spec gives none
 
 
 class NetworkBuilder:
@@ -47,14 +47,14 @@ class NetworkBuilder:
         capacity = self.binder.capacity(net.capacity) if net.capacity is not None else None
         if kind == "set":
             large = []
-            # If some type will be stored as a list, each type without a capacity gets a room.
-            free = capacity is None and any(
+            # If some type will be stored as a list, every type needs a capacity.
+            needs_capacities = capacity is None and any(
                 types.card(m.full) > MAX_UNSIZED_SET for m in infos.values()
             )
             for m in infos.values():
                 own = self.model.messages[m.name].cap
                 cap = self.binder.capacity(own) if own is not None else None
-                if own is None and free:
+                if own is None and needs_capacities:
                     cap = get_capacity(self.model.capacities, m.name)
                 if cap is not None or types.card(m.full) <= MASK_LIMIT:
                     t = trim_capacity(m.full, cap)
@@ -71,14 +71,15 @@ class NetworkBuilder:
     def _shared(
         self, infos: dict[str, MessageType], large: list[str], capacity: int | None
     ) -> None:
-        """Declares one variable for all message types that are too large for a bit mask. Limits
-        the
-        sum of all variables if their types alone do not keep it within the capacity.
+        """Declares one variable for all message types that are too large for a bit mask.
+
+        Also limits the total number of messages, unless the types already keep it within the
+        capacity.
         """
         if large:
-            u = types.Union(tuple(infos[n].full for n in large))
+            union = types.Union(tuple(infos[n].full for n in large))
             self.variables[self.name] = hidden_var(
-                self.name, types.Set(u, capacity), frozenset(), "network"
+                self.name, types.Set(union, capacity), frozenset(), "network"
             )
             for name in large:
                 infos[name] = replace(infos[name], var=self.name)
@@ -89,18 +90,18 @@ class NetworkBuilder:
 
     def _message(self, name: str) -> MessageType:
         """The type of a message, with the sender and receiver if the network keeps them."""
-        d = self.model.messages[name]
-        payload = self.binder.type(d.payload)
+        decl = self.model.messages[name]
+        payload = self.binder.type(decl.payload)
         assert isinstance(payload, types.Record)
-        check_finite(payload, d)
+        check_finite(payload, decl)
         handlers = self.model.handlers.get(name, [])
-        to = d.to
-        sender = d.sender
+        to = decl.to
+        sender = decl.sender
         receiver: Value = None
         if self.model.network.kind != "set":
             if not (to or handlers):
                 raise BindError(
-                    "a message that nobody handles cannot be sent over this network", d.span
+                    "a message that nobody handles cannot be sent over this network", decl.span
                 )
             to = to or self.model.processes[handlers[0]].identities
         if self.model.network.kind == "fifo":
@@ -117,10 +118,10 @@ class NetworkBuilder:
         """The identities of the process that sends a message over fifo channels."""
         senders = self.senders.get(name, set())
         if len(senders) > 1:
-            d = self.model.messages[name]
+            decl = self.model.messages[name]
             raise BindError(
                 f"{name} is sent by {' and '.join(sorted(senders))} over fifo channels",
-                d.span,
+                decl.span,
                 "declare a message for each",
             )
         if senders:
@@ -131,50 +132,54 @@ class NetworkBuilder:
     def senders(self) -> dict[str, set[str]]:
         """The processes that send each message."""
         bodies = [(a.process, a.body) for a in self.model.actions]
-        bodies += [(p.name, p.on_restart) for p in self.model.processes.values()]
-        found: dict[str, set[str]] = {}
-        for p, body in bodies:
+        bodies += [(process.name, process.on_restart) for process in self.model.processes.values()]
+        senders: dict[str, set[str]] = {}
+        for process, body in bodies:
             for s in statements(body):
-                if p and isinstance(s, ir.Send):
-                    found.setdefault(s.message, set()).add(p)
-        return found
+                if process and isinstance(s, ir.Send):
+                    senders.setdefault(s.message, set()).add(process)
+        return senders
 
     def _bag(self, infos: dict[str, MessageType], capacity: int) -> dict[str, MessageType]:
         """Declares one bag for all messages."""
-        u = types.Union(tuple(m.full for m in infos.values()))
+        union = types.Union(tuple(m.full for m in infos.values()))
         self.variables[self.name] = hidden_var(
-            self.name, types.BagOf(u, capacity), Bag(), "network"
+            self.name, types.BagOf(union, capacity), Bag(), "network"
         )
         return {n: replace(m, var=self.name) for n, m in infos.items()}
 
     def _channels(self, infos: dict[str, MessageType], capacity: int) -> dict[str, MessageType]:
-        """Declares the queues: one variable for each pair of a sending and a receiving process
-        type.
-        """
+        """Declares one variable of queues for each pair of sending and receiving process types."""
         # Types do not tell processes apart: two kinds of process can have the same identities.
         pairs: dict[tuple[str, str], list[MessageType]] = {}
         for m in infos.values():
             sender = min(self.senders.get(m.name, ()), default="")
             receiver = min(self.model.handlers.get(m.name, ()), default="")
             pairs.setdefault((sender, receiver), []).append(m)
-        for processes, ms in pairs.items():
-            s = ms[0].sender
-            r = ms[0].to
-            assert s and r
-            var = self.name if len(pairs) == 1 else f"network {types.show(s)} {types.show(r)}"
+        for processes, messages in pairs.items():
+            sender_type = messages[0].sender
+            receiver_type = messages[0].to
+            assert sender_type and receiver_type
+            var = (
+                self.name
+                if len(pairs) == 1
+                else f"network {types.show(sender_type)} {types.show(receiver_type)}"
+            )
             if var in self.variables:
                 var = " ".join((var, "of", *processes))
             t = types.MapOf(
-                s, types.MapOf(r, types.Seq(types.Union(tuple(m.full for m in ms)), capacity))
+                sender_type,
+                types.MapOf(
+                    receiver_type, types.Seq(types.Union(tuple(m.full for m in messages)), capacity)
+                ),
             )
             self.variables[var] = hidden_var(var, t, _empty_channels(t), "network")
-            infos |= {m.name: replace(m, var=var) for m in ms}
+            infos |= {m.name: replace(m, var=var) for m in messages}
         return infos
 
 
 def limit_messages(binder: Binder, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
-    """The statements, in which a `send` faults if the variables of a set network together hold more
-    messages than its capacity."""
+    """Adds a check after each `send` that a set network is within its total capacity."""
     if binder.message_limit is None:
         return body
     out: list[ir.Stmt] = []

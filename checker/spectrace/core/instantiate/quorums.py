@@ -31,9 +31,7 @@ def count_quorums(binder: Any, e: ir.Expr) -> ir.Expr:
 
 
 def least_quorum_size(binder: Any, name: str) -> int | None:
-    """The size of the smallest quorums, if their sort is large and only its size makes a set
-    one.
-    """
+    """The size of the smallest quorums, if the sort is large and only size matters."""
     family = _large_family(binder, name)
     if family is None:
         return None

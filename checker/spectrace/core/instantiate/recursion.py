@@ -1,13 +1,12 @@
 """Recursive definitions, unfolded at each call site.
 
 The state does not change during a call, so a nested call with the same arguments would never end.
-The depth is therefore at most the number of different arguments; a deeper call is a fault. Types
+The depth is therefore at most the number of different arguments; a deeper call is an error. Types
 narrow with each level (`f(n - 1)` with n in 0..5 is a call with 0..4), and if a condition is
 constant, only one branch is unfolded.
 
-If that is too deep, as for `seq[T]` or `int`, the depth becomes a size that the spec leaves out
-(capacities.py). With unlimited rooms (UNLIMITED_ROOMS) the definition is called instead of
-unfolded (functions.py).
+If that is too deep, as for `seq[T]` or `int`, the depth becomes a capacity (capacities.py). With
+UNLIMITED_CAPACITIES the definition is called instead of unfolded (functions.py).
 """
 
 from __future__ import annotations
@@ -58,7 +57,7 @@ def find_recursive_definitions(defs: dict[str, Def]) -> frozenset[str]:
 @lru_cache(maxsize=16)
 def _recursive(defs: Same[dict[str, Def]]) -> frozenset[str]:
     called = {name: {c.name for c in find_calls(d.body)} for name, d in defs.it.items()}
-    found = set()
+    recursive = set()
     for name in called:
         reached = set[str]()
         todo = [name]
@@ -67,8 +66,8 @@ def _recursive(defs: Same[dict[str, Def]]) -> frozenset[str]:
             reached |= new
             todo += new
         if name in reached:
-            found.add(name)
-    return frozenset(found)
+            recursive.add(name)
+    return frozenset(recursive)
 
 
 def inline_call(
@@ -99,8 +98,8 @@ class Unfolding:
         self.in_dead_branch = False
         # the depth limits of definitions that cannot be unfolded completely
         self.depths: dict[str, Capacity] = {}
-        self.room: Capacity | None = None  # the depth limit of the current outermost call
-        # `Function.bodies` while a Function is being made, else None
+        self.depth_limit: Capacity | None = None  # the depth limit of the current outermost call
+        # `LazyFunction.bodies` while one is being made, else None
         self.bodies: dict[str, Any] | None = None
 
     @contextmanager
@@ -114,61 +113,62 @@ class Unfolding:
     def call(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
         """The call, its arguments typed for the instance. Raises BindError."""
         if self.bodies is not None:
-            return self._looked_up(d, args)
+            return self._look_up(d, args)
         if self.active:
-            return self._unfolded(e, d, args)
+            return self._unfold(e, d, args)
         depth = get_capacity(self.binder.model.capacities, DEPTH + ir.base_name(d.name))
         # An earlier attempt may have shown that the call cannot be unfolded completely.
         too_deep = (d.name in self.depths or depth.name in self.binder.model.capacities) and any(
             map(free_names, args)
         )
-        if not too_deep and (found := self._try_unfolding(e, d, args, None)) is not None:
-            return found
+        if not too_deep and (unfolded := self._try_unfolding(e, d, args, None)) is not None:
+            return unfolded
         self.depths[d.name] = depth
         if DEFAULT_KEY in self.binder.model.capacities:
-            found = self._function(d, args)
+            unfolded = self._function(d, args)
         else:
-            found = self._try_unfolding(e, d, args, depth)
-        if found is None:
+            unfolded = self._try_unfolding(e, d, args, depth)
+        if unfolded is None:
             text = f"`{ir.base_name(d.name)}` calls itself too often here, perhaps without end"
             hint = (
-                f"{MAX_CALLS:,} calls can be written out, {MAX_DEPTH} deep; "
+                f"at most {MAX_CALLS:,} calls are unfolded, {MAX_DEPTH} deep; "
                 "a variable (a ghost) can keep the result instead"
             )
             raise BindError(text, e.span, hint)
-        return found
+        return unfolded
 
     def _try_unfolding(
         self, e: ir.Call, d: Def, args: list[ir.Expr], depth: Capacity | None
     ) -> ir.Expr | None:
-        """An outermost call, unfolded to `depth` (None: completely); None if that takes too many
-        calls.
-        """
-        self.calls, self.room, was_in_dead_branch = 0, depth, self.in_dead_branch
+        """An outermost call, unfolded to `depth` (None: completely); None if too large."""
+        self.calls = 0
+        self.depth_limit = depth
+        was_in_dead_branch = self.in_dead_branch
         with suppress(TooManyCalls, RecursionError):
-            return self._unfolded(e, d, args)
+            return self._unfold(e, d, args)
         self.active = {}
         self.in_dead_branch = was_in_dead_branch
         return None
 
-    def _unfolded(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
+    def _unfold(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
         args = [
-            _narrowed(a, self.binder.type(t), n) for a, (n, t) in zip(args, d.params, strict=True)
+            _narrow(a, self.binder.type(t), n) for a, (n, t) in zip(args, d.params, strict=True)
         ]
         before = self.active.get(d.name)
-        nesting, most = before or (
-            0,
-            _argument_combinations([self.binder.type(t) for _, t in d.params]),
-        )
+        if before:
+            nesting, most = before
+        else:
+            nesting = 0
+            most = _argument_combinations([self.binder.type(t) for _, t in d.params])
         result = types.default_value(self.binder.type(d.body.type))
         t = _smallest_type(self.binder.type(d.body.type), result)
         if self.in_dead_branch or any(_never_fits(a) for a in args):
             body: ir.Expr = ir.Const(t, result)
         elif nesting == most:
             body = apply("endless", attr=t)
-        elif nesting == self.room:
+        elif nesting == self.depth_limit:
             deeper = ir.Fit(
-                types.Int(0, self.room),
+                types.Int(0, self.depth_limit),
                 number(nesting + 1),
                 f"the calls of `{ir.base_name(d.name)}`",
                 span=e.span,
@@ -184,11 +184,8 @@ class Unfolding:
             if before is not None:
                 self.active[d.name] = before
             return body
-        return _with_lets(
-            body,
-            [(fresh_name(ir.base_name(n)), a) for a, (n, _) in zip(args, d.params, strict=True)],
-            e,
-        )
+        names = [fresh_name(ir.base_name(name)) for name, _ in d.params]
+        return _with_lets(body, list(zip(names, args, strict=True)), e)
 
     def _body(self, d: Def, args: list[ir.Expr]) -> ir.Expr:
         # An argument that is a local keeps its name: process code recognizes its own variables by
@@ -202,15 +199,13 @@ class Unfolding:
             only = _known_value(a)
             known[n] = new if only is None else ir.Const(t, only)
         body = self.binder.expr(
-            _renamed(share_calls(d.body, self.names), known),
+            _rename_locals(share_calls(d.body, self.names), known),
             {new: a.type for new, a in zip(names, args, strict=True)},
         )
         return _with_lets(body, list(zip(names, args, strict=True)), d)
 
     def _function(self, d: Def, args: list[ir.Expr]) -> ir.Expr | None:
-        """The call as a lookup in a Function; None if it uses `sent`, `enabled` or the messages in
-        flight, which a Function cannot see.
-        """
+        """The call as a lookup in a LazyFunction; None if it reads the network."""
         model = self.binder.model
         variables = self.binder.vars
         if any(
@@ -219,7 +214,7 @@ class Unfolding:
         ):
             return None
         bodies = self.bodies = {}
-        inner = self._looked_up(d, args)
+        inner = self._look_up(d, args)
         self.bodies = None
         me = dict(zip((n for n, _ in d.params), args, strict=True)).get("self")
         read = sorted({v for _, body in bodies.values() for v in reads(body)})
@@ -238,8 +233,8 @@ class Unfolding:
         )
         return replace(inner, args=(function, key))
 
-    def _looked_up(self, d: Def, args: list[ir.Expr]) -> ir.Apply:
-        """A call within a Function."""
+    def _look_up(self, d: Def, args: list[ir.Expr]) -> ir.Apply:
+        """A call within a LazyFunction."""
         assert self.bodies is not None
         params = {n: _with_unlimited_sizes(self.binder.type(t)) for n, t in d.params}
         result = _with_unlimited_sizes(self.binder.type(d.body.type))
@@ -272,15 +267,14 @@ def _with_lets(body: ir.Expr, args: list[tuple[str, ir.Expr]], at: ir.Node) -> i
     return body
 
 
-def _narrowed(a: ir.Expr, t: types.Type, name: str) -> ir.Expr:
+def _narrow(a: ir.Expr, t: types.Type, name: str) -> ir.Expr:
     """The argument converted to type t, keeping a tighter range or capacity where one is known."""
     if isinstance(a, ir.Fit) and a.type == t and isinstance(a.value.type, types.Int):
         a = a.value
     match a.type, t:
-        case types.Int(int(low), int(high)), types.Int(int(lo), int(hi)) if max(low, lo) <= min(
-            high, hi
-        ):
-            return fit(a, types.Int(max(low, lo), min(high, hi)), name)
+        case types.Int(int(low), int(high)), types.Int(int(lo), int(hi)):
+            if max(low, lo) <= min(high, hi):
+                return fit(a, types.Int(max(low, lo), min(high, hi)), name)
     part = a.value if isinstance(a, ir.Fit) else a
     if isinstance(t, types.Seq) and isinstance(part, ir.Apply) and part.op == "slice":
         most = _max_slice_length(part)
@@ -294,7 +288,7 @@ def _max_slice_length(part: ir.Apply) -> int | None:
     s = part.args[0].type
     first = part.args[1].type
     if not isinstance(s, types.Seq) or not isinstance(s.cap, int) or isinstance(s.cap, Capacity):
-        return None  # the recursion depth must not depend on the current rooms
+        return None  # the recursion depth must not depend on the current capacities
     if isinstance(first, types.Int) and isinstance(first.lo, int):
         return max(0, s.cap - max(0, first.lo))
     return None
@@ -311,9 +305,7 @@ def _never_fits(a: ir.Expr) -> bool:
 
 
 def _known_value(a: ir.Expr) -> Value:
-    """The value of `a` if it is a constant scalar, a scalar of a one-value type, or a sequence of
-    capacity 0; else None.
-    """
+    """The value of a scalar or an empty sequence, if it is known statically; else None."""
     if isinstance(a.type, types.Seq) and a.type.cap == 0:
         return ()
     if isinstance(a, ir.Const) and types.is_scalar(a.type):
@@ -332,36 +324,34 @@ def _argument_combinations(params: list[types.Type]) -> int | None:
 
 
 def _smallest_type(t: types.Type, v: Value) -> types.Type:
-    """A finite type for v, the default value of t (`types.default_value`): missing sizes are as
-    small as possible.
-    """
+    """A finite type for v, the default value of t: missing sizes are as small as possible."""
     if isinstance(t, types.Int):
         return types.Int(v, v)
-    t = types.rebuild(
-        t,
-        lambda part: (
-            _smallest_type(part, types.default_value(part))
-            if _argument_combinations([part]) is None
-            else part
-        ),
-    )
+
+    def make_finite(part: types.Type) -> types.Type:
+        if _argument_combinations([part]) is not None:
+            return part
+        return _smallest_type(part, types.default_value(part))
+
+    t = types.rebuild(t, make_finite)
     return replace(t, cap=0) if isinstance(t, types.Seq | types.BagOf) and t.cap is None else t
 
 
-def _renamed(e: ir.Expr, known: dict[str, str | ir.Const]) -> ir.Expr:
-    """A model-level expression with its locals renamed or replaced as in `known`. Binders get
-    fresh names, because one unfolded call may be nested in another.
+def _rename_locals(e: ir.Expr, known: dict[str, str | ir.Const]) -> ir.Expr:
+    """An expression of the model with its locals renamed or replaced as in `known`.
+
+    Binders get fresh names, because one unfolded call may be nested in another.
     """
     if isinstance(e, ir.Local):
         new = known.get(e.name, e.name)
         return replace(e, name=new) if isinstance(new, str) else replace(new, span=e.span)
     if isinstance(e, ir.Call):
-        return replace(e, args=tuple(_renamed(a, known) for a in e.args))
+        return replace(e, args=tuple(_rename_locals(a, known) for a in e.args))
     if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping | ir.Let):
         name = fresh_name(ir.base_name(e.name))
         inner = {**known, e.name: name}
-        return replace(map_parts(e, lambda x: _renamed(x, inner)), name=name)  # type: ignore[call-arg]
-    return map_parts(e, lambda x: _renamed(x, known))
+        return replace(map_parts(e, lambda x: _rename_locals(x, inner)), name=name)  # type: ignore[call-arg]
+    return map_parts(e, lambda x: _rename_locals(x, known))
 
 
 __all__ = ["Unfolding", "find_recursive_definitions", "inline_call"]

@@ -1,6 +1,6 @@
 """What a crash does to the variables of a process, for every engine.
 
-Volatile variables begin again, and then `on restart` runs. Conditions of `steps` are decided at
+Volatile variables are reset, and then `on restart` runs. Conditions of `steps` are decided at
 the end of a step, and the whole crash is one step. So a program counter whose first condition
 reads what `on restart` assigns gets its value last, unless `on restart` assigns the counter itself.
 """

@@ -45,16 +45,15 @@ class ScenarioLine:
 
 @dataclass(frozen=True)
 class Candidate:
-    """A transition that matches a line if `conds` hold of its parameters and message, and `where`
-    of its choices. `where`: pairs of the name of a choice and a condition. `wanted`: for each
-    name that a step may choose less or
-    more often than once, the values that it must choose, in this order.
-    """
+    """A transition that can match a line."""
 
     action: Transition
     conds: tuple[ir.Expr, ...]
+    """The conditions on its parameters and its message."""
     where: tuple[tuple[str, ir.Expr], ...] = ()
+    """The conditions on its choices, each with the name of the choice."""
     wanted: tuple[tuple[str, tuple[ir.Expr, ...]], ...] = ()
+    """For each name that a step need not choose exactly once, the values to choose, in order."""
 
     @property
     def counters(self) -> State:
@@ -73,39 +72,42 @@ class Candidate:
 
 def bind_lines(instance: Instance, scenario: Scenario) -> tuple[ScenarioLine, ...]:
     """The lines without `...`, with values for this instance. Raises BindError."""
-    found = list[ScenarioLine]()
+    lines = list[ScenarioLine]()
     loose = False
-    for e in scenario.events:
-        if e.kind == "anything":
+    for event in scenario.events:
+        if event.kind == "anything":
             loose = True
             continue
-        found.append(ScenarioLine(_event(instance, e), loose))
+        lines.append(ScenarioLine(_bind_event(instance, event), loose))
         loose = False
-    if len(found) > MAX_LINES:
+    if len(lines) > MAX_LINES:
         raise BindError(
-            f"{scenario.name} has {len(found)} steps, and {MAX_LINES} are the most", scenario.span
+            f"{scenario.name} has {len(lines)} steps, but the limit is {MAX_LINES}", scenario.span
         )
-    return tuple(found)
+    return tuple(lines)
 
 
 def build_scenario_instance(
-    instance: Instance, found: tuple[ScenarioLine, ...], start: State | None = None
+    instance: Instance, lines: tuple[ScenarioLine, ...], start: State | None = None
 ) -> Instance:
-    """The instance whose invariant GOAL is false where all lines in `found` are followed. `start`:
-    the state that it begins in (None: the initial states).
+    """The instance whose invariant GOAL is false where all lines have been followed.
+
+    start: the state that it begins in; None for the initial states.
     """
-    n = len(found)
+    n = len(lines)
     count = ir.Read(types.Int(0, n), LINES)
-    loose = [k for k, line in enumerate(found) if line.loose]
+    loose = [k for k, line in enumerate(lines) if line.loose]
     candidates = [
-        (k, w) for k, line in enumerate(found) for w in find_candidates(instance, line.event)
+        (k, candidate)
+        for k, line in enumerate(lines)
+        for candidate in find_candidates(instance, line.event)
     ]
     actions = [
         t
         for i, a in enumerate(instance.actions)
-        if (t := _restricted(i, a, candidates, loose, count))
+        if (t := _restrict_action(i, a, candidates, loose, count))
     ]
-    for k, line in enumerate(found):
+    for k, line in enumerate(lines):
         if line.event.cond is not None:
             body = (
                 ir.Require(apply("eq", count, number(k))),
@@ -124,7 +126,7 @@ def build_scenario_instance(
     for _, (_, candidate) in candidates:
         variables |= {name: hidden_var(name, COUNTER, 0, "scenario") for name in candidate.counters}
     # Canonical forms rename all sorts or none.
-    is_symmetric = start is None and not any(_named_sorts(line.event) for line in found)
+    is_symmetric = start is None and not any(_named_sorts(line.event) for line in lines)
     watched = [Property("reachable", str(k), apply("eq", count, number(k))) for k in range(1, n)]
     return replace(
         instance,
@@ -144,50 +146,55 @@ def _set_counter(count: ir.Read, value: ir.Expr) -> ir.Assign:
     return ir.Assign(LINES, (), ir.Fit(count.type, value) if value.type != count.type else value)
 
 
-def _restricted(
+def _restrict_action(
     index: int,
-    a: Transition,
+    action: Transition,
     candidates: list[tuple[int, tuple[int, Candidate]]],
     loose: list[int],
     count: ir.Read,
 ) -> Transition | None:
-    """The transition, restricted to steps that match the next line or occur at a `...`; None if
-    there can be none.
-    """
-    mine = [(k, w) for k, (i, w) in candidates if i == index]
-    if not mine and not loose:
+    """Restricts a transition to steps that match the next line or occur at a `...`, if any."""
+    own = [(k, option) for k, (i, option) in candidates if i == index]
+    if not own and not loose:
         return None
-    here = {k: apply("eq", count, number(k)) for k in (*loose, *(k for k, _ in mine))}
+    here = {k: apply("eq", count, number(k)) for k in (*loose, *(k for k, _ in own))}
     at_dots = _any(here[k] for k in loose)
-    if not mine:
-        return replace(a, body=(ir.Require(at_dots), *a.body), fair=(), drawn=0)
+    if not own:
+        return replace(action, body=(ir.Require(at_dots), *action.body), fair=(), drawn=0)
     follows: ir.Expr = ir.Local(types.BOOL, FOLLOWS) if loose else TRUE
     head: list[ir.Stmt] = []
     if loose:
         head.append(ir.Choose(FOLLOWS, types.BOOL, apply("all", attr=types.BOOL), TRUE))
-    taken = _any(_all([here[k], *w.conds]) for k, w in mine)
+    taken = _any(_all([here[k], *option.conds]) for k, option in own)
     head.append(ir.Require(ir.If(types.BOOL, follows, taken, at_dots) if loose else taken))
-    body = _restrict_choices(a.body, [(_all([follows, here[k]]), w.where) for k, w in mine])
-    for k, candidate in mine:
+    body = _restrict_choices(
+        action.body, [(_all([follows, here[k]]), option.where) for k, option in own]
+    )
+    for k, candidate in own:
         body = _require_choices(body, _all([follows, here[k]]), candidate)
-    up = ir.Fit(count.type, apply("add", count, number(1)))
-    end = _set_counter(count, ir.If(count.type, follows, up, count) if loose else up)
-    receive = max((w.action.receive for _, w in mine), key=lambda r: bool(r and r.sender))
-    return replace(a, body=(*head, *body, end), receive=receive, fair=(), drawn=0)
+    incremented = ir.Fit(count.type, apply("add", count, number(1)))
+    end = _set_counter(
+        count, ir.If(count.type, follows, incremented, count) if loose else incremented
+    )
+    receive = max((option.action.receive for _, option in own), key=lambda r: bool(r and r.sender))
+    return replace(action, body=(*head, *body, end), receive=receive, fair=(), drawn=0)
 
 
 def _any(conds: Iterable[ir.Expr]) -> ir.Expr:
-    found = FALSE
-    for c in conds:
-        found = c if found == FALSE else either(found, c)  # type: ignore[assignment]
-    return found
+    result: ir.Expr = FALSE
+    for cond in conds:
+        result = cond if result == FALSE else either(result, cond)
+    return result
 
 
 def _all(conds: Iterable[ir.Expr]) -> ir.Expr:
-    found = TRUE
-    for c in conds:
-        found = c if found == TRUE else found if c == TRUE else both(found, c)  # type: ignore[assignment]
-    return found
+    result: ir.Expr = TRUE
+    for cond in conds:
+        if result == TRUE:
+            result = cond
+        elif cond != TRUE:
+            result = both(result, cond)
+    return result
 
 
 def _restrict_choices(body: tuple[ir.Stmt, ...], cases: Cases) -> tuple[ir.Stmt, ...]:
@@ -207,13 +214,9 @@ def _restrict_choices(body: tuple[ir.Stmt, ...], cases: Cases) -> tuple[ir.Stmt,
                 )
                 out.append(replace(s, where=_all([s.where, *more])))
             case ir.IfStmt():
-                out.append(
-                    replace(
-                        s,
-                        then=_restrict_choices(s.then, cases),
-                        orelse=_restrict_choices(s.orelse, cases),
-                    )
-                )
+                then = _restrict_choices(s.then, cases)
+                orelse = _restrict_choices(s.orelse, cases)
+                out.append(replace(s, then=then, orelse=orelse))
             case _:
                 out.append(s)
     return tuple(out)
@@ -278,29 +281,26 @@ def find_candidates(instance: Instance, e: ScenarioEvent) -> Iterator[tuple[int,
     for i, a in enumerate(instance.actions):
         if e.process not in (None, a.process):
             continue
-        found: Candidate | None = None
+        candidate: Candidate | None = None
         match e.kind:
             case "action" if a.kind == "action" and ir.base_name(a.name) == e.name:
                 params = [ir.Local(t, n) for n, t in a.params if n != "self"]
-                found = _candidate(
-                    e,
-                    a,
-                    (*_identity_conditions(e, a), *(equal(params[at], v) for at, v in e.given)),
-                )
+                given = [equal(params[at], value) for at, value in e.given]
+                candidate = _candidate(e, a, (*_identity_conditions(e, a), *given))
             case "handler" if (
                 not e.forged and a.kind == "handler" and a.receive and a.receive.message == e.name
             ):
-                found = _handler(instance, e, a)
+                candidate = _handler_candidate(instance, e, a)
             case "handler" | "byzantine" if (
                 e.forged and a.kind == "byzantine" and a.name.split()[2] == e.name
             ):
-                found = _forged(instance, e, a)
+                candidate = _forged_candidate(instance, e, a)
             case "crash" | "stop" if a.kind == e.kind:
-                found = _candidate(e, a, _identity_conditions(e, a))
+                candidate = _candidate(e, a, _identity_conditions(e, a))
             case "loss" | "duplication" if a.kind == e.kind:
-                found = _network_fault(instance, e, a)
-        if found:
-            yield i, found
+                candidate = _network_fault(instance, e, a)
+        if candidate:
+            yield i, candidate
 
 
 def _candidate(e: ScenarioEvent, a: Transition, conds: tuple[ir.Expr, ...]) -> Candidate:
@@ -311,7 +311,7 @@ def _candidate(e: ScenarioEvent, a: Transition, conds: tuple[ir.Expr, ...]) -> C
         values = tuple(value for other, value in e.chosen if other == name)
         if not types.is_member(len(values), COUNTER):
             raise BindError(
-                f"this gives {len(values)} values for `{name}`, and {COUNTER.hi} are the most",
+                f"this gives {len(values)} values for `{name}`, but the limit is {COUNTER.hi}",
                 e.span,
             )
         choices = [
@@ -335,7 +335,7 @@ def _identity_conditions(e: ScenarioEvent, a: Transition) -> tuple[ir.Expr, ...]
     return ()
 
 
-def _handler(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate:
+def _handler_candidate(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate:
     assert a.receive
     m = instance.messages[e.name]
     receive = a.receive
@@ -347,7 +347,7 @@ def _handler(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate:
     return _candidate(e, replace(a, receive=receive), tuple(conds))
 
 
-def _forged(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate:
+def _forged_candidate(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate:
     """A message of a Byzantine process.
 
     Its fields are the last parameters (core/instantiate/faults.py).
@@ -377,8 +377,8 @@ def _network_fault(instance: Instance, e: ScenarioEvent, a: Transition) -> Candi
         x = ir.Read(instance.vars[net].type, net)
         for name in ("sender", "receiver", "at"):
             x = apply("index", x, ir.Local(chosen[name].type, chosen[name].name))
-    found = x if isinstance(x.type, types.Record) else apply("project", x, attr=m.name)
-    fields = [apply("field", found, attr=name) for name, _ in m.full.fields]
+    message = x if isinstance(x.type, types.Record) else apply("project", x, attr=m.name)
+    fields = [apply("field", message, attr=name) for name, _ in m.full.fields]
     wanted = [(fields[at], v) for at, v in e.given]
     names = [name for name, _ in m.full.fields]
     wanted += [
@@ -394,30 +394,30 @@ def _network_fault(instance: Instance, e: ScenarioEvent, a: Transition) -> Candi
 # values
 
 
-def _event(instance: Instance, e: ScenarioEvent) -> ScenarioEvent:
+def _bind_event(instance: Instance, e: ScenarioEvent) -> ScenarioEvent:
     """The line with values of this instance."""
     if e.sender is not None and not e.forged and instance.messages[e.name].sender is None:
         is_single = isinstance(e.sender, ir.Const) and e.sender.value in instance.model.processes
         if not is_single:
             raise BindError(
-                f"in the network of {instance.name} nobody can tell who has sent `{e.name}`", e.span
+                f"the network of {instance.name} does not record the sender of `{e.name}`", e.span
             )
 
     def value(x: ir.Expr | None) -> ir.Expr | None:
         if x is None:
             return None
-        found = bind_expression(instance, x, {})
-        for c in _constants(found):
+        bound = bind_expression(instance, x, {})
+        for c in _constants(bound):
             if missing := next(
                 (i for i in _ids(c.value) if i.index >= instance.sizes.get(i.sort, 0)), None
             ):
                 n = instance.sizes.get(missing.sort, 0)
                 text = f"there is no {missing!r} in {instance.name}, where {missing.sort} = {n}"
                 raise BindError(text, x.span or e.span)
-        return found
+        return bound
 
     def with_values(pairs: tuple[tuple[Value, ir.Expr], ...]) -> tuple[tuple[Value, ir.Expr], ...]:
-        return tuple((at, found) for at, x in pairs if (found := value(x)) is not None)
+        return tuple((at, bound) for at, x in pairs if (bound := value(x)) is not None)
 
     return replace(
         e,

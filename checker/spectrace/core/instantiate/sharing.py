@@ -15,19 +15,12 @@ from spectrace.core.typed.traversal import map_parts, parts
 
 
 def share_calls(e: ir.Expr, names: Collection[str]) -> ir.Expr:
-    """The expression with equal calls of these definitions bound by one Let, if at least one of
-    them is always evaluated.
-    """
+    """Binds equal calls of these definitions by one Let, if one of them is always evaluated."""
     for call in _unconditional_calls(e):
         if call.name in names and _count(e, call) > 1:
             result = ir.Local(call.type, fresh_name("result"), span=call.span)
-            return ir.Let(
-                e.type,
-                result.name,
-                call,
-                share_calls(_with_call_replaced(e, call, result), names),
-                span=e.span,
-            )
+            body = share_calls(_with_call_replaced(e, call, result), names)
+            return ir.Let(e.type, result.name, call, body, span=e.span)
     return _map_parts(e, lambda x: share_calls(x, names))
 
 

@@ -1,6 +1,4 @@
-"""The sizes of an instance: a value for every sort and parameter, from its declaration and from
-overrides.
-"""
+"""The sizes of an instance: a value for every sort and parameter."""
 
 from __future__ import annotations
 
@@ -36,41 +34,41 @@ def find_declaration(model: Model, name: str | None) -> InstanceDecl:
 def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> dict[str, Value]:
     """The value of every sort and parameter. Raises BindError."""
     sizes: dict[str, Value] = {}
-    overrides = {n: v for n, v in overrides.items() if n not in removed_sizes(model)}
-    for n in overrides:
-        if n not in model.sorts and n not in model.params:
+    overrides = {name: v for name, v in overrides.items() if name not in removed_sizes(model)}
+    for name in overrides:
+        if name not in model.sorts and name not in model.params:
             raise BindError(
-                f"`{n}` is no sort or parameter of {model.name}",
+                f"`{name}` is no sort or parameter of {model.name}",
                 hint=f"it has: {', '.join([*model.sorts, *model.params])}",
             )
-    given: dict[str, ir.Expr] = {
-        n: p.default for n, p in model.params.items() if p.default is not None
+    declared: dict[str, ir.Expr] = {
+        name: p.default for name, p in model.params.items() if p.default is not None
     }
-    given |= decl.sizes
-    for n in model.sorts:
-        if n not in given and n not in overrides and n in decl.names:
-            sizes[n] = len(decl.names[n])
-    for n, v in overrides.items():
-        sizes[n] = v
-    pending = {n: e for n, e in given.items() if n not in sizes}
+    declared |= decl.sizes
+    for name in model.sorts:
+        if name not in declared and name not in overrides and name in decl.names:
+            sizes[name] = len(decl.names[name])
+    for name, v in overrides.items():
+        sizes[name] = v
+    pending = {name: e for name, e in declared.items() if name not in sizes}
     while pending:  # a size may depend on other sizes
-        ready = {n: e for n, e in pending.items() if used_sizes(e) <= sizes.keys()}
+        ready = {name: e for name, e in pending.items() if used_sizes(e) <= sizes.keys()}
         if not ready:
             raise BindError(
-                f"the sizes {', '.join(pending)} depend on one another or on one that is open",
+                f"the sizes {', '.join(pending)} depend on one another or on one that has no value",
                 next(iter(pending.values())).span,
             )
-        for n, e in ready.items():
-            sizes[n] = Binder(model, sizes).closed(e)
-            del pending[n]
-    for n in (*model.sorts, *model.params):
-        if n not in sizes:
+        for name, e in ready.items():
+            sizes[name] = Binder(model, sizes).closed(e)
+            del pending[name]
+    for name in (*model.sorts, *model.params):
+        if name not in sizes:
             raise BindError(
-                f"`{n}` has no value in instance {decl.name}",
+                f"`{name}` has no value in instance {decl.name}",
                 decl.span,
-                hint=f"give it one: `{n} = 3`, or `-D {n}=3`",
+                hint=f"give it one: `{name} = 3`, or `-D {name}=3`",
             )
-        _check_size(model, n, sizes[n], None if n in overrides else decl.sizes.get(n))
+        _check_size(model, name, sizes[name], None if name in overrides else decl.sizes.get(name))
     return sizes
 
 
@@ -102,9 +100,8 @@ def used_sizes(e: Any) -> set[str]:
     if isinstance(e, ir.Size):
         return {e.sort}
     if isinstance(e, ir.Node | types.Type):
-        return set().union(
-            *(used_sizes(getattr(e, f)) for f in e.__dataclass_fields__ if f != "span"), set()
-        )
+        fields = [getattr(e, name) for name in e.__dataclass_fields__ if name != "span"]
+        return used_sizes(tuple(fields))
     if isinstance(e, tuple):
         return set().union(*(used_sizes(x) for x in e), set())
     return set()
@@ -131,33 +128,36 @@ def _check_size(model: Model, name: str, v: Value, given: ir.Expr | None) -> Non
         raise BindError(f"{name} must lie in {t.lo}..{t.hi}, and {v} does not", span)
 
 
-def check_assumptions(b: Binder) -> None:
+def check_assumptions(binder: Binder) -> None:
     """Raises AssumptionFails."""
-    for a in b.model.assumes:
-        if not b.closed(a.expr):
+    for a in binder.model.assumes:
+        if not binder.closed(a.expr):
             raise AssumptionFails(f"the assumption does not hold here: {a.text}", a.span)
-    for q in b.model.quorums.values():
+    for q in binder.model.quorums.values():
         for other in q.meets:
-            _check_meeting(b, q.name, other, q.span)
+            _check_meeting(binder, q.name, other, q.span)
 
 
-def _all_quorums(b: Binder, name: str) -> list[frozenset[Value]]:
-    quorums = b.closed(ir.Call(b.model.defs[name].body.type, name))
+def _all_quorums(binder: Binder, name: str) -> list[frozenset[Value]]:
+    quorums = binder.closed(ir.Call(binder.model.defs[name].body.type, name))
     return sorted(quorums, key=lambda s: (len(s), sorted(s)))
 
 
-def _smallest_quorums(b: Binder, one: str, other: str) -> list[list[frozenset[Value]]] | None:
+def _smallest_quorums(binder: Binder, one: str, other: str) -> list[list[frozenset[Value]]] | None:
     """Of two counted families, one smallest quorum each that overlap as little as possible."""
-    first_size = least_quorum_size(b, one)
-    second_size = least_quorum_size(b, other)
+    first_size = least_quorum_size(binder, one)
+    second_size = least_quorum_size(binder, other)
     if first_size is None or second_size is None:
         return None
-    identities = list(types.values(b.type(types.Sort(b.model.quorums[one].sort))))
+    identities = list(types.values(binder.type(types.Sort(binder.model.quorums[one].sort))))
     return [[frozenset(identities[:first_size])], [frozenset(identities[::-1][:second_size])]]
 
 
-def _check_meeting(b: Binder, one: str, other: str, span: Span | None) -> None:
-    sets = _smallest_quorums(b, one, other) or [_all_quorums(b, one), _all_quorums(b, other)]
+def _check_meeting(binder: Binder, one: str, other: str, span: Span | None) -> None:
+    sets = _smallest_quorums(binder, one, other) or [
+        _all_quorums(binder, one),
+        _all_quorums(binder, other),
+    ]
     for x in sets[0]:
         for y in sets[1]:
             if not x & y:

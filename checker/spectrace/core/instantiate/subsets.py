@@ -1,8 +1,8 @@
-"""Lists only subsets of the right size: for `choose s in subsets(S) where len(s) == 2` the pairs,
-not all subsets.
+"""Lists only subsets of the right size.
 
-The sizes follow from the leading conjuncts of the condition that depend only on `len(s)`. The
-condition itself is not changed.
+For `choose s in subsets(S) where len(s) == 2` these are the pairs. The sizes follow from the
+leading conjuncts of the condition that depend only on `len(s)`. The condition itself is not
+changed.
 """
 
 from __future__ import annotations
@@ -43,11 +43,8 @@ def sized_subsets(domain: Expr, name: str, condition: Expr) -> Expr:
         if total > MAX_LISTED:
             return domain
     items = sorted(whole.value, key=repr) if isinstance(whole, Const) else list(values(t.elem))
-    listed = Const(
-        trim_capacity(t, total),
-        frozenset(map(frozenset, chain(*(combinations(items, k) for k in sizes)))),
-        span=domain.span,
-    )
+    subsets = chain.from_iterable(combinations(items, k) for k in sizes)
+    listed = Const(trim_capacity(t, total), frozenset(map(frozenset, subsets)), span=domain.span)
     if isinstance(whole, Const) or (isinstance(whole, Apply) and whole.op == "all"):
         return listed
     s = Local(t, fresh_name("s"))
@@ -57,16 +54,14 @@ def sized_subsets(domain: Expr, name: str, condition: Expr) -> Expr:
 
 
 def premise(body: Expr) -> Expr:
-    """The premise of the implication that is the body of a `forall`; true if the body is not an
-    implication.
-    """
+    """The premise of an implication; true for other expressions."""
     return body.cond if isinstance(body, If) and body.orelse == TRUE else TRUE
 
 
 def least_size(condition: Expr, name: str, most: int) -> int | None:
     """The least size up to `most` with which the set `name` satisfies a condition.
 
-    None if there is none, if the condition depends on more than the size, or if it can fault."""
+    None if there is none, if the condition depends on more than the size, or if it can fail."""
     if not _depends_only_on_size(condition, name):
         return None
     try:
@@ -77,13 +72,11 @@ def least_size(condition: Expr, name: str, most: int) -> int | None:
 
 
 def _sizes(condition: Expr, name: str, most: int) -> Iterator[int]:
-    """The sizes up to `most` that the leading conjuncts of the condition allow for the set
-    `name`.
-    """
+    """The sizes up to `most` that the leading conjuncts allow for the set `name`."""
     about_size = []
     for c in _conjuncts(condition):
         if not _depends_only_on_size(c, name):
-            break  # this condition may fault for a set that a later one excludes
+            break  # this condition may fail for a set that a later one excludes
         about_size.append(c)
     for k in range(most + 1):
         try:

@@ -15,12 +15,12 @@ Conditions = Mapping[Span | None, Expr]  # the conditions of a model, by source 
 
 
 def find_disabled_actions(instance: Instance, never: Collection[str]) -> dict[str, tuple[str, ...]]:
-    """The actions that the parameters of this instance disable, each with the responsible
-    parameters. `never`: the names of the actions to consider, such as those that a search has
-    never taken.
+    """The actions that the parameters of this instance disable, each with these parameters.
 
     An action is disabled if the parameters make a leading `require` false in all states. A handler
     is also disabled if they rule out every send of its message.
+
+    never: the names of the actions to consider, such as those that a search has never taken.
     """
     conditions = {
         s.span: s.cond
@@ -45,20 +45,18 @@ def find_disabled_actions(instance: Instance, never: Collection[str]) -> dict[st
             if sender != name
         ]
 
-    while more := {
-        n: found for n in handlers if n not in off and (found := reasons(n)) and all(found)
-    }:
-        off |= {
-            name: tuple(dict.fromkeys(p for settings in found for p in settings))
-            for name, found in more.items()
-        }
+    while True:
+        causes = {name: reasons(name) for name in handlers if name not in off}
+        disabled = {name: cause for name, cause in causes.items() if cause and all(cause)}
+        if not disabled:
+            break
+        for name, cause in disabled.items():
+            off[name] = tuple(dict.fromkeys(param for params in cause for param in params))
     return {a.name: off[a.name] for a in actions if a.name in off}
 
 
 def _disabling_params(action: Transition, conditions: Conditions) -> tuple[str, ...]:
-    """The parameters that make a leading `require` of the action false in all states (the first
-    such `require`).
-    """
+    """The parameters that make a leading `require` of the action false in all states."""
     for s in action.body:
         if not isinstance(s, Require):
             break
@@ -91,16 +89,16 @@ def _falsifying_params(bound: Expr, written: Expr | None) -> tuple[str, ...]:
     """
     if written is None:
         return ()
-    parts_, texts = _conjuncts(bound), _conjuncts(written)
-    if len(parts_) != len(texts):  # binding has simplified it
-        parts_ = [bound]
-        texts = [written]
-    found = (
-        named
-        for part, text in zip(parts_, texts, strict=True)
-        if (named := _params_in(text)) and KnownFacts().implies(apply("not", part))
-    )
-    return next(found, ())
+    conjuncts = _conjuncts(bound)
+    originals = _conjuncts(written)
+    if len(conjuncts) != len(originals):  # binding has simplified it
+        conjuncts = [bound]
+        originals = [written]
+    for conjunct, original in zip(conjuncts, originals, strict=True):
+        params = _params_in(original)
+        if params and KnownFacts().implies(apply("not", conjunct)):
+            return params
+    return ()
 
 
 def _conjuncts(e: Expr) -> list[Expr]:

@@ -5,8 +5,8 @@ type of `i` has that range. Then the check follows from earlier conditions and t
 by linear arithmetic. It is proved by Fourier-Motzkin elimination: the assumptions and the negated
 check are reduced to a contradiction. A check that cannot be proved remains in the program.
 
-Invariant: True means proved. Integers are unbounded, as in `meaning`. A `Fit` is treated as its
-operand, because its range is checked before the value is used.
+Invariant: True means proved. Integers are unbounded, as in the reference interpreter. A `Fit` is
+treated as its operand, because its range is checked before the value is used.
 """
 
 from __future__ import annotations
@@ -50,12 +50,12 @@ class ProofTooLong(Exception):
 
 @dataclass
 class KnownFacts:
-    """The facts at a place in a block, each with the variables it depends on, and the values of
-    names.
-    """
+    """What is known at a position in a block."""
 
     facts: list[tuple[frozenset[str], Facts]] = field(default_factory=list)
+    """Facts, each with the variables that it depends on."""
     names: dict[str, Expr] = field(default_factory=dict)
+    """The values of locals."""
     terms: LinearTerms = field(default_factory=lambda: LinearTerms())
 
     def copy(self) -> KnownFacts:
@@ -65,7 +65,7 @@ class KnownFacts:
         """Adds the fact that the condition is true (or false)."""
         try:
             plain = substitute_names(cond, self.names)
-            new = Prover(self.terms).assumed(plain, truth, self._all())
+            new = Prover(self.terms).assume(plain, truth, self._all())
         except ProofTooLong:
             return
         if new.rows or new.atoms:
@@ -83,7 +83,7 @@ class KnownFacts:
     def implies(self, cond: Expr) -> bool:
         """Is the condition proved to be true here?"""
         try:
-            return Prover(self.terms).proved(substitute_names(cond, self.names), True, self._all())
+            return Prover(self.terms).prove(substitute_names(cond, self.names), True, self._all())
         except ProofTooLong:
             return False
 
@@ -102,7 +102,7 @@ def substitute_names(e: Expr, names: dict[str, Expr]) -> Expr:
     inside = dict(names)
     nodes = 0
 
-    def go(x: Expr) -> Expr:
+    def substitute(x: Expr) -> Expr:
         nonlocal nodes
         nodes += 1
         if nodes > MAX_NODES:
@@ -110,16 +110,16 @@ def substitute_names(e: Expr, names: dict[str, Expr]) -> Expr:
         if type(x) is Local:
             return inside.get(x.name, x)
         if type(x) is Let:
-            inside[x.name] = go(x.value)
-            return go(x.body)
+            inside[x.name] = substitute(x.value)
+            return substitute(x.body)
         if type(x) is Fit and _are_integers(x, x.value):
-            return go(x.value)
-        return map_parts(x, go)
+            return substitute(x.value)
+        return map_parts(x, substitute)
 
-    found = go(e)
-    if _has_more_nodes(found, MAX_NODES):
+    result = substitute(e)
+    if _has_more_nodes(result, MAX_NODES):
         raise ProofTooLong
-    return found
+    return result
 
 
 def _has_more_nodes(e: Expr, n: int) -> bool:
@@ -138,7 +138,7 @@ class Prover:
         self.terms = terms
         self.steps = 0
 
-    def proved(self, e: Expr, truth: bool, facts: Facts) -> bool:
+    def prove(self, e: Expr, truth: bool, facts: Facts) -> bool:
         """Do the facts imply this truth value of a condition?"""
         self.steps += 1
         if self.steps > MAX_STEPS:
@@ -147,17 +147,17 @@ class Prover:
             case Const():
                 return e.value is truth or self.terms.contradict(facts.rows)
             case Apply(op="not", args=(x,)):
-                return self.proved(x, not truth, facts)
+                return self.prove(x, not truth, facts)
             case If():
                 return all(
                     side == Const(BOOL, truth)
-                    or self.proved(side, truth, facts | self.assumed(e.cond, holds, facts))
+                    or self.prove(side, truth, facts | self.assume(e.cond, holds, facts))
                     for side, holds in ((e.then, True), (e.orelse, False))
                 )
             case Quant(kind="forall") if truth:
-                return self.proved(e.body, True, facts | self.element(e, facts))
+                return self.prove(e.body, True, facts | self.element(e, facts))
             case Quant(kind="exists") if not truth:
-                return self.proved(e.body, False, facts | self.element(e, facts))
+                return self.prove(e.body, False, facts | self.element(e, facts))
         if facts.atoms and not _has_more_nodes(e, MAX_ATOM) and (e, truth) in facts.atoms:
             return True
         cases = self.terms.counter_cases(e, truth)
@@ -169,11 +169,10 @@ class Prover:
         if not (isinstance(d, SetOf) and d.body == Local(d.body.type, d.name)):
             return Facts()
         inside = subst(d.where, {d.name: Local(d.body.type, q.name)})
-        return self.element(Quant(BOOL, q.kind, q.name, d.domain, TRUE), facts) | self.assumed(
-            inside, True, facts
-        )
+        outer = self.element(Quant(BOOL, q.kind, q.name, d.domain, TRUE), facts)
+        return outer | self.assume(inside, True, facts)
 
-    def assumed(self, e: Expr, truth: bool, facts: Facts) -> Facts:
+    def assume(self, e: Expr, truth: bool, facts: Facts) -> Facts:
         """The facts that follow from a condition's truth value."""
         self.steps += 1
         if self.steps > MAX_STEPS:
@@ -182,7 +181,7 @@ class Prover:
             case Const():
                 return Facts() if e.value is truth else Facts(frozenset({(frozenset(), 1)}))
             case Apply(op="not", args=(x,)):
-                return self.assumed(x, not truth, facts)
+                return self.assume(x, not truth, facts)
             case If():
                 return self._assumed_if(e, truth, facts)
         rows = self.terms.inequalities(e, truth)
@@ -195,13 +194,11 @@ class Prover:
         return Facts(frozenset(rows)) if rows else self._atom(e, truth)
 
     def _assumed_if(self, e: If, truth: bool, facts: Facts) -> Facts:
-        """If one branch is the constant `not truth`, then the other one is taken and has the value
-        `truth`.
-        """
+        """If one branch is the constant `not truth`, the other is taken and is `truth`."""
         for side, other, holds in ((e.then, e.orelse, False), (e.orelse, e.then, True)):
             if side == Const(BOOL, not truth):
-                found = self.assumed(e.cond, holds, facts)
-                return found | self.assumed(other, truth, facts | found)
+                from_condition = self.assume(e.cond, holds, facts)
+                return from_condition | self.assume(other, truth, facts | from_condition)
         return self._atom(e, truth)
 
     def _atom(self, e: Expr, truth: bool) -> Facts:
@@ -239,8 +236,8 @@ class LinearTerms:
 
     def less(self, a: Expr, b: Expr, by: int) -> Row:
         """a + by <= b"""
-        (x, c) = self.linear(a)
-        (y, d) = self.linear(b)
+        x, c = self.linear(a)
+        y, d = self.linear(b)
         return frozenset(_plus(x, y, -1).items()), c - d + by
 
     def orders(self, a: Expr, b: Expr) -> tuple[tuple[Row, Row], ...]:
@@ -263,9 +260,7 @@ class LinearTerms:
         return set()
 
     def counter_cases(self, e: Expr, truth: bool) -> list[frozenset[Row]] | None:
-        """The cases in which a condition does not have the truth value, each as inequalities; None
-        if it is not linear.
-        """
+        """The cases in which a condition lacks the truth value; None if it is not linear."""
         match e:
             case Apply(op="eq", args=(a, b)) if truth and a == b:
                 return []
@@ -289,14 +284,14 @@ class LinearTerms:
 
         False also if that takes too long.
         """
-        system = {_normalized(r) for r in rows}
+        system = {_normalize(r) for r in rows}
         for t in {t for terms, _ in system for t, _ in terms}:
             system |= set(self.ranges[t])
         while not any(c > 0 and not terms for terms, c in system):
             system = {r for r in system if r[0]}
             if not system or len(system) > MAX_ROWS:
                 return False
-            system = _eliminated(_cheapest_term(system), system)
+            system = _eliminate(_cheapest_term(system), system)
         return True
 
 
@@ -322,20 +317,20 @@ def _cheapest_term(system: set[Row]) -> int:
     return min({**up, **down}, key=lambda t: up.get(t, 0) * down.get(t, 0))
 
 
-def _eliminated(t: int, system: set[Row]) -> set[Row]:
+def _eliminate(t: int, system: set[Row]) -> set[Row]:
     """The system after the elimination of term t."""
-    of = {r: dict(r[0]).get(t, 0) for r in system}
-    out = {r for r, k in of.items() if k == 0}
-    above = [(r, k) for r, k in of.items() if k > 0]
-    below = [(r, k) for r, k in of.items() if k < 0]
+    coefficients = {r: dict(r[0]).get(t, 0) for r in system}
+    out = {r for r, k in coefficients.items() if k == 0}
+    above = [(r, k) for r, k in coefficients.items() if k > 0]
+    below = [(r, k) for r, k in coefficients.items() if k < 0]
     for p, a in above:
         for q, b in below:
             terms = _plus({x: -b * k for x, k in p[0]}, dict(q[0]), a)
-            out.add(_normalized((frozenset(terms.items()), -b * p[1] + a * q[1])))
+            out.add(_normalize((frozenset(terms.items()), -b * p[1] + a * q[1])))
     return out
 
 
-def _normalized(r: Row) -> Row:
+def _normalize(r: Row) -> Row:
     """Divides by the greatest common divisor of the coefficients.
 
     The constant is rounded up, since terms are integers.

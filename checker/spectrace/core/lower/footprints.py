@@ -101,13 +101,13 @@ def _ranks(t: Type, x: Expr) -> set[int]:
             return {rank(t, v)} if is_member(v, t) else set()
         case Fit(), Option(e) if x.value.type == e:
             return {1 + i for i in _ranks(e, x.value)}
-        case Apply(op="record"), Record(_, fs) if x.type == t:
-            found = {0}
+        case Apply(op="record"), Record(_, fields) if x.type == t:
+            ranks = {0}
             stride = 1
-            for (_, f), arg in zip(fs, x.args, strict=True):
-                found = {i + j * stride for i in found for j in _ranks(f, arg)}
+            for (_, f), arg in zip(fields, x.args, strict=True):
+                ranks = {i + j * stride for i in ranks for j in _ranks(f, arg)}
                 stride *= card(f)
-            return found
+            return ranks
     return set(range(card(t)))
 
 

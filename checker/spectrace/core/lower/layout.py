@@ -1,5 +1,4 @@
-"""How finite values are packed into bits. Every type has one layout, so equal values have equal
-bits.
+"""How finite values are packed into bits. Equal values of a type have equal bits.
 
 A value of at most 64 bits is narrow: it lies within one word. A larger one is wide: it starts on a
 word of its own, and none of its narrow parts spans two words. Integers are stored relative to the
@@ -53,9 +52,7 @@ class Slot:
 
 @dataclass(frozen=True)
 class Array:
-    """`n` elements of one type from `slot` on. `per` elements of `bits` bits share a word; if
-    `per` is 0, each takes `words` words.
-    """
+    """`n` elements of one type, from `slot` on."""
 
     slot: Slot
     n: int
@@ -63,6 +60,7 @@ class Array:
     bits: int
     words: int
     per: int
+    """How many elements of `bits` bits share a word; 0 if each takes `words` words."""
 
     def at(self, i: int) -> Slot:
         """The position of element i."""
@@ -73,17 +71,19 @@ class Array:
 
 @dataclass(frozen=True)
 class Layout:
-    """kind: "scalar"; "mask"; "product", whose `parts` are the positions of its fields; "array",
-    for maps; "counted", for sequences, bags and sets that are no masks: parts[0] is the position of
-    the length, `array` holds the elements. `bits` is the exact width of a narrow value; a wide one
-    has `words` words.
-    """
+    """How the values of one type are stored."""
 
     kind: str
+    """"scalar", "mask", "product", "array" (maps), or "counted" (sequences, bags, and sets that are
+    not masks)."""
     bits: int
+    """The exact width of a narrow value."""
     words: int
+    """The size of a wide value."""
     parts: tuple[Slot, ...] = ()
+    """The positions of the fields of a product, or of the length of a counted value."""
     array: Array | None = None
+    """The elements of an array or a counted value."""
 
     @property
     def wide(self) -> bool:
@@ -91,11 +91,10 @@ class Layout:
 
 
 class TooWide(Exception):
-    """A value would take too many bits, such as a set over a huge domain without a capacity.
-    `span`: its place in the spec, if it is known.
-    """
+    """A value would take too many bits, such as a set over a huge domain without a capacity."""
 
     span: Span | None = None
+    """Its location in the spec, if it is known."""
 
 
 @memoized_in_tree
@@ -200,8 +199,8 @@ def is_tabled(t: Type) -> bool:
 @cache
 def rank_table(t: Type) -> tuple[tuple[Value, ...], dict[Value, int]]:
     """The values of a tabled type in rank order, and the rank of each."""
-    found = tuple(values(t))
-    return found, {v: i for i, v in enumerate(found)}
+    ordered = tuple(values(t))
+    return ordered, {v: i for i, v in enumerate(ordered)}
 
 
 def _round(bits: int) -> int:
@@ -233,10 +232,13 @@ def packed_size(t: Type | int) -> tuple[int, int]:
 def arrange_parts(
     parts: list[Type | int], whole_words: bool = False, last: Container[int] = ()
 ) -> tuple[int, int, tuple[Slot, ...]]:
-    """(bits, words, slots) for the parts of a value. They share one word if they fit. Otherwise
-    they are placed first-fit, the largest first, and no narrow part spans two words.
-    `whole_words`: they are always placed first-fit.
-    `last`: the indices of parts that are placed after all others.
+    """Places the parts of a value, and returns (bits, words, slots).
+
+    They share one word if they fit. Otherwise they are placed first-fit, the largest first, and no
+    narrow part spans two words.
+
+    whole_words: always place them first-fit.
+    last: the indices of parts that are placed after all others.
     """
     sizes = [packed_size(p) for p in parts]
     if sum(b for b, _ in sizes) <= WORD and not whole_words:
@@ -246,27 +248,23 @@ def arrange_parts(
             slots.append(Slot(0, at))
             at += b
         return at, 1, tuple(slots)
-    found: dict[int, Slot] = {}
+    placed: dict[int, Slot] = {}
     used: list[int] = []
     for i in sorted(range(len(parts)), key=lambda i: (i in last, -sizes[i][0])):
         bits, words = sizes[i]
         if bits > WORD:
             if len(used) + words > MAX_WORDS:
                 raise TooWide(f"a state of more than {8 * MAX_WORDS >> 20} MB")
-            found[i] = Slot(len(used), 0)
+            placed[i] = Slot(len(used), 0)
             used += [WORD] * words
             continue
         word = next((w for w, u in enumerate(used) if u + bits <= WORD), len(used))
         if word == len(used):
             used.append(0)
-        found[i] = Slot(word, used[word])
+        placed[i] = Slot(word, used[word])
         used[word] += bits
     words = max(1, len(used))
-    return (
-        words * WORD if not whole_words or words > 1 else WORD,
-        words,
-        tuple(found[i] for i in range(len(parts))),
-    )
+    return words * WORD, words, tuple(placed[i] for i in range(len(parts)))
 
 
 def _product(parts: list[Type | int]) -> Layout:
@@ -299,7 +297,7 @@ def _counted(e: Type, cap: int) -> Layout:
         return Layout("counted", count + bits * cap, 1, (Slot(0, 0),), array)
     array = _array(e, cap)
     _, words = _extent(array)
-    left = array.per and (array.n - (words - 1) * array.per) * array.bits + count <= WORD
-    at = Slot(words - 1, WORD - count) if left else Slot(words, 0)
-    total = max(2, words + (0 if left else 1))  # a wide value has at least two words
+    length_fits = array.per and (array.n - (words - 1) * array.per) * array.bits + count <= WORD
+    at = Slot(words - 1, WORD - count) if length_fits else Slot(words, 0)
+    total = max(2, words + (0 if length_fits else 1))  # a wide value has at least two words
     return Layout("counted", total * WORD, total, (at,), array)

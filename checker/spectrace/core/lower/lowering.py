@@ -1,9 +1,9 @@
-"""Instance → Program.
+"""Lowers an Instance to a Program.
 
-- Before a statement with partial operations stands a Check that they are defined. So engines can
-  treat all operators as total.
-- The network consists of ordinary variables: a send is an assignment, a handler chooses a message.
-  Parameters are choices, too.
+- A Check precedes each statement with partial operations, so engines can treat all operators as
+  total.
+- The network consists of ordinary variables: a send is an assignment, and a handler chooses a
+  message. Parameters are choices, too.
 """
 
 from __future__ import annotations
@@ -36,9 +36,7 @@ class Lowering(TotalExpressions):
     def block(
         self, body: tuple[ir.Stmt, ...], known: KnownFacts | None = None
     ) -> tuple[ir.Stmt, ...]:
-        """The lowered statements, without the checks that cannot fail at their place. `known`:
-        facts at the start of the block.
-        """
+        """Lowers statements, omitting checks that `known` and the block itself prove."""
         known = known or KnownFacts()
         out: list[ir.Stmt] = []
         for x in (x for s in body for x in self.stmt(s)):
@@ -103,9 +101,7 @@ class Lowering(TotalExpressions):
                     yield ir.Require(self.total(s.where), span=s.span)
 
     def _assign(self, s: ir.Assign) -> Iterator[ir.Stmt]:
-        """Equal assignments of a set comprehension to a variable become the same statements, so
-        engines can share their code.
-        """
+        """Equal assignments of a comprehension share statements, so engines can share code."""
         if isinstance(s.value, ir.SetOf) and not s.path:
             if s not in self.filters:
                 self.filters[s] = tuple(self._lower_assignment(s))
@@ -126,10 +122,8 @@ class Lowering(TotalExpressions):
             yield from self.checks(p)
             path.append(self.total(p))
             if isinstance(at.type, Seq):
-                yield from (
-                    replace(c, span=s.span)
-                    for c in self.own_checks(ir.Apply(at.type.elem, "index", (at, self.total(p))))
-                )
+                element = ir.Apply(at.type.elem, "index", (at, self.total(p)))
+                yield from (replace(check, span=s.span) for check in self.own_checks(element))
             at = ir.Apply(
                 TABLE["index"].type((at.type, p.type), None), "index", (at, self.total(p))
             )
@@ -201,9 +195,7 @@ class Lowering(TotalExpressions):
         return ProgramAction(a.name, (*head, *self.block(a.body)), tuple(given))
 
     def _receive(self, a: Transition) -> tuple[list[ir.Stmt], ir.Local]:
-        """The statements that receive a message, and the local that holds the message (in a fifo
-        network: its sender).
-        """
+        """The statements that receive a message, and its local (in fifo: the sender's)."""
         assert a.receive
         m = self.instance.messages[a.receive.message]
         net = self.read(m.var)
@@ -264,60 +256,58 @@ def _choose_any(name: str, t: Type) -> ir.Choose:
     return ir.Choose(name, t, apply("all", attr=t), TRUE)
 
 
-# the whole
+# the whole program
 
 
 def lower(instance: Instance, certain: bool = True) -> Program:
     """The program of an instance. `certain`: leave out the checks that provably cannot fail."""
-    low = Lowering(instance, certain=certain)
+    lowering = Lowering(instance, certain=certain)
     return Program(
         instance,
         {v.name: v.type for v in instance.vars.values()},
-        low.block(instance.initial),
-        tuple(low.action(a) for a in instance.actions),
-        tuple(_predicates(low, instance)),
+        lowering.block(instance.initial),
+        tuple(lowering.action(a) for a in instance.actions),
+        tuple(_predicates(lowering, instance)),
         tuple(
-            StepCheck(p.name, low.uncertain(p.expr), low.total(p.expr))
+            StepCheck(p.name, lowering.uncertain(p.expr), lowering.total(p.expr))
             for p in instance.properties
             if p.kind == "step"
         ),
-        _bound(low, instance),
-        low.total(instance.terminal),
+        _bound(lowering, instance),
+        lowering.total(instance.terminal),
     )
 
 
-def _bound(low: Lowering, instance: Instance) -> ir.Expr | None:
-    """The bound, or true where it faults: the state must be visited to report the fault."""
+def _bound(lowering: Lowering, instance: Instance) -> ir.Expr | None:
+    """The bound, or true where it fails: the state must be visited to report the error."""
     if instance.bound is None:
         return None
-    defined, _ = _defined(low, instance.bound)
-    inside = low.total(instance.bound)
+    defined, _ = _definedness(lowering, instance.bound)
+    inside = lowering.total(instance.bound)
     return inside if defined == TRUE else ir.If(BOOL, defined, inside, TRUE)
 
 
-def _defined(low: Lowering, e: ir.Expr) -> tuple[ir.Expr, ErrorSite | None]:
-    """The condition under which an expression has a value, and the first place where it can fault
-    (None: nowhere).
-    """
-    checks = low.uncertain(e)
+def _definedness(lowering: Lowering, e: ir.Expr) -> tuple[ir.Expr, ErrorSite | None]:
+    """The condition under which an expression has a value, and its first error site, if any."""
+    checks = lowering.uncertain(e)
     defined: ir.Expr = TRUE
     for c in checks:
         defined = c.cond if defined == TRUE else both(defined, c.cond)
     return defined, ErrorSite.of(checks[0]) if checks else None
 
 
-def _predicates(low: Lowering, instance: Instance) -> Iterator[StateCheck]:
+def _predicates(lowering: Lowering, instance: Instance) -> Iterator[StateCheck]:
     """The predicates to evaluate in every state.
 
-    The fault predicate of a property comes before the property itself.
+    The predicate for the errors of a property comes before the property itself.
     """
     for p, index in instance.asked():
         kind = "reachable" if p.kind == "reachable" else "invariant"
-        defined, site = _defined(low, p.expr)
+        defined, site = _definedness(lowering, p.expr)
         if site:
             yield StateCheck("fault", p.name, index, apply("not", defined), site)
         if p.kind not in ("bound", "terminal", "temporal"):
-            e = low.total(p.expr)
+            e = lowering.total(p.expr)
             is_reported = e if kind == "reachable" else apply("not", e)
             yield StateCheck(
                 kind, p.name, index, is_reported if not site else both(defined, is_reported)

@@ -51,13 +51,13 @@ class _ConversionCache:
     """
 
     def __init__(self, t: Type) -> None:
-        def remembered(convert: Callable[[Type, Any], Any]) -> Callable[[Any], Any]:
+        def memoize(convert: Callable[[Type, Any], Any]) -> Callable[[Any], Any]:
             return lru_cache(maxsize=512)(partial(convert, t))
 
-        self.rank = remembered(_rank)
-        self.unrank = remembered(unrank)
-        self.encode = remembered(_encoded)
-        self.decode = remembered(_decoded)
+        self.rank = memoize(_rank)
+        self.unrank = memoize(unrank)
+        self.encode = memoize(_encode)
+        self.decode = memoize(_decode)
 
 
 @memoized_in_tree
@@ -68,8 +68,8 @@ def _conversions(t: Type) -> _ConversionCache:
 
 def rank(t: Type, v: Value) -> int:
     """The position of a value in `values(t)`, by arithmetic."""
-    found: int = _conversions(t).rank(v)
-    return found
+    position: int = _conversions(t).rank(v)
+    return position
 
 
 def _rank(t: Type, v: Value) -> int:
@@ -78,14 +78,14 @@ def _rank(t: Type, v: Value) -> int:
             return int(v)
         case Int(int(lo), _):
             return int(v) - lo
-        case Enum(_, ms):
-            return ms.index(v)
+        case Enum(_, members):
+            return members.index(v)
         case Sort():
             return int(v.index)
         case Option(e):
             return 0 if v is None else 1 + rank(e, v)
-        case Record(_, fs):
-            return _mixed_radix([f for _, f in fs], v.values)
+        case Record(_, fields):
+            return _mixed_radix([f for _, f in fields], v.values)
         case Tuple(es):
             return _mixed_radix(list(es), v)
         case Union(vs):
@@ -129,17 +129,18 @@ def write(words: list[int], word: int, shift: int, t: Type, v: Value) -> None:
         words[word] |= _conversions(t).encode(v) << shift
 
 
-def _encoded(t: Type, v: Value) -> int:
+def _encode(t: Type, v: Value) -> int:
     """The bits of a narrow value."""
-    _write(words := [0], 0, 0, t, v)
+    words = [0]
+    _write(words, 0, 0, t, v)
     return words[0]
 
 
 def _write(words: list[int], word: int, shift: int, t: Type, v: Value) -> None:
-    how = layout(t)
+    shape = layout(t)
     match t:
-        case Int() if how.wide:
-            for i in range(how.words):
+        case Int() if shape.wide:
+            for i in range(shape.words):
                 words[word + i] = rank(t, v) >> i * WORD & (1 << WORD) - 1
         case Bool() | Int() | Enum() | Sort():
             words[word] |= rank(t, v) << shift
@@ -147,46 +148,45 @@ def _write(words: list[int], word: int, shift: int, t: Type, v: Value) -> None:
             words[word] |= rank(t, v) << shift
         case Option(e):
             if v is not None:
-                _write_bits(words, word, shift, how.parts[0], 1)
-                _write_part(words, word, shift, how.parts[1], e, v)
-        case Record(_, fs):
-            for slot, (_, f), x in zip(how.parts, fs, v.values, strict=True):
+                _write_bits(words, word, shift, shape.parts[0], 1)
+                _write_part(words, word, shift, shape.parts[1], e, v)
+        case Record(_, fields):
+            for slot, (_, f), x in zip(shape.parts, fields, v.values, strict=True):
                 _write_part(words, word, shift, slot, f, x)
         case Tuple(es):
-            for slot, e, x in zip(how.parts, es, v, strict=True):
+            for slot, e, x in zip(shape.parts, es, v, strict=True):
                 _write_part(words, word, shift, slot, e, x)
         case Union(vs):
             at = t.index(v.name)
-            _write_bits(words, word, shift, how.parts[0], at)
-            _write_part(words, word, shift, how.parts[1], vs[at], v)
+            _write_bits(words, word, shift, shape.parts[0], at)
+            _write_part(words, word, shift, shape.parts[1], vs[at], v)
         case MapOf(k, x):
-            assert how.array
+            assert shape.array
             for i, y in enumerate(values(k)):
-                _write_part(words, word, shift, how.array.at(i), x, v[y])
-        case _ if how.kind == "mask":
+                _write_part(words, word, shift, shape.array.at(i), x, v[y])
+        case _ if shape.kind == "mask":
             assert isinstance(t, Set)
             for y in v:
                 i = rank(t.elem, y) + shift
                 words[word + i // WORD] |= 1 << i % WORD
         case Set(e, _) | Seq(e, _) | BagOf(e, _):
-            assert how.array
-            _write_bits(words, word, shift, how.parts[0], len(v))
+            assert shape.array
+            _write_bits(words, word, shift, shape.parts[0], len(v))
             # a fast path for long sequences of numbers
-            if isinstance(e, Int) and type(v) is tuple and how.array.per:
-                a, lo = how.array, int(e.lo)  # type: ignore[arg-type]
+            if isinstance(e, Int) and type(v) is tuple and shape.array.per:
+                a = shape.array
+                lo = int(e.lo)  # type: ignore[arg-type]
                 word = word + a.slot.word
                 shift = shift + a.slot.shift
                 for i, y in enumerate(v):
                     words[word + i // a.per] |= y - lo << shift + i % a.per * a.bits
                 return
             for i, y in enumerate(_slots(e, v)):
-                _write_part(words, word, shift, how.array.at(i), e, y)
+                _write_part(words, word, shift, shape.array.at(i), e, y)
 
 
 def _slots(e: Type, v: Value) -> list[Value]:
-    """The elements in storage order: a sequence keeps its order; sets and bags are sorted by packed
-    words, last word first.
-    """
+    """The elements in storage order. Sets and bags are sorted by packed words, last first."""
     if type(v) is tuple:
         return list(v)
     every = [x for x in v for _ in range(v[x])] if isinstance(v, Bag) else list(v)
@@ -208,14 +208,14 @@ def unrank(t: Type, i: int) -> Value:
             return bool(i)
         case Int(int(lo), _):
             return lo + i
-        case Enum(_, ms):
-            return ms[i]
+        case Enum(_, members):
+            return members[i]
         case Sort(s, _):
             return Id(s, i)
         case Option(e):
             return None if i == 0 else unrank(e, i - 1)
-        case Record(n, fs):
-            return Rec(n, tuple(_from_mixed_radix([f for _, f in fs], i)))
+        case Record(n, fields):
+            return Rec(n, tuple(_from_mixed_radix([f for _, f in fields], i)))
         case Tuple(es):
             return tuple(_from_mixed_radix(list(es), i))
         case Union(vs):
@@ -247,19 +247,19 @@ def _from_mixed_radix(ts: list[Type], i: int) -> list[Value]:
 
 def read(words: list[int], word: int, shift: int, t: Type) -> Value:
     """The value at a position: the inverse of `write`."""
-    how = layout(t)
-    if how.wide:
+    shape = layout(t)
+    if shape.wide:
         return _read(words, word, shift, t)
-    return _conversions(t).decode(words[word] >> shift & (1 << how.bits) - 1)
+    return _conversions(t).decode(words[word] >> shift & (1 << shape.bits) - 1)
 
 
-def _decoded(t: Type, bits: int) -> Value:
+def _decode(t: Type, bits: int) -> Value:
     """The narrow value with these bits."""
     return _read([bits], 0, 0, t)
 
 
 def _read(words: list[int], word: int, shift: int, t: Type) -> Value:
-    how = layout(t)
+    shape = layout(t)
 
     def bits(slot: Slot, n: int) -> int:
         return words[word + slot.word] >> (shift + slot.shift) & ((1 << n) - 1)
@@ -268,40 +268,39 @@ def _read(words: list[int], word: int, shift: int, t: Type) -> Value:
         return read(words, word + slot.word, shift + slot.shift, of)
 
     match t:
-        case Int() if how.wide:
-            return unrank(t, sum(words[word + i] << i * WORD for i in range(how.words)))
+        case Int() if shape.wide:
+            return unrank(t, sum(words[word + i] << i * WORD for i in range(shape.words)))
         case Bool() | Int() | Enum() | Sort():
-            return unrank(t, bits(Slot(0, 0), how.bits))
+            return unrank(t, bits(Slot(0, 0), shape.bits))
         case Option() if is_number(t):
-            return unrank(t, bits(Slot(0, 0), how.bits))
+            return unrank(t, bits(Slot(0, 0), shape.bits))
         case Option(e):
-            return part(how.parts[1], e) if bits(how.parts[0], 1) else None
-        case Record(n, fs):
-            return Rec(n, tuple(part(s, f) for s, (_, f) in zip(how.parts, fs, strict=True)))
+            return part(shape.parts[1], e) if bits(shape.parts[0], 1) else None
+        case Record(n, fields):
+            return Rec(n, tuple(part(s, f) for s, (_, f) in zip(shape.parts, fields, strict=True)))
         case Tuple(es):
-            return tuple(part(s, e) for s, e in zip(how.parts, es, strict=True))
+            return tuple(part(s, e) for s, e in zip(shape.parts, es, strict=True))
         case Union(vs):
-            return part(how.parts[1], vs[bits(how.parts[0], (len(vs) - 1).bit_length())])
+            return part(shape.parts[1], vs[bits(shape.parts[0], (len(vs) - 1).bit_length())])
         case MapOf(k, x):
-            assert how.array
-            return Map((y, part(how.array.at(i), x)) for i, y in enumerate(values(k)))
-        case _ if how.kind == "mask":
+            assert shape.array
+            return Map((y, part(shape.array.at(i), x)) for i, y in enumerate(values(k)))
+        case _ if shape.kind == "mask":
             assert isinstance(t, Set)
-            every = card(t.elem)
-            whole = sum(words[word + j] << WORD * j for j in range(how.words)) >> shift & (
-                (1 << every) - 1
-            )
-            return frozenset(map(_conversions(t.elem).unrank, _ones(whole)))
+            width = card(t.elem)
+            joined = sum(words[word + j] << WORD * j for j in range(shape.words))
+            mask = joined >> shift & ((1 << width) - 1)
+            return frozenset(map(_conversions(t.elem).unrank, _ones(mask)))
         case Set(e, int(cap)) | Seq(e, int(cap)) | BagOf(e, int(cap)):
-            assert how.array
-            found = tuple(
-                part(how.array.at(i), e) for i in range(bits(how.parts[0], cap.bit_length()))
+            assert shape.array
+            items = tuple(
+                part(shape.array.at(i), e) for i in range(bits(shape.parts[0], cap.bit_length()))
             )
             if isinstance(t, Seq):
-                return found
+                return items
             if isinstance(t, Set):
-                return frozenset(found)
-            return Bag({x: found.count(x) for x in found})
+                return frozenset(items)
+            return Bag({x: items.count(x) for x in items})
     raise TooWide(show(t))
 
 

@@ -1,5 +1,6 @@
-"""The lowered program from which native code and solver terms are generated: total expressions,
-choices, conditions, Checks and assignments to finite variables. See lowering.py.
+"""The lowered program, from which native code and solver terms are generated (lowering.py).
+
+It consists of total expressions, choices, conditions, Checks and assignments to finite variables.
 """
 
 from __future__ import annotations
@@ -13,7 +14,7 @@ from spectrace.core.typed.types import Type
 
 @dataclass(frozen=True)
 class ErrorSite:
-    """A place where a spec fault can happen."""
+    """A location where an evaluation error can happen."""
 
     text: str
     span: Span | None
@@ -26,54 +27,50 @@ class ErrorSite:
 
 @dataclass(frozen=True)
 class StateCheck:
-    """A total condition on a state that the search reports when it is true. kind: "invariant"
-    (`expr` is its negation), "fault" (`expr` says that the property `name` faults), "reachable".
-    `index`: the rank, see Instance.asked.
-    """
+    """A total condition on a state, which the search reports when it is true."""
 
     kind: str
+    """"invariant" (`expr` is its negation), "reachable", or "fault" (`expr` says that the property
+    `name` has an evaluation error)."""
     name: str
     index: int
+    """The rank; see `Instance.asked`."""
     expr: ir.Expr
     site: ErrorSite | None = None
 
 
 @dataclass(frozen=True)
 class StepCheck:
-    """A step property over a state and the next one.
-
-    `checks`: conditions without which it faults. `expr`: total.
-    """
+    """A step property over a state and the next one."""
 
     name: str
     checks: tuple[ir.Check, ...]
+    """The conditions under which it is defined."""
     expr: ir.Expr
 
 
 @dataclass(frozen=True)
 class ProgramAction:
-    """An action whose `body` has a choice for everything, parameters included. `way`: the locals
-    that distinguish its instances for fairness: the process, the parameters and the message (in a
-    fifo network: the sender).
-    """
+    """An action whose body has a choice for everything, parameters included."""
 
     name: str
     body: tuple[ir.Stmt, ...]
     way: tuple[ir.Local, ...] = ()
+    """The locals that distinguish its instances for fairness: the process, the parameters and the
+    message (in a fifo network: the sender)."""
 
 
 @dataclass(frozen=True)
 class Program:
-    """A lowered instance.
-
-    `initial`: the statements that make an initial state. `steps`: the step properties.
-    """
+    """A lowered instance."""
 
     instance: Instance
     vars: dict[str, Type]
     initial: tuple[ir.Stmt, ...]
+    """The statements that make an initial state."""
     actions: tuple[ProgramAction, ...]
     predicates: tuple[StateCheck, ...]
     steps: tuple[StepCheck, ...]
+    """The step properties."""
     bound: ir.Expr | None
     terminal: ir.Expr

@@ -1,5 +1,4 @@
-"""Rewrites expressions into primitive operators, and computes the conditions under which they are
-defined.
+"""Rewrites expressions into primitive operators, and computes when they are defined.
 
 A Check of these conditions precedes each statement, so engines can treat all operators as total.
 """
@@ -36,9 +35,10 @@ def _is_trivially_true(cond: ir.Expr) -> bool:
 
 
 class TotalExpressions:
-    """Lowers the expressions of one instance. `expand`: replace derived operators by primitive
-    ones; false for exports that people read. `certain`: leave out checks that provably cannot
-    fail.
+    """Lowers the expressions of one instance.
+
+    expand: replace derived operators by primitive ones; false for exports that people read.
+    certain: leave out checks that provably cannot fail.
     """
 
     def __init__(self, instance: Instance, expand: bool = True, certain: bool = True) -> None:
@@ -54,9 +54,9 @@ class TotalExpressions:
         if type(e) in LEAVES:
             return e
         # `checks` lowers the same expressions repeatedly
-        if (known := self._totals.get(id(e))) is None:
-            known = self._totals[id(e)] = e, self._total(e)
-        return known[1]
+        if (cached := self._totals.get(id(e))) is None:
+            cached = self._totals[id(e)] = e, self._total(e)
+        return cached[1]
 
     def _total(self, e: ir.Expr) -> ir.Expr:
         if isinstance(e, ir.Sent):
@@ -69,22 +69,28 @@ class TotalExpressions:
         )
 
     def checks(self, e: ir.Expr) -> list[ir.Check]:
-        """The conditions under which the expression has a value, in the order of evaluation. Each
-        is total if the earlier ones hold.
+        """The conditions under which the expression has a value, in the order of evaluation.
+
+        Each is total if the earlier ones hold.
         """
         if type(e) in LEAVES:
             return []
         if not self.expand:  # exports give each check names of its own
             return self._checks(e)
         # the calls of a definition share its body
-        if (known := self._cached_checks.get(id(e))) is None:
-            known = self._cached_checks[id(e)] = e, self._checks(e)
-        return list(known[1])
+        if (cached := self._cached_checks.get(id(e))) is None:
+            cached = self._cached_checks[id(e)] = e, self._checks(e)
+        return list(cached[1])
 
     def _checks(self, e: ir.Expr) -> list[ir.Check]:
         match e:
-            case ir.Sent():  # the arguments may fault even if the network is empty
-                return [c for w in self._wanted(e) if w is not None for c in self.checks(w)]
+            case ir.Sent():  # the arguments may fail even if the network is empty
+                return [
+                    c
+                    for pattern in self._wanted(e)
+                    if pattern is not None
+                    for c in self.checks(pattern)
+                ]
             case ir.Apply():
                 return [c for a in e.args for c in self.checks(a)] + self.own_checks(e)
             case ir.Fit():
@@ -117,13 +123,13 @@ class TotalExpressions:
     def _fit_checks(self, e: ir.Fit) -> list[ir.Check]:
         """The checks that the value fits its type.
 
-        The last one is for the rooms (capacities.py); exports do not need it.
+        The last one is for overflows (capacities.py); exports do not need it.
         """
         errors = {
             with_capacities_of(e.type, e.value.type): ("the value does not fit", e.error_kind)
         }
         if self.expand and has_capacities(e.type):
-            # with equal types, the spec fault takes precedence
+            # with equal types, the error in the spec takes precedence
             errors.setdefault(e.type, (OVERFLOW_TEXT, ir.ErrorKind.OVERFLOW))
         checks = []
         for t, (text, kind) in errors.items():
@@ -171,8 +177,8 @@ class TotalExpressions:
         out = self._binder_checks(e.name, e.domain, TRUE, self.checks(e.where))
         out += self._forall(e.name, self.total(e.domain), where, self.checks(e.body))
         if isinstance(e, ir.Fold) and e.kind in ("min", "max"):
-            some = ir.Quant(BOOL, "exists", e.name, self.total(e.domain), where)
-            out.append(ir.Check(some, f"{e.kind} of nothing", span=e.span))
+            is_nonempty = ir.Quant(BOOL, "exists", e.name, self.total(e.domain), where)
+            out.append(ir.Check(is_nonempty, f"{e.kind} of nothing", span=e.span))
         return out
 
     # messages in the network
@@ -187,9 +193,7 @@ class TotalExpressions:
         return self._by_search(m, net, wanted)
 
     def _wanted(self, e: ir.Sent) -> list[ir.Expr | None]:
-        """The expected value of each field, of the addressee and of the sender; None matches
-        anything.
-        """
+        """The expected fields, receiver and sender; None matches anything."""
         m = self.instance.messages[e.message]
         return [*e.args, *([e.to] if m.to else []), *([e.sender] if m.sender else [])]
 
@@ -197,20 +201,18 @@ class TotalExpressions:
         return ir.Read(self.instance.vars[var].type, var)
 
     def _by_content(self, m: MessageType, net: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
-        """Membership of the message in a set, with a quantifier for each field that may have any
-        value.
-        """
+        """Membership in a set, with a quantifier for each field that may be anything."""
         binders: list[tuple[str, Type]] = []
         fields: list[ir.Expr] = []
         guards: list[ir.Expr] = []
-        for w, (name, t) in zip(wanted, m.full.fields, strict=True):
-            if w is None:
+        for pattern, (name, t) in zip(wanted, m.full.fields, strict=True):
+            if pattern is None:
                 binders.append((fresh_name(name), t))
                 fields.append(ir.Local(t, binders[-1][0]))
             else:
-                if not is_subtype(w.type, t):
-                    guards.append(ir.Apply(BOOL, "fits", (w,), t))
-                fields.append(ir.Fit(t, w) if w.type != t else w)
+                if not is_subtype(pattern.type, t):
+                    guards.append(ir.Apply(BOOL, "fits", (pattern,), t))
+                fields.append(ir.Fit(t, pattern) if pattern.type != t else pattern)
         out: ir.Expr = apply("in_set", ir.Apply(m.full, "record", tuple(fields), m.full), net)
         for name, t in reversed(binders):
             out = ir.Quant(BOOL, "exists", name, apply("all", attr=t), out)
@@ -224,9 +226,9 @@ class TotalExpressions:
         def matches(x: ir.Expr) -> ir.Expr:
             r = self.as_message(m, x)
             out: ir.Expr = TRUE
-            for w, (name, _) in reversed(list(zip(wanted, m.full.fields, strict=True))):
-                if w is not None:
-                    test = build("eq", (apply("field", r, attr=name), w))
+            for pattern, (name, _) in reversed(list(zip(wanted, m.full.fields, strict=True))):
+                if pattern is not None:
+                    test = build("eq", (apply("field", r, attr=name), pattern))
                     out = test if out == TRUE else both(test, out)
             return out if x.type == m.full else both(apply("is", x, attr=m.name), out)
 

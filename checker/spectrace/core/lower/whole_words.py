@@ -1,8 +1,7 @@
-"""Rounds the rooms of sequences, bags and sets that are stored as lists to whole words
-(core/lower/layout.py).
+"""Rounds the capacities of collections that are stored as lists to whole words (layout.py).
 
-A room is rounded up to use the spare bits of its last word, or down if that saves a word and leaves
-enough headroom.
+A capacity is rounded up to use the spare bits of its last word, or down if that saves a word and
+leaves enough headroom.
 """
 
 from __future__ import annotations
@@ -14,7 +13,7 @@ from spectrace.core.lower.layout import TooWide, layout
 from spectrace.core.typed import types
 from spectrace.core.typed.capacities import Capacity
 
-MIN_HEADROOM = 1.25  # a room that is rounded down stays above this multiple of the need
+MIN_HEADROOM = 1.25  # a capacity that is rounded down stays above this multiple of the need
 
 Listed = types.Set | types.Seq | types.BagOf
 
@@ -22,8 +21,9 @@ Listed = types.Set | types.Seq | types.BagOf
 def round_capacities(
     capacities: Mapping[str, int], needs: Mapping[str, int], variables: Iterable[types.Type]
 ) -> dict[str, int]:
-    """The rooms, with those of the lists in `needs` rounded to whole words. `variables`: the
-    state's types with the old rooms.
+    """The capacities, with those of the lists in `needs` rounded to whole words.
+
+    variables: the types of the state, with the old capacities.
     """
     lists = {
         t.cap.name: t
@@ -32,7 +32,7 @@ def round_capacities(
         if isinstance(t.cap, Capacity)
     }
     return {
-        name: _rounded(lists[name], n, needs[name]) if name in needs and name in lists else n
+        name: _round_capacity(lists[name], n, needs[name]) if name in needs and name in lists else n
         for name, n in capacities.items()
     }
 
@@ -44,17 +44,17 @@ def _lists(t: types.Type) -> Iterator[Listed]:
         yield from _lists(part)
 
 
-def _rounded(t: Listed, room: int, need: int) -> int:
+def _round_capacity(t: Listed, capacity: int, need: int) -> int:
     try:
-        how = layout(replace(t, cap=room))
+        shape = layout(replace(t, cap=capacity))
     except TooWide:
-        return room
-    if not (how.wide and how.array and how.array.per and how.array.bits):
-        return room
-    near = range(max(1, room - 2 * how.array.per), room + 2 * how.array.per)
+        return capacity
+    if not (shape.wide and shape.array and shape.array.per and shape.array.bits):
+        return capacity
+    near = range(max(1, capacity - 2 * shape.array.per), capacity + 2 * shape.array.per)
     words = {n: layout(replace(t, cap=n)).words for n in near}
-    fewer = max((n for n in near if words[n] < how.words), default=0)
-    return fewer if fewer > need * MIN_HEADROOM else max(n for n in near if words[n] <= how.words)
+    fewer = max((n for n in near if words[n] < shape.words), default=0)
+    return fewer if fewer > need * MIN_HEADROOM else max(n for n in near if words[n] <= shape.words)
 
 
 __all__ = ["round_capacities"]

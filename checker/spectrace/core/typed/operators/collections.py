@@ -179,12 +179,12 @@ def _reversed_expand(n: Apply) -> Expr:
     )
 
 
-def _numbered(args: Args, _: Any) -> types.Type:
+def _enumerate_type(args: Args, _: Any) -> types.Type:
     t = _seq(args[0])
     return types.Seq(types.Tuple((_indices(args, _).elem, t.elem)), t.cap)  # type: ignore[attr-defined]
 
 
-def _numbered_expand(n: Apply) -> Expr:
+def _enumerate_expand(n: Apply) -> Expr:
     s = n.args[0]
     return build_sequence(
         n.type, apply("indices", s), lambda i: apply("tuple", i, apply("index", s, i))
@@ -206,7 +206,7 @@ def _zip_expand(n: Apply) -> Expr:
     )
 
 
-def _sorted(args: Args, _: Any) -> types.Type:
+def _sorted_type(args: Args, _: Any) -> types.Type:
     t = args[0]
     require_type(isinstance(t, types.Set | types.Seq), "a set or sequence", t, 0)
     of = t.elem  # type: ignore[attr-defined]
@@ -225,14 +225,14 @@ def _sorted_expand(n: Apply) -> Expr:
     if isinstance(of, types.Int) and c.type.cap is None:
         return build_sequence(n.type, c, lambda x: x)
 
-    def ranked(r: Local) -> Expr:
+    def element_of_rank(r: Local) -> Expr:
         """The element of rank r: exactly r elements are smaller."""
         x = Local(of, fresh_name("x"))
         y = Local(of, fresh_name("y"))
         lesser = SetOf(c.type, y.name, c, apply("lt", y, x), y)
         return Fold(of, "only", x.name, c, apply("eq", apply("len", lesser), r), x)
 
-    return build_sequence(n.type, apply("range", number(0), apply("len", c)), ranked)
+    return build_sequence(n.type, apply("range", number(0), apply("len", c)), element_of_rank)
 
 
 def _sorted_items(n: Apply, s: Expr) -> Expr:
@@ -250,22 +250,17 @@ def _sorted_items(n: Apply, s: Expr) -> Expr:
     number_of = apply("len", domain).type
     ranks = Local(types.Seq(number_of, n.type.cap), fresh_name("ranks"))  # type: ignore[attr-defined]
 
-    def ranked(r: Local) -> Expr:
+    def element_of_rank(r: Local) -> Expr:
         i = Local(r.type, fresh_name("i"))
-        return Fold(
-            n.type.elem,
-            "only",
-            i.name,
-            domain,
-            apply("eq", apply("index", ranks, i), r),
-            apply("index", s, i),
-        )  # type: ignore[attr-defined]
+        assert isinstance(n.type, types.Seq)
+        has_rank = apply("eq", apply("index", ranks, i), r)
+        return Fold(n.type.elem, "only", i.name, domain, has_rank, apply("index", s, i))
 
     return Let(
         n.type,
         ranks.name,
         build_sequence(ranks.type, domain, rank),
-        build_sequence(n.type, domain, ranked),
+        build_sequence(n.type, domain, element_of_rank),
     )
 
 
@@ -353,7 +348,7 @@ def _keys(args: Args, _: Any) -> types.Type:
 ROWS = [
     OperatorRow(
         "index",
-        "`m[k]` of a map; `s[i]` of a sequence, from 0; outside a fault",
+        "`m[k]` of a map; `s[i]` of a sequence, from 0; an error if i is out of range",
         _index,
         _at,
         native=lambda g, n, c, i: g.index(c, i),
@@ -363,7 +358,8 @@ ROWS = [
     ),
     OperatorRow(
         "with_index",
-        "`c with [i] = v`: a map or sequence with another value at i; outside a sequence a fault",
+        "`c with [i] = v`: a map or sequence with another value at i; "
+        "an error if i is out of range",
         _with_index,
         _put,
         native=lambda g, n, c, i, v: g.with_index(c, i, v),
@@ -405,7 +401,7 @@ ROWS = [
     ),
     OperatorRow(
         "last",
-        "the last element; of an empty sequence a fault",
+        "the last element; an error if the sequence is empty",
         lambda a, _: _seq(a[0]).elem,
         _last_meaning,
         expand=_last_expand,
@@ -424,7 +420,7 @@ ROWS = [
     OperatorRow(
         "sorted",
         "the elements of a set or sequence in ascending order",
-        _sorted,
+        _sorted_type,
         lambda n, c: tuple(sorted(c, key=sort_key(n.type.elem))),
         expand=_sorted_expand,
         call="sorted(c)",
@@ -432,9 +428,9 @@ ROWS = [
     OperatorRow(
         "enumerate",
         "[(0, s[0]), (1, s[1]), …]",
-        _numbered,
+        _enumerate_type,
         lambda _, s: tuple(enumerate(s)),
-        expand=_numbered_expand,
+        expand=_enumerate_expand,
         call="enumerate(s)",
     ),
     OperatorRow(
@@ -474,7 +470,7 @@ ROWS = [
     ),
     OperatorRow(
         "slice",
-        "`s[a:b]`: from a up to b; unless 0 <= a <= b <= len(s) a fault",
+        "`s[a:b]`: from a up to b; an error unless 0 <= a <= b <= len(s)",
         _slice,
         _slice_meaning,
         native=lambda g, n, s, a, b: g.seq_slice(n.type, s, a, b),
@@ -503,7 +499,7 @@ ROWS = [
     ),
     OperatorRow(
         "bag_remove",
-        "b with x once less; if it is not there a fault",
+        "b with x once less; an error if x is not in the bag",
         _bag_remove,
         _remove,
         native=lambda g, n, b, x: g.bag_remove(n.type, b, x),

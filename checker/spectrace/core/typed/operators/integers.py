@@ -1,5 +1,7 @@
-"""Integers. The type of a number is the interval of its possible values, so nothing overflows.
-Ranges are checked when a number is stored (Fit).
+"""Integers.
+
+The type of a number is the interval of its possible values, so nothing overflows. Ranges are
+checked when a number is stored (Fit).
 """
 
 from __future__ import annotations
@@ -30,9 +32,7 @@ def _bounds(t: Type) -> tuple[int, int] | None:
 
 
 def _arith(corners: Callable[[int, int, int, int], tuple[int, int]]) -> Callable[[Args, Any], Type]:
-    """A type rule; `corners` computes the interval of the result from the bounds of both
-    arguments.
-    """
+    """A type rule; `corners` computes the result's interval from those of the arguments."""
 
     def rule(args: Args, _: Any) -> Type:
         for i, t in enumerate(args):
@@ -44,7 +44,7 @@ def _arith(corners: Callable[[int, int, int, int], tuple[int, int]]) -> Callable
         lo, hi = corners(*a, *b)
         if (bits := max(lo.bit_length(), hi.bit_length())) > MAX_BITS:
             raise TypeMismatch(
-                f"this may be a number of {bits:,} bits, and {MAX_BITS:,} are the most"
+                f"this may be a number of {bits:,} bits, but the limit is {MAX_BITS:,}"
             )
         return Int(lo, hi)
 
@@ -132,7 +132,7 @@ ROWS = [
     ),
     OperatorRow(
         "div",
-        "`a // b`: rounded down; b = 0 is a fault",
+        "`a // b`: rounded down; an error if b = 0",
         _arith(_quotients),
         _nonzero(lambda a, b: a // b),
         native=lambda g, n, a, b: g.floor_div(n.type, a, b),
@@ -142,7 +142,7 @@ ROWS = [
     ),
     OperatorRow(
         "mod",
-        "`a % b`: what `//` leaves, with the sign of b; b = 0 is a fault",
+        "`a % b`: the remainder, with the sign of b; an error if b = 0",
         _arith(_remainders),
         _nonzero(lambda a, b: a % b),
         native=lambda g, n, a, b: g.floor_mod(n.type, a, b),

@@ -83,7 +83,7 @@ def _is_not_none(n: Apply) -> Expr:
     return apply("ne", n.args[0], Const(n.args[0].type, None))
 
 
-def _endless(_: Apply) -> Any:
+def _diverge(_: Apply) -> Any:
     raise Undefined("this definition calls itself without end")
 
 
@@ -94,9 +94,9 @@ def _any_value(n: Apply) -> Expr:
 def _variants_with(t: types.Type, field: str) -> list[types.Record]:
     """The variants of a union that have this field."""
     require_type(isinstance(t, types.Union), "one of several records", t, 0)
-    found = [r for r in t.variants if field in dict(r.fields)]  # type: ignore[attr-defined]
-    require(bool(found), f"a field of {types.show(t)}, not `{field}`")
-    return found
+    variants = [r for r in t.variants if field in dict(r.fields)]  # type: ignore[attr-defined]
+    require(bool(variants), f"a field of {types.show(t)}, not `{field}`")
+    return variants
 
 
 def _shape_field(args: Args, attr: str) -> types.Type:
@@ -119,13 +119,13 @@ def _shape_field_meaning(n: Apply, x: Any) -> Any:
 def _shape_field_expand(n: Apply) -> Expr:
     x = n.args[0]
     having = _variants_with(x.type, n.attr)
-    found: Expr | None = None if _all_have(n) else Const(n.type, types.default_value(n.type))
+    result: Expr | None = None if _all_have(n) else Const(n.type, types.default_value(n.type))
     for r in having:
         value = apply("field", apply("project", x, attr=r.name), attr=n.attr)
         value = value if value.type == n.type else Fit(n.type, value)
-        found = value if found is None else If(n.type, apply("is", x, attr=r.name), value, found)
-    assert found is not None
-    return found
+        result = value if result is None else If(n.type, apply("is", x, attr=r.name), value, result)
+    assert result is not None
+    return result
 
 
 def _all_have(n: Apply) -> bool:
@@ -135,12 +135,12 @@ def _all_have(n: Apply) -> bool:
 
 def _has_field(n: Apply) -> Expr:
     x = n.args[0]
-    found = FALSE
+    condition = FALSE
     if _all_have(n):
         return TRUE
     for r in _variants_with(x.type, n.attr):
-        found = either(apply("is", x, attr=r.name), found)  # type: ignore[assignment]
-    return found
+        condition = either(apply("is", x, attr=r.name), condition)  # type: ignore[assignment]
+    return condition
 
 
 def _variant(args: Args, attr: str) -> types.Record:
@@ -168,7 +168,7 @@ ROWS = [
     ),
     OperatorRow(
         "shape_field",
-        "`x.f` of one of several records; a fault if it is one without the field",
+        "`x.f` of one of several records; an error if this one lacks the field",
         _shape_field,
         _shape_field_meaning,
         expand=_shape_field_expand,
@@ -209,7 +209,7 @@ ROWS = [
     ),
     OperatorRow(
         "the",
-        "the value of an option; of none a fault",
+        "the value of an option; an error if it is none",
         _the,
         _the_meaning,
         native=lambda g, n, x: g.payload(x),
@@ -222,7 +222,7 @@ ROWS = [
         "endless",
         "a definition that calls itself with the same arguments again (made by the lowering)",
         lambda args, attr: attr,
-        _endless,
+        _diverge,
         expand=_any_value,
         defined=lambda _: FALSE,
         fault="this definition calls itself without end",

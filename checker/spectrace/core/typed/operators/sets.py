@@ -36,11 +36,11 @@ from spectrace.core.typed.tree import memoized_in_tree
 @memoized_in_tree
 def _values_if_small(t: types.Type) -> frozenset[Any]:
     """The values of a small type, which quantifiers need repeatedly; empty for a large type."""
-    return _listed(t)
+    return _list_if_small(t)
 
 
 @lru_cache(maxsize=256)
-def _listed(t: types.Type) -> frozenset[Any]:
+def _list_if_small(t: types.Type) -> frozenset[Any]:
     return frozenset(types.values(t) if types.card(t) <= 1024 else ())
 
 
@@ -85,7 +85,8 @@ def _in_seq(node: Apply) -> Expr:
 
 
 def _merge(args: Args, cap: Any) -> types.Type:
-    element(args[0], 0), element(args[1], 1)
+    element(args[0], 0)  # raises TypeMismatch unless it is a set
+    element(args[1], 1)
     t = join(*args)
     if isinstance(t, types.Unknown):
         return types.Set(t)
@@ -104,9 +105,7 @@ def same_elements(args: Args) -> Args:
 
 
 def with_element(args: Args) -> Args:
-    """A set, sequence or bag and a value, converted so that the value has the type of the
-    elements.
-    """
+    """The types of a collection and a value, converted to a common element type."""
     c: Any = collection(args[0])
     t = join(c.elem, args[1])
     return (
@@ -172,8 +171,8 @@ def _extreme_meaning(last: bool) -> Any:
     def meaning(node: Apply, s: frozenset[Any]) -> Any:
         if not s:
             raise Undefined("least or greatest of an empty set")
-        found = sorted(s, key=sort_key(node.type))
-        return found[-1] if last else found[0]
+        ordered = sorted(s, key=sort_key(node.type))
+        return ordered[-1] if last else ordered[0]
 
     return meaning
 
@@ -242,9 +241,7 @@ def _intersection_meaning(_: Apply, sets: frozenset[frozenset[Any]]) -> frozense
 
 
 def _in_sets(kind: str) -> Any:
-    """The expansion of `union` (kind "exists") or `intersection` ("forall"): the values that are in
-    some or all of the sets.
-    """
+    """The expansion of `union` (kind "exists") or `intersection` (kind "forall")."""
 
     def expand(node: Apply) -> Expr:
         if isinstance(element(node.type), types.Unknown):  # of `{}` or `{{}}`
@@ -301,7 +298,7 @@ def _range(args: Args, _: Any) -> types.Type:
 
 def _range_expand(node: Apply) -> Expr:
     x = fresh_name("x")
-    (a, b) = node.args
+    a, b = node.args
     of = element(node.type)
     local = Local(of, x)
     inside = both(apply("ge", local, a), apply("lt", local, b))
@@ -401,7 +398,7 @@ ROWS = [
     ),
     OperatorRow(
         "minset",
-        "the least element; of an empty set a fault",
+        "the least element; an error if the set is empty",
         _extreme,
         _extreme_meaning(False),
         expand=_extreme_expand("min"),
@@ -411,7 +408,7 @@ ROWS = [
     ),
     OperatorRow(
         "maxset",
-        "the greatest element; of an empty set a fault",
+        "the greatest element; an error if the set is empty",
         _extreme,
         _extreme_meaning(True),
         expand=_extreme_expand("max"),
@@ -437,7 +434,7 @@ ROWS = [
     ),
     OperatorRow(
         "intersection_of",
-        "what is in all of these sets; of no sets a fault",
+        "what is in all of these sets; an error if there are none",
         _intersection_of,
         _intersection_meaning,
         expand=_in_sets("forall"),
@@ -447,7 +444,7 @@ ROWS = [
     ),
     OperatorRow(
         "only",
-        "the only element of a set; of none or several a fault",
+        "the only element of a set; an error unless it has exactly one",
         lambda a, _: element(a[0]),
         _only_meaning,
         expand=_extreme_expand("only"),

@@ -25,30 +25,31 @@ Args = tuple[types.Type, ...]
 
 
 class Undefined(Exception):
-    """A partial operator is not defined for these arguments: a spec fault."""
+    """A partial operator is not defined for these arguments: an evaluation error."""
 
 
 @dataclass(frozen=True)
 class OperatorRow:
-    """One operator. `type(argument types, attr)` gives the type of the result, or raises
-    TypeMismatch. `meaning(node, *values)` gives the result: `node` is the Apply, `values` are the
-    arguments. `defined(node)` builds the condition under which there is one, and `fault` is the
-    message where that is false.
-    """
+    """The definition of one operator."""
 
     name: str
     doc: str
     type: Callable[[Args, Any], types.Type]
+    """`type(argument types, attr)` is the type of the result. Raises TypeMismatch."""
     meaning: Callable[..., Any]
+    """`meaning(node, *values)` is the result, where `node` is the Apply."""
     native: Callable[..., Any] | None = None
     smt: Callable[..., Any] | None = None
     expand: Callable[[Apply], Expr] | None = None
-    # the node's args are each a Local, Const or Read; None: always defined
     defined: Callable[[Apply], Expr] | None = None
+    """Builds the condition under which there is a result; None if there always is one. Each
+    argument of the node is a Local, Const or Read."""
     fault: str = ""
-    call: str = ""  # "count(b, x)", if it is called like a function
-    # the types to convert the arguments to, if they need a common type
+    """The error message where `defined` is false."""
+    call: str = ""
+    """Its syntax if it is called like a function: "count(b, x)"."""
     share: Callable[[Args], Args] | None = None
+    """The types to convert the arguments to, if they need a common type."""
 
     @property
     def primitive(self) -> bool:
@@ -116,8 +117,10 @@ def fresh_name(base: str) -> str:
 
 
 def advance_name_counter(at_least: int = 0) -> int:
-    """The counter of fresh names, first raised to `at_least`. Pass the counter of another process
-    before using its expressions here, so that new names differ from those in them.
+    """Raises the counter of fresh names to `at_least`, and returns it.
+
+    Pass the counter of another process before using its expressions here, so that new names differ
+    from those in them.
     """
     global _fresh
     with _fresh_lock:
@@ -126,9 +129,7 @@ def advance_name_counter(at_least: int = 0) -> int:
 
 
 def with_named_arguments(args: tuple[Expr, ...], body: Callable[..., Expr]) -> Expr:
-    """`body` applied to the arguments; a Let names each that is not simple, so that it is evaluated
-    once.
-    """
+    """Applies `body`, binding arguments that are not simple by Let to evaluate them once."""
     names = [a if is_simple(a) else Local(a.type, fresh_name("t")) for a in args]
     out = body(*names)
     for a, n in reversed(list(zip(args, names, strict=True))):
@@ -143,9 +144,7 @@ def require(ok: bool, text: str, position: int | None = None) -> None:
 
 
 def require_type(ok: bool, wanted: str, given: types.Type, position: int | None = None) -> None:
-    """Like `require`, but the type is shown only if it is wrong: rules run for every node of every
-    instance.
-    """
+    """Like `require`, but formats the type only on failure, which is much faster."""
     if not ok:
         raise TypeMismatch(f"{wanted}, not {types.show(given)}", position)
 
