@@ -27,47 +27,54 @@ if "types" not in sys.modules:  # a `types.py` beside the user's program would h
 compat.install()
 
 TYPE_CHECKING = False  # start.py reorders sys.path before any other module is imported
-if TYPE_CHECKING:
-    from spectrace.base.command_result import CommandResult
-    from spectrace.base.errors import (
-        AssumptionFails,
-        AuditError,
-        BindError,
-        Diagnostic,
-        Error,
-        NoReplyError,
-        SpecErrors,
-        UnsupportedError,
-        UsageError,
-    )
-    from spectrace.checking.api import check, explore, graph
-    from spectrace.checking.mutants.api import weaken
-    from spectrace.checking.scenario_api import scenario
-    from spectrace.checking.simulation import Simulation, simulate
-    from spectrace.checking.test_results import test
-    from spectrace.checking.unused import unused
-    from spectrace.conformance.api.extract import extract
-    from spectrace.conformance.api.linearizable import linearizable
-    from spectrace.conformance.api.mutate import mutate
-    from spectrace.conformance.api.validate import validate
-    from spectrace.conformance.logs.event_log import EventLog
-    from spectrace.core.typed.instance import Instance
-    from spectrace.core.typed.model import Model
-    from spectrace.engines.results import Limits, Progress, Result, Step, Trace, Verdict
-    from spectrace.loading.api import bind, load
-    from spectrace.proving.api import prove
-    from spectrace.tools.catalog import shipped
-    from spectrace.tools.explorer.api import explorer
-    from spectrace.tools.export import export
-    from spectrace.tools.formatting import fmt
-    from spectrace.tools.language_guide import guide
-    from spectrace.tools.manual import docs
-    from spectrace.tools.outline import show
-    from spectrace.tools.sweeps.api import sweep
-    from spectrace.tools.templates import new
-    from spectrace_impl.compare.api import compare
-    from spectrace_impl.runtime.simulation.api import run
-    from spectrace_impl.runtime.store.api import client
+if TYPE_CHECKING:  # for type checkers and editors; a test compares this with _EXPORTS
+    from spectrace.base.command_result import CommandResult as CommandResult
+    from spectrace.base.errors import AssumptionFails as AssumptionFails
+    from spectrace.base.errors import AuditError as AuditError
+    from spectrace.base.errors import BindError as BindError
+    from spectrace.base.errors import Diagnostic as Diagnostic
+    from spectrace.base.errors import Error as Error
+    from spectrace.base.errors import NoReplyError as NoReplyError
+    from spectrace.base.errors import SpecErrors as SpecErrors
+    from spectrace.base.errors import UnsupportedError as UnsupportedError
+    from spectrace.base.errors import UsageError as UsageError
+    from spectrace.checking.api import check as check
+    from spectrace.checking.api import explore as explore
+    from spectrace.checking.api import graph as graph
+    from spectrace.checking.mutants.api import weaken as weaken
+    from spectrace.checking.scenario_api import scenario as scenario
+    from spectrace.checking.simulation import Simulation as Simulation
+    from spectrace.checking.simulation import simulate as simulate
+    from spectrace.checking.test_results import test as test
+    from spectrace.checking.unused import unused as unused
+    from spectrace.conformance.api.extract import extract as extract
+    from spectrace.conformance.api.linearizable import linearizable as linearizable
+    from spectrace.conformance.api.mutate import mutate as mutate
+    from spectrace.conformance.api.validate import validate as validate
+    from spectrace.conformance.logs.event_log import EventLog as EventLog
+    from spectrace.core.typed.instance import Instance as Instance
+    from spectrace.core.typed.model import Model as Model
+    from spectrace.engines.results import Limits as Limits
+    from spectrace.engines.results import Progress as Progress
+    from spectrace.engines.results import Result as Result
+    from spectrace.engines.results import Step as Step
+    from spectrace.engines.results import Trace as Trace
+    from spectrace.engines.results import Verdict as Verdict
+    from spectrace.loading.api import bind as bind
+    from spectrace.loading.api import load as load
+    from spectrace.proving.api import prove as prove
+    from spectrace.tools.catalog import shipped as shipped
+    from spectrace.tools.explorer.api import explorer as explorer
+    from spectrace.tools.export import export as export
+    from spectrace.tools.formatting import fmt as fmt
+    from spectrace.tools.language_guide import guide as guide
+    from spectrace.tools.manual import docs as docs
+    from spectrace.tools.outline import show as show
+    from spectrace.tools.sweeps.api import sweep as sweep
+    from spectrace.tools.templates import new as new
+    from spectrace_impl.compare.api import compare as compare
+    from spectrace_impl.runtime.simulation.api import run as run
+    from spectrace_impl.runtime.store.api import client as client
 
     Answer = CommandResult
     Mistake = UsageError
@@ -76,54 +83,47 @@ if TYPE_CHECKING:
 
 __version__ = "0.3.0"
 
-_HOME = {  # name: the module that has it, imported when the name is first used
-    "CommandResult": "spectrace.base.command_result",
-    "AssumptionFails": "spectrace.base.errors",
-    "AuditError": "spectrace.base.errors",
-    "BindError": "spectrace.base.errors",
-    "Diagnostic": "spectrace.base.errors",
-    "Error": "spectrace.base.errors",
-    "EventLog": "spectrace.conformance.logs.event_log",
-    "Instance": "spectrace.core.typed.instance",
-    "Limits": "spectrace.engines.results",
-    "UsageError": "spectrace.base.errors",
-    "Model": "spectrace.core.typed.model",
-    "Progress": "spectrace.engines.results",
-    "Result": "spectrace.engines.results",
-    "Simulation": "spectrace.checking.simulation",
-    "SpecErrors": "spectrace.base.errors",
-    "Step": "spectrace.engines.results",
-    "Trace": "spectrace.engines.results",
-    "UnsupportedError": "spectrace.base.errors",
-    "NoReplyError": "spectrace.base.errors",
-    "Verdict": "spectrace.engines.results",
-    "bind": "spectrace.loading.api",
-    "check": "spectrace.checking.api",
-    "client": "spectrace_impl.runtime.store.api",
-    "compare": "spectrace_impl.compare.api",
-    "docs": "spectrace.tools.manual",
-    "explore": "spectrace.checking.api",
-    "explorer": "spectrace.tools.explorer.api",
-    "export": "spectrace.tools.export",
-    "extract": "spectrace.conformance.api.extract",
-    "fmt": "spectrace.tools.formatting",
-    "graph": "spectrace.checking.api",
-    "guide": "spectrace.tools.language_guide",
-    "linearizable": "spectrace.conformance.api.linearizable",
-    "load": "spectrace.loading.api",
-    "mutate": "spectrace.conformance.api.mutate",
-    "new": "spectrace.tools.templates",
-    "prove": "spectrace.proving.api",
-    "run": "spectrace_impl.runtime.simulation.api",
-    "scenario": "spectrace.checking.scenario_api",
-    "shipped": "spectrace.tools.catalog",
-    "show": "spectrace.tools.outline",
-    "simulate": "spectrace.checking.simulation",
-    "sweep": "spectrace.tools.sweeps.api",
-    "test": "spectrace.checking.test_results",
-    "unused": "spectrace.checking.unused",
-    "validate": "spectrace.conformance.api.validate",
-    "weaken": "spectrace.checking.mutants.api",
+_EXPORTS = {  # the public names of each module, which is imported when one is first used
+    "spectrace.base.command_result": ["CommandResult"],
+    "spectrace.base.errors": [
+        "AssumptionFails",
+        "AuditError",
+        "BindError",
+        "Diagnostic",
+        "Error",
+        "NoReplyError",
+        "SpecErrors",
+        "UnsupportedError",
+        "UsageError",
+    ],
+    "spectrace.checking.api": ["check", "explore", "graph"],
+    "spectrace.checking.mutants.api": ["weaken"],
+    "spectrace.checking.scenario_api": ["scenario"],
+    "spectrace.checking.simulation": ["Simulation", "simulate"],
+    "spectrace.checking.test_results": ["test"],
+    "spectrace.checking.unused": ["unused"],
+    "spectrace.conformance.api.extract": ["extract"],
+    "spectrace.conformance.api.linearizable": ["linearizable"],
+    "spectrace.conformance.api.mutate": ["mutate"],
+    "spectrace.conformance.api.validate": ["validate"],
+    "spectrace.conformance.logs.event_log": ["EventLog"],
+    "spectrace.core.typed.instance": ["Instance"],
+    "spectrace.core.typed.model": ["Model"],
+    "spectrace.engines.results": ["Limits", "Progress", "Result", "Step", "Trace", "Verdict"],
+    "spectrace.loading.api": ["bind", "load"],
+    "spectrace.proving.api": ["prove"],
+    "spectrace.tools.catalog": ["shipped"],
+    "spectrace.tools.explorer.api": ["explorer"],
+    "spectrace.tools.export": ["export"],
+    "spectrace.tools.formatting": ["fmt"],
+    "spectrace.tools.language_guide": ["guide"],
+    "spectrace.tools.manual": ["docs"],
+    "spectrace.tools.outline": ["show"],
+    "spectrace.tools.sweeps.api": ["sweep"],
+    "spectrace.tools.templates": ["new"],
+    "spectrace_impl.compare.api": ["compare"],
+    "spectrace_impl.runtime.simulation.api": ["run"],
+    "spectrace_impl.runtime.store.api": ["client"],
 }
 
 _RENAMED = {  # names of earlier releases
@@ -133,78 +133,26 @@ _RENAMED = {  # names of earlier releases
     "Unanswered": "NoReplyError",
 }
 
-__all__ = [
-    "Answer",
-    "AssumptionFails",
-    "AuditError",
-    "BindError",
-    "CommandResult",
-    "Diagnostic",
-    "Error",
-    "EventLog",
-    "Instance",
-    "Limits",
-    "Mistake",
-    "Model",
-    "NoReplyError",
-    "Progress",
-    "Result",
-    "Simulation",
-    "SpecErrors",
-    "Step",
-    "Trace",
-    "Unable",
-    "Unanswered",
-    "UnsupportedError",
-    "UsageError",
-    "Verdict",
-    "bind",
-    "check",
-    "client",
-    "compare",
-    "docs",
-    "explore",
-    "explorer",
-    "export",
-    "extract",
-    "fmt",
-    "graph",
-    "guide",
-    "linearizable",
-    "load",
-    "mutate",
-    "new",
-    "prove",
-    "run",
-    "scenario",
-    "shipped",
-    "show",
-    "simulate",
-    "sweep",
-    "test",
-    "unused",
-    "validate",
-    "weaken",
-]
-
+_HOME = {name: module for module, names in _EXPORTS.items() for name in names}
+_HOME |= {old: _HOME[new] for old, new in _RENAMED.items()}
 
 if not TYPE_CHECKING:  # a type checker that sees `__getattr__` accepts every name
+    __all__ = sorted(_HOME)
 
     def __getattr__(name: str) -> object:
-        if name in _RENAMED:
-            return __getattr__(_RENAMED[name])
-        if name in _HOME:
-            import importlib
+        if name not in _HOME:
+            raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+        import importlib
 
-            from spectrace.system import USE_WSL, is_supported
+        from spectrace.system import USE_WSL, is_supported
 
-            # classes work: a program there can write an EventLog
-            if name.islower() and not is_supported():
-                raise __getattr__("UsageError")(USE_WSL)
-            found = globals()[name] = getattr(importlib.import_module(_HOME[name]), name)
-            return found
-        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+        # Classes work on every system, so that a program there can write an EventLog.
+        if name.islower() and not is_supported():
+            raise __getattr__("UsageError")(USE_WSL)
+        value = getattr(importlib.import_module(_HOME[name]), _RENAMED.get(name, name))
+        globals()[name] = value
+        return value
 
 
 def __dir__() -> list[str]:
-    return sorted({*globals(), *__all__})
+    return sorted({*globals(), *_HOME})
