@@ -7,7 +7,6 @@ import sys
 import zlib
 from collections.abc import Generator
 from contextlib import suppress
-from functools import partial
 from pathlib import Path
 
 import pytest
@@ -48,10 +47,10 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_call(item: pytest.Item) -> None:
-    """Tests have room for deep recursion, as the command line has."""
-    from spectrace.base.stack import call_with_stack
+    """Tests may recurse as deeply as the command line."""
+    from spectrace.base.thread_stack import with_deep_stack
 
-    item.runtest = partial(call_with_stack, item.runtest)
+    item.runtest = with_deep_stack(item.runtest)
 
 
 def pytest_runtest_logstart() -> None:

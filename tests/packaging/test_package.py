@@ -82,15 +82,16 @@ def test_one_package(python: Path) -> None:
         "specs/raft/raft.spec",
         "traces/etcd_raft/binding.toml",
         "language/grammar/expressions.lark",
-        "docs/guides/prove.md",
+        "docs/how-to/prove.md",
     ):
         assert f"spectrace/{name}" in names
-    assert all(name.endswith(".md") for name in names if name.startswith("spectrace/docs/"))
+    manual = [name for name in names if name.startswith("spectrace/docs/")]
+    assert all(name.endswith((".md", ".svg", ".css", "/redirects.toml")) for name in manual)
 
 
 def test_the_manual_is_installed(python: Path, tmp_path: Path) -> None:
     found = run_in([python.with_name("spectrace"), "docs", "prove"], tmp_path)
-    assert found.stdout == (installed.ROOT / "docs" / "guides" / "prove.md").read_text(
+    assert found.stdout == (installed.ROOT / "docs" / "how-to" / "prove.md").read_text(
         encoding="utf-8"
     ), found.stderr
 

@@ -106,9 +106,8 @@ class Binder:
     def capacity(self, bound: Any) -> int | None:
         n = self._number(bound)
         if n is not None and n < 0:
-            raise BindError(
-                f"a capacity cannot be negative, but this one is {n}", getattr(bound, "span", None)
-            )
+            text = f"a capacity cannot be negative, but this one is {n}"
+            raise BindError(text, getattr(bound, "span", None))
         return n
 
     def check_enumerable(self, t: types.Type, at: ir.Node) -> None:
