@@ -97,7 +97,7 @@ def test_what_a_view_loses_is_not_claimed(engine: str) -> None:
     )
     found = check(text, engine=engine)
     assert (found.verdict, found.exhaustive, found.distinct_states) == ("holds", False, 3)
-    assert "behaviours may be missing" in str(found) and "not looked at: L" in str(found)
+    assert "behaviours may be missing" in str(found) and "not checked: L" in str(found)
     found = check(text + "reachable Far: laps == 5\n", engine=engine)
     assert (found.verdict, found.stopped_by) == (
         "unknown",

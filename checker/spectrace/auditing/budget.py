@@ -8,10 +8,10 @@ from __future__ import annotations
 
 import math
 import time
-from dataclasses import dataclass
 
 from spectrace.base import arguments
 from spectrace.base.errors import UsageError
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.language import settings
 
 DEFAULT_SECONDS = 0.05

@@ -9,10 +9,10 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Iterator
-from dataclasses import dataclass
 from random import Random
 
 from spectrace.base.errors import BindError
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.semantics import refinement
 from spectrace.core.semantics.initial import initial_states
 from spectrace.core.semantics.interpreter import (

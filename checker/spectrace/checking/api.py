@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal
 
@@ -21,6 +21,7 @@ from spectrace.base.deadline import (
     seconds_left,
 )
 from spectrace.base.errors import AuditError, UsageError
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.checking.options import SearchOptions
 from spectrace.loading.api import bind_within
 

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import field
 from pathlib import Path
 from typing import Literal
 
 from spectrace.auditing.budget import Budget
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Limits, Progress
 
 

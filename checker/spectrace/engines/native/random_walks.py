@@ -186,7 +186,7 @@ class NativeWalker(Exploration):
 
     def walk(self, number: int) -> Trace:
         """The walk with this number."""
-        return self._replayed([r.tobytes() for r in self._rows(number)])
+        return self._replay([r.tobytes() for r in self._rows(number)])
 
     def last_row(self, state_id: int) -> Rows:
         row: Rows = self._rows(state_id)[-1]
@@ -203,7 +203,7 @@ class NativeWalker(Exploration):
             successors_here = self._successors(way[-1])
             at = max(i for i in range(at + 1, len(rows)) if rows[i] in successors_here)
             way.append(rows[at])
-        return self._replayed(way)
+        return self._replay(way)
 
     def _rows(self, number: int) -> Rows:
         steps = self.depth

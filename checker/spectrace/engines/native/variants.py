@@ -25,7 +25,6 @@ from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScop
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.ir import ErrorKind
 from spectrace.engines.native.codegen.compile import ProgramCompiler
-from spectrace.engines.native.codegen.costs import STEP_BUDGET, estimate_step_property_cost
 from spectrace.engines.native.jit.compiled import MachineCode
 from spectrace.engines.native.jit.machine import compile_ir, create_engine
 from spectrace.engines.native.jit.objects import load_module
@@ -147,7 +146,7 @@ class _Functions(ProgramCompiler):
     def __init__(self, program: Program, symmetry: bool, places: StateLayout | None = None) -> None:
         super().__init__(program, symmetry, places=places, unoptimised=True)
         # the analysis of the original's actions need not hold for the changed ones
-        self.settled = frozenset()
+        self.redundant_filters = frozenset()
 
     def original(self) -> list[str]:
         """All modules, with the functions of actions exported."""
@@ -158,11 +157,10 @@ class _Functions(ProgramCompiler):
         """A module with the actions of these numbers, and `expand` for all actions. addresses:
         those of the original's functions, which it calls for the other actions.
         """
-        if estimate_step_property_cost(self.program.steps, self.costs) > STEP_BUDGET:
-            self._judge()
+        self.add_step_check()
         for i in numbers:
-            self._action(f"act{i}", self.program.actions[i].body, True)
-        self._expand("expand", [f"act{i}" for i in range(len(self.program.actions))])
+            self.add_action(i)
+        self.add_expand()
 
         def called(found: re.Match[str]) -> str:
             known = addresses[f"act{found[1]}"]
@@ -170,7 +168,7 @@ class _Functions(ProgramCompiler):
                 found[0] if int(found[1]) in numbers else f"call i64 inttoptr (i64 {known} to ptr)("
             )
 
-        return ACTION.sub(called, _export_functions(self._text()))
+        return ACTION.sub(called, _export_functions(self.render()))
 
 
 def _export_functions(text: str) -> str:

@@ -23,16 +23,11 @@ from spectrace.core.lower.packing import StateLayout, state_layout
 from spectrace.core.typed import view
 from spectrace.core.typed.cache_keys import get_cache_key, set_cache_key
 from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.operators.table import TRUE
 from spectrace.core.typed.types import BOOL
 from spectrace.engines.native.codegen.compile import compile_program
-from spectrace.engines.native.codegen.costs import CostModel
-from spectrace.engines.native.codegen.emit import FunctionBuilder
-from spectrace.engines.native.codegen.expressions import ExpressionEmitter
-from spectrace.engines.native.codegen.module import ModuleBuilder
-from spectrace.engines.native.codegen.operands import Mem, Val
-from spectrace.engines.native.codegen.standalone import render_module
+from spectrace.engines.native.codegen.views import generate_view_ir
 from spectrace.engines.native.jit.compiled import MachineCode, Recipe
-from spectrace.engines.native.jit.machine import has_fast_bmi2
 from spectrace.engines.native.jit.objects import load_module
 from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.kernels.kernel_code import get_kernels
@@ -166,43 +161,11 @@ class ViewExploration(Exploration):
         return int(engine.get_function_address("look"))
 
     def _look_text(self, layout: StateLayout) -> str:
-        """The IR of `look(src, out, how)`, which writes the view and then the state of `src` to
-        `out`. `src` and `out` may be the same address.
-        """
-        fn = FunctionBuilder(
-            "look", [("ptr", "src"), ("ptr", "out"), ("ptr", "how")], "i64", "nounwind"
-        )
-        module = ModuleBuilder(extracts=has_fast_bmi2())
-        gen = ExpressionEmitter(fn, module, layout, CostModel())
-        low = Lowering(self.instance)
-        first = self._view.words
-        row = fn.alloca(layout.words)
-        ready = fn.fresh("ready")
-        rename = fn.fresh("rename")
-        done = fn.fresh("done")
-        fn.zero(row, first)
-        fn.copy(fn.word(row, first), fn.word("%src", first), layout.words - first)
-
-        def put(name: str, v: Val) -> None:
-            gen.store(Mem(row, self._view.slots[name].word, self._view.slots[name].shift), v)
-
-        for check in low.uncertain(
-            view.view_is_defined(self.instance)
-        ):  # states without a view are merged; one reports the fault
-            gen.branch(check.cond, fine := fn.fresh("fine"), ready, {})
-            fn.label(fine)
-        put(DEFINED, gen.constant(BOOL, True))
-        for name, e in self._view_parts.items():
-            put(name, gen.convert(gen.value(low.total(e), {}), e.type))
-        fn.label(ready)
-        fn.copy("%out", row, layout.words)
-        canonical = fn.new("load ptr, ptr %how, align 8")
-        fn.branch(fn.new(f"icmp ne ptr {canonical}, null"), rename, done)
-        fn.label(rename)
-        fn.new(f"call i64 {canonical}(ptr %out, ptr %out, i64 {fn.load('%how', 1)})")
-        fn.label(done)
-        fn.ret("i64 0")
-        return render_module(module, fn)
+        """The LLVM IR of `look`, which writes the view of a state in front of it."""
+        lowering = Lowering(self.instance)
+        checks = lowering.uncertain(view.view_is_defined(self.instance))
+        parts = [(name, lowering.total(e)) for name, e in self._view_parts.items()]
+        return generate_view_ir(layout, self._view, checks, [(DEFINED, TRUE), *parts])
 
 
 __all__ = ["ViewExploration"]

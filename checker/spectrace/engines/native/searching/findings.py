@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import field
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.native.kernels import fields as k
 
 _PLACES = (

@@ -10,12 +10,12 @@ import ctypes
 from bisect import bisect_right
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
 from itertools import pairwise
 from operator import itemgetter
 
 import numpy as np
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.searching.checkpoint import Ids, SavedLevels
 from spectrace.engines.native.searching.memory import address_of

@@ -6,11 +6,10 @@ entries when it grows.
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 import numpy as np
 from numpy.typing import NDArray
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.searching.memory import Region, address_of

@@ -22,13 +22,13 @@ from bisect import bisect_right
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import nullcontext, suppress
-from dataclasses import dataclass
 from functools import partial
 from itertools import pairwise
 from operator import itemgetter
 
 import numpy as np
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Limits, Progress
 from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.searching.checkpoint import (
