@@ -74,8 +74,8 @@ def conditions(rng: Random, names: dict[str, Int], depth: int = 3) -> Expr:
 
 
 def assignments() -> list[dict[str, int]]:
-    found = product(*(range(t.lo, t.hi + 1) for t in RANGES.values()))  # type: ignore[arg-type]
-    return [dict(zip(RANGES, values, strict=True)) for values in found]
+    valuations = product(*(range(t.lo, t.hi + 1) for t in RANGES.values()))  # type: ignore[arg-type]
+    return [dict(zip(RANGES, values, strict=True)) for values in valuations]
 
 
 @pytest.mark.parametrize("examples", [50, pytest.param(1000, marks=pytest.mark.slow)])

@@ -191,7 +191,7 @@ def test_the_outer_limit_holds_in_an_inner_block() -> None:
     assert signal.getitimer(signal.ITIMER_REAL)[0] == 0
 
 
-def test_listing_a_vast_type_ends_at_a_limit() -> None:
+def test_listing_a_huge_type_ends_at_a_limit() -> None:
     with pytest.raises(TimeLimitExceeded), enforce_deadline(time.perf_counter() + 0.05):
         frozenset(values(Int(0, 10**30)))
 

@@ -57,9 +57,9 @@ def states(word: str, end: str = "", large: bool = False) -> ReferenceSearch:
     oracle = ReferenceSearch(instance, Limits(), deadlock=False)
     expected = oracle.run()
     for symmetry in (False, True):
-        found = native(instance, symmetry=symmetry, deadlock=False)
-        assert found.verdict == expected.verdict
-        assert symmetry or (found.distinct_states, found.transitions) == (
+        result = native(instance, symmetry=symmetry, deadlock=False)
+        assert result.verdict == expected.verdict
+        assert symmetry or (result.distinct_states, result.transitions) == (
             expected.distinct_states,
             expected.transitions,
         )

@@ -26,8 +26,8 @@ instance three: Node = 3
 def test_two_parameters_are_different_identities(tmp_path):
     path = tmp_path / "line.spec"
     path.write_text(SPEC)
-    found = spectrace.check(path)
-    assert (found.verdict, found.distinct_states) == ("holds", 3)
+    result = spectrace.check(path)
+    assert (result.verdict, result.distinct_states) == ("holds", 3)
     assert spectrace.prove(path, unbounded=True).verdict == "holds"
     assert spectrace.run(path, duration=1).exit == 0
     with pytest.raises(spectrace.Error, match="no identity left for `sink`"):

@@ -62,18 +62,18 @@ MAX_OUTCOMES = 20  # outcomes of an action
 
 def some_states(instance: Instance) -> list[State]:
     """Initial states, and states after a few steps."""
-    found = [state for state, _ in zip(initial_states(instance), range(3), strict=False)]
-    for state in found:  # `found` grows during the loop
-        if len(found) >= MAX_STATES:
+    states = [state for state, _ in zip(initial_states(instance), range(3), strict=False)]
+    for state in states:  # `found` grows during the loop
+        if len(states) >= MAX_STATES:
             break
         after = [
-            o.state
+            outcome.state
             for a in instance.actions
-            for o in islice(successors(instance, a, state), MAX_OUTCOMES)
-            if o.state is not None
+            for outcome in islice(successors(instance, a, state), MAX_OUTCOMES)
+            if outcome.state is not None
         ]
-        found += [s for s in after[:: max(1, len(after) // 3)] if s not in found]
-    return found[:MAX_STATES]
+        states += [s for s in after[:: max(1, len(after) // 3)] if s not in states]
+    return states[:MAX_STATES]
 
 
 def compare_enabled(instance: Instance) -> int:
@@ -106,9 +106,11 @@ def compare_enabled(instance: Instance) -> int:
         ]
         for state in states:
             outcomes = [
-                o for t in taken for o in islice(successors(instance, t, state), MAX_OUTCOMES)
+                outcome
+                for t in taken
+                for outcome in islice(successors(instance, t, state), MAX_OUTCOMES)
             ]
-            if any(o.fault for o in outcomes):
+            if any(outcome.fault for outcome in outcomes):
                 continue
             try:
                 assert evaluate(e, {}, EvaluationScope(instance, state)) == bool(outcomes), (

@@ -51,8 +51,8 @@ def test_the_states_are_projections():
 
 
 def test_the_verdict_says_what_is_left_out():
-    said = str(spectrace.check(MODEL, "less"))
-    assert "holds: Small;" in said and "without order, place, starts" in said
+    report = str(spectrace.check(MODEL, "less"))
+    assert "holds: Small;" in report and "without order, place, starts" in report
 
 
 @pytest.mark.parametrize("name, ghost", [("needed", "order"), ("bounded", "starts")])

@@ -21,28 +21,28 @@ def instance(text: str) -> spectrace.Instance:
 
 def test_initial_states_are_generated_lazily() -> None:
     first = initial_states(instance(MANY_INITIAL_STATES))
-    found = [next(first) for _ in range(12)]
-    assert [s["v49"] for s in found] == [*range(10), 0, 1] and [s["v48"] for s in found] == [
+    result = [next(first) for _ in range(12)]
+    assert [s["v49"] for s in result] == [*range(10), 0, 1] and [s["v48"] for s in result] == [
         0
     ] * 10 + [1] * 2
 
 
 def test_limits_apply_to_initial_states() -> None:
-    found = spectrace.explore(
+    result = spectrace.explore(
         instance(MANY_INITIAL_STATES), spectrace.Limits(max_states=30), engine="python"
     )
-    assert found.stopped_by == "states" and found.distinct_states == 30 and not found.exhaustive
-    found = spectrace.explore(
+    assert result.stopped_by == "states" and result.distinct_states == 30 and not result.exhaustive
+    result = spectrace.explore(
         instance(MANY_INITIAL_STATES), spectrace.Limits(time_limit=0.05), engine="python"
     )
-    assert found.stopped_by == "time" and not found.exhaustive
+    assert result.stopped_by == "time" and not result.exhaustive
 
 
 def test_each_process_chooses_its_own_initial_value() -> None:
     process = "process P\n    var x: 0..2 in {0, 2}\n    action A\n        x := 0\n"
     text = f"protocol cells\nvar y: bool in {{false, true}}\nsort P\n{process}"
-    found = list(initial_states(instance(text + "instance i: P = 2\n")))
-    assert len(found) == 8 == len({(s["x"], s["y"]) for s in found})
+    result = list(initial_states(instance(text + "instance i: P = 2\n")))
+    assert len(result) == 8 == len({(s["x"], s["y"]) for s in result})
 
 
 def test_an_empty_set_of_values_gives_no_initial_state() -> None:

@@ -65,8 +65,8 @@ def test_a_changed_spec_is_read_again(tmp_path: Path) -> None:
 def test_warnings_are_kept(tmp_path: Path) -> None:
     file = tmp_path / "p.spec"
     file.write_text(SPEC.format(most=1).replace("action", "var spare: bool = false\naction"))
-    said = [[str(w.render()) for w in load(file).warnings] for _ in range(2)]
-    assert said[0] == said[1] != []
+    warnings_per_load = [[str(w.render()) for w in load(file).warnings] for _ in range(2)]
+    assert warnings_per_load[0] == warnings_per_load[1] != []
 
 
 def test_a_spec_is_read_again_if_its_abstract_spec_changed(tmp_path: Path) -> None:
@@ -185,9 +185,9 @@ def test_a_stored_text_is_read_once_for_each_text_of_its_modules(
 def test_recent_results_are_told_apart_by_model_and_arguments() -> None:
     model = load("paxos")
     recent = RecentCache[int]()
-    made = count()
+    counter = count()
     asked = [(model, 1), (model, True), (replace(model), 1), (model, 1), (model, True)]
-    assert [recent.get(m, given, lambda: next(made)) for m, given in asked] == [0, 1, 2, 0, 1]
+    assert [recent.get(m, given, lambda: next(counter)) for m, given in asked] == [0, 1, 2, 0, 1]
 
 
 def test_fresh_names_differ_from_those_of_a_cached_instance(tmp_path, monkeypatch):

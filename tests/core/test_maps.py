@@ -52,12 +52,12 @@ def test_identities_in_pairs_by_their_names() -> None:
 
     one = Id("Node", 0)
     two = Id("Node", 1)
-    found = Map({(a, c): (a.index, c) for a in (one, two) for c in ("red", "blue")})
-    assert found["Node2", "red"] == found[two, "red"] == (1, "red")
+    table = Map({(a, c): (a.index, c) for a in (one, two) for c in ("red", "blue")})
+    assert table["Node2", "red"] == table[two, "red"] == (1, "red")
     nested = Map({((one, 3), two): 7})
     assert nested[("Node1", 3), "Node2"] == 7
     with pytest.raises(KeyError):
-        found["Node3", "red"]
+        table["Node3", "red"]
 
 
 KEYS = """

@@ -32,17 +32,17 @@ def test_a_piece_changes_only_with_its_footprint(examples: int) -> None:
 
 def compare(formula: str) -> None:
     e, instance = lowered(formula)
-    found = split_disjunction(miniscope(e))
+    disjuncts = split_disjunction(miniscope(e))
     layout = state_layout({name: v.type for name, v in instance.vars.items()})
-    where = [footprint(layout, piece) for piece in found]
-    for piece, mask in zip(found, where, strict=True):
+    where = [footprint(layout, piece) for piece in disjuncts]
+    for piece, mask in zip(disjuncts, where, strict=True):
         assert not any(m & ~own for m, own in zip(mask, layout.mask(reads(piece)), strict=True)), (
             formula
         )
     seen = []
     for state in states(instance):
         world = EvaluationScope(instance, state)
-        held = [evaluate(piece, {}, world) for piece in found]
+        held = [evaluate(piece, {}, world) for piece in disjuncts]
         assert any(held) == evaluate(e, {}, world), formula
         seen.append((layout.pack(state), held))
     for old, held in seen:

@@ -134,7 +134,7 @@ def test_calls_are_unfolded_as_deep_as_the_states_need(tmp_path) -> None:
     assert "Small" in str(spectrace.run(path))
 
 
-def with_unlimited_rooms(definition: str, x: int) -> Any:
+def with_unlimited_capacities(definition: str, x: int) -> Any:
     model = load_model(
         Source("t.spec", f"var x: int = 0\n{definition}\ninvariant I: f(x) == 0\ninstance main:\n")
     )
@@ -143,11 +143,11 @@ def with_unlimited_rooms(definition: str, x: int) -> Any:
 
 
 def test_without_stored_states_calls_go_to_any_depth() -> None:
-    assert with_unlimited_rooms("def f(n: int): int = 0 if n == 0 else n + f(n - 1)", 7000) == sum(
-        range(7001)
-    )
+    assert with_unlimited_capacities(
+        "def f(n: int): int = 0 if n == 0 else n + f(n - 1)", 7000
+    ) == sum(range(7001))
     with pytest.raises(EvaluationError, match="without end"):
-        with_unlimited_rooms("def f(n: int): int = g(-n)\ndef g(n: int): int = f(n)", 1)
+        with_unlimited_capacities("def f(n: int): int = g(-n)\ndef g(n: int): int = f(n)", 1)
 
 
 def test_too_many_calls_are_refused() -> None:
@@ -203,8 +203,8 @@ def test_recursion_only_in_a_mapping(tmp_path) -> None:
     assert spectrace.check(tmp_path / "t.spec").verdict == "holds"
 
 
-def test_fairness_applies_to_an_abstract_step_that_exceeds_a_room(tmp_path) -> None:
-    """63 is the greatest number that fits the initial room."""
+def test_fairness_applies_to_an_abstract_step_that_exceeds_a_capacity(tmp_path) -> None:
+    """63 is the greatest number that fits the initial capacity."""
     (tmp_path / "counter.spec").write_text(
         "protocol counter\nvar n: int = 0\nfair action Up\n    n += 1\n"
     )

@@ -28,5 +28,5 @@ def test_only_unconditional_calls_are_shared() -> None:
 
 
 def test_the_values_are_the_same() -> None:
-    found = spectrace.check(load_model(Source("top.spec", SPEC)))
-    assert (found.verdict, found.distinct_states) == ("holds", 1 + 3 + 9 + 27)
+    result = spectrace.check(load_model(Source("top.spec", SPEC)))
+    assert (result.verdict, result.distinct_states) == ("holds", 1 + 3 + 9 + 27)

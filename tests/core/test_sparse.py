@@ -33,13 +33,13 @@ from spectrace_impl.runtime.node.disk import Disk, WriteBatch
 from spectrace_impl.runtime.records.encode import Encode, Encoders
 from spectrace_impl.runtime.wire import pack, unpack
 
-VAST = MapOf(Int(0, 1 << 40), Option(Int(0, 9)))
+SPARSE = MapOf(Int(0, 1 << 40), Option(Int(0, 9)))
 
 
 @cache
 def instance_and_encoder() -> tuple[Instance, Encode]:
     instance = bind(load("paxos"), "small")
-    return instance, Encoders(JsonEncoder(instance)).value(VAST)
+    return instance, Encoders(JsonEncoder(instance)).value(SPARSE)
 
 
 PAIRS = st.dictionaries(st.integers(0, 30), st.none() | st.integers(0, 9), max_size=30)
@@ -61,7 +61,7 @@ def test_operations_agree_with_a_dense_map(
         assert a == Sparse(rest, dict(b)) and hash(a) == hash(Sparse(rest, dict(b))) and a != b
         assert set(a.other(value, 3, 20)) >= set(b.other(value, 3, 20))
         assert list(a.other(rest, 3, 20)) == b.other(rest, 3, 20)
-        assert a.image() >= b.image() and is_member(a, VAST)
+        assert a.image() >= b.image() and is_member(a, SPARSE)
         old = Sparse(rest, {key: value})
         assert old.among(dict(a.new(old))) == a
 
@@ -71,11 +71,13 @@ def test_operations_agree_with_a_dense_map(
 def test_encodings_round_trip(pairs: dict[int, Any], rest: Any) -> None:
     v = Sparse(rest, pairs)
     (instance, write) = instance_and_encoder()
-    assert unpack(pack(v, VAST), VAST) == v
-    assert PlainReader(instance).read(VAST, JsonEncoder(instance).value(v)) == v
-    assert ItfCodec(instance).decode(VAST, ItfCodec(instance).encode(VAST, v)) == v
+    assert unpack(pack(v, SPARSE), SPARSE) == v
+    assert PlainReader(instance).read(SPARSE, JsonEncoder(instance).value(v)) == v
+    assert ItfCodec(instance).decode(SPARSE, ItfCodec(instance).encode(SPARSE, v)) == v
     assert msgspec.json.decode(write(v)) == JsonEncoder(instance).value(v)
-    assert Display(instance).value(v, VAST).endswith(f"else: {'none' if rest is None else rest}}}")
+    assert (
+        Display(instance).value(v, SPARSE).endswith(f"else: {'none' if rest is None else rest}}}")
+    )
 
 
 @pytest.mark.parametrize(
@@ -90,7 +92,7 @@ def test_encodings_round_trip(pairs: dict[int, Any], rest: Any) -> None:
 )
 def test_a_malformed_encoding_is_refused(wrong: Any) -> None:
     with pytest.raises(NotAValue):
-        PlainReader(bind(load("paxos"), "small")).read(VAST, wrong)
+        PlainReader(bind(load("paxos"), "small")).read(SPARSE, wrong)
 
 
 def test_a_map_that_depends_on_its_keys_is_dense(monkeypatch: Any) -> None:
@@ -104,7 +106,7 @@ def test_a_map_that_depends_on_its_keys_is_dense(monkeypatch: Any) -> None:
 
 
 def test_the_store_returns_the_last_written_map(tmp_path: Path) -> None:
-    store = Disk(tmp_path / "node.db", {"m": VAST})
+    store = Disk(tmp_path / "node.db", {"m": SPARSE})
     v = Sparse(None, {})
     store.started()
     for k, x in [(5, 1), (7, 2), (5, None), (1 << 35, 3)]:
@@ -112,7 +114,7 @@ def test_the_store_returns_the_last_written_map(tmp_path: Path) -> None:
         store.commit(WriteBatch({"m": v}))
     for now in (v, Sparse(4, {1: 2}), Sparse(4, {})):
         store.commit(WriteBatch({"m": now}))
-        assert Disk(tmp_path / "node.db", {"m": VAST}).state() == {"m": now}
+        assert Disk(tmp_path / "node.db", {"m": SPARSE}).state() == {"m": now}
 
 
 def dense(v: Value, n: int) -> Value:
@@ -144,19 +146,21 @@ def test_sparse_and_dense_maps_reach_the_same_states(all_sparse: Any, compiled: 
     def reached() -> set[Any]:
         instance = bind(load("multi_paxos"), "small", sizes)
         engine = CompiledInstance(instance) if compiled else None
-        found = {
+        states = {
             frozenset((n, dense(v, 2)) for n, v in s.items()) for s in initial_states(instance)
         }
         todo = list(initial_states(instance))
         while todo:
             state = todo.pop()
             for a in instance.actions:
-                for o in engine.successors(a, state) if engine else successors(instance, a, state):
-                    key = frozenset((n, dense(v, 2)) for n, v in (o.state or {}).items())
-                    if key not in found:
-                        found.add(key)
-                        todo.append(o.state or {})
-        return found
+                for outcome in (
+                    engine.successors(a, state) if engine else successors(instance, a, state)
+                ):
+                    key = frozenset((n, dense(v, 2)) for n, v in (outcome.state or {}).items())
+                    if key not in states:
+                        states.add(key)
+                        todo.append(outcome.state or {})
+        return states
 
     sparse = reached()
     all_sparse()

@@ -69,15 +69,15 @@ instance all: resends = true, reads = 1, greets = 1
 def test_switched_off_actions_get_no_warning(tmp_path) -> None:
     path = tmp_path / "switches.spec"
     path.write_text(TEXT)
-    found = spectrace.check(path)
-    assert found.switched_off == {
+    result = spectrace.check(path)
+    assert result.switched_off == {
         "Repeat": ("resends",),
         "Ask": ("reads",),
         "Mistake": ("reads",),
         "on Hello": ("greets",),
         "on Read": ("reads",),
     }
-    assert [w.split(":")[0] for w in found.warnings if w.startswith("action")] == [
+    assert [w.split(":")[0] for w in result.warnings if w.startswith("action")] == [
         "action Never never happens",
         "action on Lost never happens",
     ]

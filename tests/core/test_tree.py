@@ -44,16 +44,16 @@ def test_a_pickle_has_no_hash() -> None:
 
 
 def test_free_names() -> None:
-    some = apply("all", attr=types.BOOL)
-    assert free_names(ir.Quant(types.BOOL, "forall", "x", some, apply("eq", X, Y))) == {"y"}
+    domain = apply("all", attr=types.BOOL)
+    assert free_names(ir.Quant(types.BOOL, "forall", "x", domain, apply("eq", X, Y))) == {"y"}
     assert free_names(ir.Let(types.BOOL, "x", X, Y)) == {"x", "y"}
-    assert free_names(ir.SetOf(types.Set(types.BOOL), "x", some, X, ir.Read(types.BOOL, "v"))) == {
-        ""
-    }
+    assert free_names(
+        ir.SetOf(types.Set(types.BOOL), "x", domain, X, ir.Read(types.BOOL, "v"))
+    ) == {""}
 
 
 def test_equal_types_do_not_share_cached_results() -> None:
-    """Equal types may differ in their rooms."""
+    """Equal types may differ in their capacities."""
     plain = types.Int(0, 3)
     roomy = types.Int(0, Capacity(3, "most x"))
     before = pickle.dumps(roomy)

@@ -1,4 +1,4 @@
-"""Rooms of lists are chosen to fill their words."""
+"""Capacities of lists are chosen to fill their words."""
 
 import pytest
 
@@ -8,20 +8,20 @@ from spectrace.core.typed import types
 from spectrace.core.typed.capacities import Capacity, enlarge_capacities
 
 
-def list_type(bits, room):
-    return types.Seq(types.Int(0, 2**bits - 1), Capacity(room, "log"))
+def list_type(bits, capacity):
+    return types.Seq(types.Int(0, 2**bits - 1), Capacity(capacity, "log"))
 
 
 @pytest.mark.parametrize("bits", [1, 9, 16, 33, 80])
-def test_a_room_holds_what_is_needed_and_takes_no_more_words(bits):
+def test_a_capacity_holds_what_is_needed_and_takes_no_more_words(bits):
     for need in range(1, 70):
         capacities = enlarge_capacities({"other": 5}, {"log": need})
-        found = round_capacities(
+        rounded = round_capacities(
             capacities, {"log": need}, [types.MapOf(types.BOOL, list_type(bits, 1))]
         )
-        assert found["other"] == 5 and found["log"] > need
+        assert rounded["other"] == 5 and rounded["log"] > need
         assert (
-            layout(list_type(bits, found["log"])).words
+            layout(list_type(bits, rounded["log"])).words
             <= layout(list_type(bits, capacities["log"])).words
         )
 

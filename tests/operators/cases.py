@@ -74,11 +74,11 @@ class Case:
         for p in pools:
             size *= len(p)
         if size <= most:
-            found = list(product(*pools))
+            candidates = list(product(*pools))
         else:
             rng = Random(self.name)
-            found = [tuple(map(rng.choice, pools)) for _ in range(most)]
-        return [dict(zip(self.vars, vs, strict=True)) for vs in found]
+            candidates = [tuple(map(rng.choice, pools)) for _ in range(most)]
+        return [dict(zip(self.vars, vs, strict=True)) for vs in candidates]
 
 
 def _each(types: list[Type], attr: Any = None) -> Arguments:
@@ -118,8 +118,8 @@ def _elements(collections: list[Type]) -> Arguments:
             yield (Option(e), c), None
 
 
-def _swapped(found: Arguments) -> Arguments:
-    yield from (((b, a), attr) for (a, b), attr in found)
+def _swapped(candidates: Arguments) -> Arguments:
+    yield from (((b, a), attr) for (a, b), attr in candidates)
 
 
 def _sets() -> Arguments:
@@ -359,9 +359,13 @@ def _any_types(op: str) -> Arguments:
     COMBINATIONS.
     """
     row = TABLE[op]
-    found = [types for types in product(TYPES, repeat=len(row.params)) if _takes(row, types)]
-    some = found if len(found) <= COMBINATIONS else Random(op).sample(found, COMBINATIONS)
-    yield from ((types, None) for types in some)
+    candidates = [types for types in product(TYPES, repeat=len(row.params)) if _takes(row, types)]
+    sample = (
+        candidates
+        if len(candidates) <= COMBINATIONS
+        else Random(op).sample(candidates, COMBINATIONS)
+    )
+    yield from ((types, None) for types in sample)
 
 
 def _takes(row: OperatorRow, types: tuple[Type, ...]) -> bool:
@@ -438,8 +442,8 @@ def _constant_positions(n: int, name: str) -> list[tuple[int, ...]]:
     """The choices of arguments to make constant: none, and for one case in five also each single
     one and all of them.
     """
-    some = [(), *((i,) for i in range(n))] if n > 1 else [()]
-    return [*some, tuple(range(n))] if n and Random(name).random() < 0.2 else some[:1]
+    sample = [(), *((i,) for i in range(n))] if n > 1 else [()]
+    return [*sample, tuple(range(n))] if n and Random(name).random() < 0.2 else sample[:1]
 
 
 def _finite(t: Type) -> bool:

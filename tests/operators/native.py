@@ -15,10 +15,11 @@ from spectrace.core.lower.packing import state_layout
 from spectrace.core.typed.ir import Expr
 from spectrace.core.typed.types import Type
 from spectrace.engines.native.codegen.costs import CostModel
-from spectrace.engines.native.codegen.emit import DECLARATIONS, FunctionBuilder
+from spectrace.engines.native.codegen.emit import FunctionBuilder
 from spectrace.engines.native.codegen.expressions import ExpressionEmitter
 from spectrace.engines.native.codegen.module import ModuleBuilder
 from spectrace.engines.native.codegen.operands import Mem, Val
+from spectrace.engines.native.codegen.packed import store_temporary
 from spectrace.engines.native.jit.machine import compile_ir
 from spectrace.engines.native.jit.machine import create_engine as engine
 
@@ -44,20 +45,19 @@ class Batch:
         gen = ExpressionEmitter(fn, self.module, state, CostModel())
         width = 1 + layout(value.type).words
         with fn.loop("%n") as (i, more, _):
-            gen.cur = gen.after = fn.word("%src", fn.bin("mul", i, state.words))
+            gen.row = gen.next_row = fn.word("%src", fn.bin("mul", i, state.words))
             to = fn.word("%out", fn.bin("mul", i, width))
             good = fn.fresh("good")
             gen.branch(defined, good, more, {})
             fn.label(good)
             fn.store(1, to)
-            gen.write(Val(value.type, mem=Mem(fn.word(to, 1))), gen.value(value, {}))
+            store_temporary(gen, Val(value.type, mem=Mem(fn.word(to, 1))), gen.value(value, {}))
         fn.ret("void")
         self.functions.append(fn)
 
     def compile(self, optimised: bool) -> Batch:
         """Compiles the functions that were added."""
-        head = [DECLARATIONS, "declare i64 @llvm.umin.i64(i64, i64)"]
-        ir = "\n".join([*head, *(f.text() for f in self.functions), *self.module.text()])
+        ir = self.module.render(*self.functions)
         self.engine = engine(compile_ir(ir, thorough=optimised))
         return self
 

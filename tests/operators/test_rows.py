@@ -123,9 +123,9 @@ def symbolically(case: Case, defined: Expr, value: Expr, rows: list[dict[str, An
         assert columns.column(rule) == columns.all, f"{name}: what Z3 takes for a value"
     is_defined = columns.column(smt.value(defined, {}))
     v = smt.value(value, {})
-    found = [columns.value(v, i) if is_defined >> i & 1 else NOT_DEFINED for i in range(len(rows))]
-    assert found[: len(constant)] == constant, "unknowns and constants differ"
-    return found
+    actual = [columns.value(v, i) if is_defined >> i & 1 else NOT_DEFINED for i in range(len(rows))]
+    assert actual[: len(constant)] == constant, "unknowns and constants differ"
+    return actual
 
 
 @cache

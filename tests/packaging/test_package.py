@@ -90,15 +90,15 @@ def test_one_package(python: Path) -> None:
 
 
 def test_the_manual_is_installed(python: Path, tmp_path: Path) -> None:
-    found = run_in([python.with_name("spectrace"), "docs", "prove"], tmp_path)
-    assert found.stdout == (installed.ROOT / "docs" / "how-to" / "prove.md").read_text(
+    process = run_in([python.with_name("spectrace"), "docs", "prove"], tmp_path)
+    assert process.stdout == (installed.ROOT / "docs" / "how-to" / "prove.md").read_text(
         encoding="utf-8"
-    ), found.stderr
+    ), process.stderr
 
 
 def test_in_a_repository_with_such_folders(python: Path, repository: Path) -> None:
-    found = run_in([python.with_name("spectrace"), "check", "lock.spec"], repository)
-    assert found.returncode == 0 and "holds" in found.stdout, found.stderr
+    process = run_in([python.with_name("spectrace"), "check", "lock.spec"], repository)
+    assert process.returncode == 0 and "holds" in process.stdout, process.stderr
 
 
 def test_the_library_beside_a_file_called_types(python: Path, repository: Path) -> None:
@@ -106,8 +106,8 @@ def test_the_library_beside_a_file_called_types(python: Path, repository: Path) 
     (repository / "program.py").write_text(
         "import spectrace\nrun = spectrace.run\nprint(spectrace.check('lock.spec').verdict)\n"
     )
-    found = run_in([python, "program.py"], repository)
-    assert found.stdout == "holds\n", found.stderr
+    process = run_in([python, "program.py"], repository)
+    assert process.stdout == "holds\n", process.stderr
 
 
 def test_with_the_repository_on_the_path(python: Path, repository: Path) -> None:
@@ -117,16 +117,16 @@ def test_with_the_repository_on_the_path(python: Path, repository: Path) -> None
     for name in ("types.py", "typing.py"):
         (repository / name).unlink()
     (repository / "numpy.py").write_text(THEIRS)
-    found = run_in(
+    process = run_in(
         [python.with_name("spectrace"), "check", "lock.spec"], repository, PYTHONPATH="."
     )
-    assert found.returncode == 0 and "holds" in found.stdout, found.stderr
-    found = run_in(
+    assert process.returncode == 0 and "holds" in process.stdout, process.stderr
+    process = run_in(
         [python.with_name("spectrace"), "run", "lock.spec", "--simulate", "--duration", "1s"],
         repository,
         PYTHONPATH=".",
     )
-    assert found.returncode == 0 and "nothing wrong seen" in found.stdout, found.stderr
+    assert process.returncode == 0 and "nothing wrong seen" in process.stdout, process.stderr
 
 
 def test_beside_packages_of_these_names(tmp_path: Path, python: Path) -> None:
@@ -158,8 +158,8 @@ def test_beside_packages_of_these_names(tmp_path: Path, python: Path) -> None:
             "import checker, impl, spectrace; print(checker.mine, impl.mine, "
             "spectrace.load('lock.spec').name)"
         )
-        found = run_in([other, "-W", "error", "-c", program], tmp_path)
-        assert found.stdout == "checker impl lock\n", found.stderr
+        process = run_in([other, "-W", "error", "-c", program], tmp_path)
+        assert process.stdout == "checker impl lock\n", process.stderr
 
 
 def test_the_old_name(python: Path, tmp_path: Path) -> None:
@@ -176,12 +176,12 @@ except AttributeError:
     print("no such thing")
 """
     (tmp_path / "program.py").write_text(program)
-    found = run_in([python, "program.py"], tmp_path)
-    assert found.stdout == "True True\nno such thing\n", found.stderr
+    process = run_in([python, "program.py"], tmp_path)
+    assert process.stdout == "True True\nno such thing\n", process.stderr
     assert (
-        found.stderr.count("DeprecationWarning") == 1
-        and "import spectrace" in found.stderr
-        and "program.py:2" in found.stderr
+        process.stderr.count("DeprecationWarning") == 1
+        and "import spectrace" in process.stderr
+        and "program.py:2" in process.stderr
     )
     assert run_in([python, "-m", "checker", "--version"], tmp_path).stdout.startswith("spectrace ")
     # what an upgrade leaves of the old package

@@ -277,9 +277,9 @@ class GuardBuilder(EnablingTranslator):
                 name = ir.base_name(self.action.name)
                 why = (
                     f"whether `{name}` is enabled cannot be told: "
-                    f"{what} in it changes what this needs"
+                    f"{what} in it changes what this condition reads"
                 )
-                raise BindError(why, x.span, "conditions before that")
+                raise BindError(why, x.span, "move the condition before that statement")
 
 
 def _operands(s: ir.Stmt) -> list[ir.Expr]:

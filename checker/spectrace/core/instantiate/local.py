@@ -109,7 +109,7 @@ class LocalBinder(Binder):
 class LocalNetwork(NetworkBuilder):
     """A variable for each message type, whatever the number of possible contents."""
 
-    def _shared(
+    def _declare_shared(
         self, infos: dict[str, MessageType], large: list[str], capacity: int | None
     ) -> None:
         for name in large:

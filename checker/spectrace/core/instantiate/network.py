@@ -61,14 +61,18 @@ class NetworkBuilder:
                     self.variables[m.var] = hidden_var(m.var, t, frozenset(), "network")
                 else:
                     large.append(m.name)
-            self._shared(infos, large, capacity)
+            self._declare_shared(infos, large, capacity)
         elif infos:
             if capacity is None:
                 capacity = get_capacity(self.model.capacities, NETWORK)
-            infos = self._bag(infos, capacity) if kind == "bag" else self._channels(infos, capacity)
+            infos = (
+                self._declare_bag(infos, capacity)
+                if kind == "bag"
+                else self._declare_channels(infos, capacity)
+            )
         return infos
 
-    def _shared(
+    def _declare_shared(
         self, infos: dict[str, MessageType], large: list[str], capacity: int | None
     ) -> None:
         """Declares one variable for all message types that are too large for a bit mask.
@@ -140,7 +144,7 @@ class NetworkBuilder:
                     senders.setdefault(s.message, set()).add(process)
         return senders
 
-    def _bag(self, infos: dict[str, MessageType], capacity: int) -> dict[str, MessageType]:
+    def _declare_bag(self, infos: dict[str, MessageType], capacity: int) -> dict[str, MessageType]:
         """Declares one bag for all messages."""
         union = types.Union(tuple(m.full for m in infos.values()))
         self.variables[self.name] = hidden_var(
@@ -148,7 +152,9 @@ class NetworkBuilder:
         )
         return {n: replace(m, var=self.name) for n, m in infos.items()}
 
-    def _channels(self, infos: dict[str, MessageType], capacity: int) -> dict[str, MessageType]:
+    def _declare_channels(
+        self, infos: dict[str, MessageType], capacity: int
+    ) -> dict[str, MessageType]:
         """Declares one variable of queues for each pair of sending and receiving process types."""
         # Types do not tell processes apart: two kinds of process can have the same identities.
         pairs: dict[tuple[str, str], list[MessageType]] = {}

@@ -103,31 +103,31 @@ def layout(t: Type) -> Layout:
     """The layout of a finite type. Raises TooWide."""
     match t:
         case Bool() | Int() | Enum() | Sort() | Unknown():
-            return _scalar(card(t))
+            return _scalar_layout(card(t))
         case Option() if is_number(t):
-            return _scalar(card(t))
+            return _scalar_layout(card(t))
         case Option(e):
-            return _product([1, e])
+            return _product_layout([1, e])
         case Record(_, fs):
-            return _product([f for _, f in fs])
+            return _product_layout([f for _, f in fs])
         case Tuple(es):
-            return _product(list(es))
+            return _product_layout(list(es))
         case Union(vs):
-            return _product([(len(vs) - 1).bit_length(), _UnionPayload(tuple(vs))])
+            return _product_layout([(len(vs) - 1).bit_length(), _UnionPayload(tuple(vs))])
         case MapOf(k, v):
             array = _array(v, card(k))
             return Layout("array", *_extent(array), array=array)
         case Seq(e, int(cap)):
-            return _counted(e, cap)
+            return _counted_layout(e, cap)
         case BagOf(e, int(cap)):
-            return _counted(e, cap)
+            return _counted_layout(e, cap)
         case Set(e, cap):
             if is_mask(t):
                 n = card(e)
                 return Layout("mask", n if n <= WORD else _round(n), max(1, -(-n // WORD)))
             if not isinstance(cap, int):
                 raise TooWide(f"{show(t)} over {card(e):,} possible elements")
-            return _counted(e, cap)
+            return _counted_layout(e, cap)
     raise TooWide(show(t))
 
 
@@ -207,7 +207,7 @@ def _round(bits: int) -> int:
     return -(-bits // WORD) * WORD
 
 
-def _scalar(n: int) -> Layout:
+def _scalar_layout(n: int) -> Layout:
     bits = (n - 1).bit_length() if n else 0
     if bits > MAX_BITS:
         raise TooWide(f"a number of more than {MAX_BITS:,} bits")
@@ -267,7 +267,7 @@ def arrange_parts(
     return words * WORD, words, tuple(placed[i] for i in range(len(parts)))
 
 
-def _product(parts: list[Type | int]) -> Layout:
+def _product_layout(parts: list[Type | int]) -> Layout:
     bits, words, slots = arrange_parts(parts)
     return Layout("product", bits, words, slots)
 
@@ -289,7 +289,7 @@ def _extent(a: Array) -> tuple[int, int]:
     return (a.n * a.bits, 1) if words == 1 else (words * WORD, words)
 
 
-def _counted(e: Type, cap: int) -> Layout:
+def _counted_layout(e: Type, cap: int) -> Layout:
     count = cap.bit_length()
     bits, _ = packed_size(e)
     if bits <= WORD and count + bits * cap <= WORD:

@@ -87,7 +87,7 @@ class TotalExpressions:
             case ir.Sent():  # the arguments may fail even if the network is empty
                 return [
                     c
-                    for pattern in self._wanted(e)
+                    for pattern in self._patterns(e)
                     if pattern is not None
                     for c in self.checks(pattern)
                 ]
@@ -187,12 +187,12 @@ class TotalExpressions:
         """`sent M(…)` as an expression over the network variable."""
         m = self.instance.messages[e.message]
         net = replace(self.read(m.var), primed=e.primed)
-        wanted = self._wanted(e)
+        wanted = self._patterns(e)
         if isinstance(net.type, Set) and isinstance(net.type.elem, Record) and net.type.cap is None:
             return self._by_content(m, net, wanted)
         return self._by_search(m, net, wanted)
 
-    def _wanted(self, e: ir.Sent) -> list[ir.Expr | None]:
+    def _patterns(self, e: ir.Sent) -> list[ir.Expr | None]:
         """The expected fields, receiver and sender; None matches anything."""
         m = self.instance.messages[e.message]
         return [*e.args, *([e.to] if m.to else []), *([e.sender] if m.sender else [])]

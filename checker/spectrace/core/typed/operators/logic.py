@@ -45,13 +45,16 @@ def compare(t: types.Type, a: Any, b: Any) -> int:
             if a is None or b is None:
                 return (a is not None) - (b is not None)
             return compare(e, a, b)
-        case types.Tuple(es):
-            return next((c for e, x, y in zip(es, a, b, strict=True) if (c := compare(e, x, y))), 0)
-        case types.Record(_, fs):
-            parts = zip(fs, a.values, b.values, strict=True)
+        case types.Tuple(items):
+            return next(
+                (c for e, x, y in zip(items, a, b, strict=True) if (c := compare(e, x, y))), 0
+            )
+        case types.Record(_, fields):
+            parts = zip(fields, a.values, b.values, strict=True)
             return next((c for (_, e), x, y in parts if (c := compare(e, x, y))), 0)
-        case types.Enum(_, ms):
-            a, b = ms.index(a), ms.index(b)
+        case types.Enum(_, members):
+            a = members.index(a)
+            b = members.index(b)
     return int(a > b) - int(a < b)
 
 
