@@ -215,7 +215,7 @@ def test_the_timer_of_the_caller_is_restored() -> None:
 
 EXPIRING_MODULE = """
 import signal
-from spectrace import deadline
+from spectrace.base import deadline
 
 deadline.ACTIVE_LIMITS[-1].end = 0.0
 signal.raise_signal(signal.SIGALRM)
@@ -223,9 +223,9 @@ complete = True
 """
 LIMITED_MODULE = """
 import time
-from spectrace.base.deadline import until
+from spectrace.base.deadline import enforce_deadline
 
-with until(time.perf_counter() + 0.01):
+with enforce_deadline(time.perf_counter() + 0.01):
     while True:
         pass
 """

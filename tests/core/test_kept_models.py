@@ -14,7 +14,6 @@ import pytest
 from shipped import NAMES
 
 import spectrace
-from spectrace import language
 from spectrace.base.source import unpack_source
 from spectrace.base.spec_files import read
 from spectrace.core.typed import cache_keys
@@ -46,7 +45,7 @@ def test_a_cached_model_equals_a_fresh_one(monkeypatch: pytest.MonkeyPatch) -> N
     def again(*_: Any) -> Any:
         raise AssertionError("read again")
 
-    monkeypatch.setattr(language, "load_model", again)
+    monkeypatch.setattr("spectrace.language.load.load_model", again)
     for name, model in zip(specs, first, strict=True):
         kept = load(name)
         assert kept == model and repr(kept.actions) == repr(model.actions)
@@ -97,7 +96,7 @@ def test_a_second_check_makes_no_program(monkeypatch: pytest.MonkeyPatch, name: 
     def again(*_: Any, **__: Any) -> Any:
         raise AssertionError("made again")
 
-    for where, what in ((run, "lower"), (compile, "prepare"), (run, "antecedents")):
+    for where, what in ((run, "lower"), (compile, "generate_ir"), (run, "antecedents")):
         monkeypatch.setattr(where, what, again)
     second = spectrace.check(name)
     assert all(
@@ -174,7 +173,7 @@ def test_a_stored_text_is_read_once_for_each_text_of_its_modules(
         (tmp_path / "top.spec").write_text(f"type Top = 0..{most}\n")
         stored.append(unpack_source("p.spec", load(tmp_path / "p.spec").source.packed))
     first = [model_cache.model_of(source, refined=False) for source in stored]
-    monkeypatch.delattr(language, "load_model")
+    monkeypatch.delattr("spectrace.language.load.load_model")
     assert [model_cache.model_of(source, refined=False) for source in stored] == first
     assert [
         f"hi={most}" in repr(model.vars["n"].type)

@@ -212,7 +212,8 @@ from spectrace.checker.conformance.records.clients import Entries
 from spectrace.checker.errors import BindError
 from spectrace.impl.raft import PROTOCOL
 from spectrace.impl.runtime.protocol import COMMANDS, Operation, Protocol, Service, Timer
-print(spectrace.checker.conformance.EventLog is spectrace.EventLog, BindError is spectrace.BindError, isinstance(PROTOCOL, Protocol))
+print(spectrace.checker.conformance.EventLog is spectrace.EventLog, BindError is spectrace.BindError,
+      isinstance(PROTOCOL, Protocol))
 """
     done = run_in([python, "-W", "error", "-c", program], tmp_path)
     assert done.stdout == "True True True\n", done.stderr

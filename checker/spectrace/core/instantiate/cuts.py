@@ -289,6 +289,7 @@ class _Overflows:
         def replace_read(read: ir.Expr) -> ir.Expr:
             if not isinstance(read, ir.Read) or read.var not in values:
                 return read
+            value: ir.Expr
             if read.primed == primed:
                 value = values[read.var]
             else:

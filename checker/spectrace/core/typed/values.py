@@ -100,7 +100,7 @@ class Map(dict[Value, Value]):
         raise TypeError("a map cannot be changed in place")
 
     __setitem__ = __delitem__ = __ior__ = _refuse_change
-    clear = pop = popitem = setdefault = update = _refuse_change
+    clear = pop = popitem = setdefault = update = _refuse_change  # type: ignore[assignment]
 
     def new(self, old: Map) -> list[tuple[Value, Value]]:
         """The items whose values are not the same objects as in `old`, a map with the same keys."""
