@@ -340,7 +340,8 @@ def test_what_tlc_dumps(validate: Run, back: int | None, code: int) -> None:
 def test_what_tlc_dumps_in_tla(validate: Run) -> None:
     first = "[x |-> 0, cells |-> <<0, 0>>]"
     second = "[x |-> 1, cells |-> <<0, 1>>]"
-    found = f'[action |-> {{<<<<1, {first}>>, [name |-> "Inc"], <<2, {second}>>>>}}, state |-> {{<<1, {first}>>, <<2, {second}>>}}]'
+    action = f'<<<<1, {first}>>, [name |-> "Inc"], <<2, {second}>>>>'
+    found = f"[action |-> {{{action}}}, state |-> {{<<1, {first}>>, <<2, {second}>>}}]"
     text = f"---- MODULE t ----\nLOCAL INSTANCE TLC\n\nCounterExample == \n\t{found}\n\n===="
     assert validate(text, "t.tla")[0] == 0
     assert validate(text.replace("<<0, 1>>", "<<1, 1>>"), "t.tla")[0] == 14

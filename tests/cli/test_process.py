@@ -170,7 +170,9 @@ def test_help_imports_nothing_heavy():
     )
     loaded = set(done.stderr.split())
     assert "typer" in loaded and "check" in done.stdout
-    assert not loaded & {"numba", "numpy", "llvmlite", "z3", "lark", "spectrace.language"}
+    assert not loaded & {"numba", "numpy", "llvmlite", "z3", "lark"}
+    of_language = {name for name in loaded if name.startswith("spectrace.language.")}
+    assert of_language <= {"spectrace.language.settings"}  # it parses the values of flags
 
 
 def test_show_imports_no_engine():

@@ -152,8 +152,8 @@ def test_a_history() -> None:
     assert "read() → 55" in "".join(stuck.itertext())
     order = sorted(int(n) for g in bars if (n := g.get("data-n")))
     assert order == list(range(1, 30))
-    assert "the operation that has no place" in found.html()
-    with pytest.raises(spectrace.Mistake, match="no picture of a history"):
+    assert "the operation that cannot be linearized" in found.html()
+    with pytest.raises(spectrace.Mistake, match="no diagram format for histories"):
         found.draw("mermaid")
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from html import escape
 from typing import TYPE_CHECKING, Any
 
 from spectrace.base.errors import UsageError
@@ -86,6 +85,8 @@ class CommandResult:
 
     def _repr_html_(self) -> str:
         """The representation in notebooks."""
+        from html import escape
+
         return embed_page(self.html()) if self.pictured() else f"<pre>{escape(str(self))}</pre>"
 
     def __str__(self) -> str:
@@ -104,6 +105,8 @@ def fit_to_page(lines: Sequence[str]) -> list[str]:
 
 def embed_page(page: str) -> str:
     """Embeds a page in an iframe, so that it keeps its own styles and scripts."""
+    from html import escape  # slow to import, and only notebooks need it
+
     style = "width: 100%; height: 640px; border: 1px solid #8886; border-radius: 4px"
     return f'<iframe srcdoc="{escape(page)}" sandbox="allow-scripts" style="{style}"></iframe>'
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import time
 from contextlib import suppress
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, field
 from typing import TYPE_CHECKING, Any
 
 from rich.text import Text
@@ -12,6 +12,7 @@ from rich.text import Text
 from spectrace.base.command_result import CommandResult, to_lines
 from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.base.exits import VERDICTS, Exit
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.source import LINES_PER_MODULE
 from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import Limits, Result, Trace, Verdict

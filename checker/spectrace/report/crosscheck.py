@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import field
 from typing import Any
 
 from rich.text import Text
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import State
 from spectrace.report.display import Display

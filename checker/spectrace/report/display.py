@@ -9,9 +9,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Iterator
-from dataclasses import dataclass
 from itertools import islice
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.semantics.interpreter import EvaluationScope, messages_in_network
 from spectrace.core.typed import types
 from spectrace.core.typed.instance import Instance, Transition, Var

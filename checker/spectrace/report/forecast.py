@@ -9,8 +9,9 @@ to 1.4 times the true number. Once the levels shrink, the estimate tends to be t
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from math import exp, log
+
+from spectrace.base.fast_dataclass import dataclass
 
 MIN_LEVEL = 1_000  # the growth of smaller levels is ignored
 FITTED_LEVELS = 7  # levels used for the fit

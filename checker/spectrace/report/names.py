@@ -5,10 +5,11 @@ Then `trace[-1].state["phase"]["alice"]` and `trace[-1].received.term` work.
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import cached_property
 from typing import overload
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.typed import types
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.values import Id, Rec, Value

@@ -153,7 +153,7 @@ def is_stdout(output: Path | None, json: bool = False) -> bool:
 
 
 def write_output(output: Path | None, text: str) -> None:
-    """Writes a result to a file, or the same bytes to stdout.  Raises UsageError, StdoutError."""
+    """Writes a result to a file, or the same bytes to stdout. Raises UsageError and StdoutError."""
     from spectrace.base.spec_files import write
 
     if output is None or is_stdout(output):

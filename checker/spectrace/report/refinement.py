@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from spectrace.base.deadline import TimeLimitExceeded
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.semantics.initial import initial_states
 from spectrace.core.semantics.interpreter import Env, EvaluationScope, successors
 from spectrace.core.semantics.refinement import find_broken_fairness, map_state

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.instantiate.bind import bind_expression
 from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
 from spectrace.core.typed.instance import Instance

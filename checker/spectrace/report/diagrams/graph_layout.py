@@ -1,6 +1,6 @@
 """The layered layout of a state graph (after Sugiyama), in pixels.
 
-The picture is a stack of horizontal bands. Band 2n holds the states at distance n from the initial
+The layout is a stack of horizontal bands. Band 2n holds the states at distance n from the initial
 ones, and band 2n + 1 holds the labels of the edges that leave them. A band is a row of slots: one
 for each state, label or passing edge. Edges run vertically through their own slots, and bend only
 in the gaps between bands. So no edge can cross a label or a state.
@@ -207,7 +207,7 @@ class GraphLayout:
                 position.update((slot, (i + 0.5) / len(band)) for i, slot in enumerate(band))
 
     def _place_horizontally(self) -> float:
-        """Moves slots towards their neighbours, and returns the width of the picture."""
+        """Moves slots towards their neighbours, and returns the total width."""
         for band in self.bands:
             _pack(band, [0.0] * len(band))
         for sweep in range(SWEEPS):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import TYPE_CHECKING
 
 from rich.text import Text
 
@@ -11,8 +12,10 @@ from spectrace.engines.results import State, Step, Trace
 from spectrace.report.display import LOOP_HEADING, REMOVED, STUTTERING, Display
 from spectrace.report.named_values import strip_names
 from spectrace.report.text.styles import BOLD, DIM, NEW_VALUE, WATCHED, Lines
-from spectrace.report.trace import Frame
-from spectrace.report.watch import WatchedExpressions
+
+if TYPE_CHECKING:
+    from spectrace.report.trace import Frame
+    from spectrace.report.watch import WatchedExpressions
 
 INDENT = "    "
 NO_CHANGE = "(changes no variable)"

@@ -7,10 +7,10 @@ symmetry, bound and limits that applied.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
 
 from rich.text import Text
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Expect
 from spectrace.core.typed.view import ignored_variables

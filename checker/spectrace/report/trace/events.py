@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.ir import base_name
 from spectrace.core.typed.values import Rec

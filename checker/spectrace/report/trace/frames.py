@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from typing import Any
 
 from spectrace.base.errors import UsageError
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.report.display import natural_sort_key
 from spectrace.report.trace.values import is_unit
 

@@ -137,7 +137,7 @@ class TlaReader:
 
 
 def parse_tla_value(text: str) -> Any:
-    """Reads a single value.  Raises UsageError."""
+    """Parses a single value. Raises UsageError."""
     reader = TlaReader(text, text)
     value = reader.value()
     reader.skip()
