@@ -17,10 +17,10 @@ from spectrace.report.document import TextDocument
 
 def test_a_brief_answer(cli: Command) -> None:
     """The steps without their states, the reason, the same verdict."""
-    found = cli("check", "lock.spec", "-i", "careless", "--brief")
+    outcome = cli("check", "lock.spec", "-i", "careless", "--brief")
     full = cli("check", "lock.spec", "-i", "careless")
-    assert found.code == full.code == 12
-    lines = found.out.splitlines()
+    assert outcome.code == full.code == 12
+    lines = outcome.out.splitlines()
     assert [x for x in lines if re.match(r"\d+  ", x)] == [
         x for x in full.out.splitlines() if re.match(r"\d+  ", x)
     ]
@@ -64,7 +64,7 @@ def test_a_history_is_answered_briefly_by_validate_too(cli: Command) -> None:
     }
 
 
-def test_brief_mistakes(cli: Command, tmp_path: Path) -> None:
+def test_brief_diagnostics(cli: Command, tmp_path: Path) -> None:
     spec = tmp_path / "wrong.spec"
     spec.write_text("protocol wrong\n" + "".join(f"var x{n}: T{n} = 0\n" for n in range(30)))
     assert len(cli("check", spec, "--brief", "--json").json["error"]["diagnostics"]) == 10

@@ -24,9 +24,9 @@ def rows(found):
 
 
 def test_every_instance_against_its_expectation(cli):
-    found = cli("test", "wrong.spec", "lock.spec", "--json")
-    assert found.code == 1 and found.json["ok"] is False
-    got = rows(found)
+    outcome = cli("test", "wrong.spec", "lock.spec", "--json")
+    assert outcome.code == 1 and outcome.json["ok"] is False
+    got = rows(outcome)
     assert {k: r["status"] for k, r in got.items()} == {
         ("wrong", "good"): "ok",
         ("wrong", "mistaken"): "FAIL",
@@ -50,10 +50,10 @@ def test_a_folder_of_specs(cli):
 
 
 def test_a_spec_that_is_wrong_is_a_failure(cli):
-    found = cli("test", "broken.spec", "lock.spec", "--json")
-    assert found.code == 1
-    assert [r["status"] for r in found.json["instances"]] == ["FAIL", "ok", "ok"]
-    assert "broken.spec:6: unknown name `y`" in found.json["instances"][0]["problems"][0]
+    outcome = cli("test", "broken.spec", "lock.spec", "--json")
+    assert outcome.code == 1
+    assert [r["status"] for r in outcome.json["instances"]] == ["FAIL", "ok", "ok"]
+    assert "broken.spec:6: unknown name `y`" in outcome.json["instances"][0]["problems"][0]
 
 
 def test_states_are_counted_without_symmetry_and_orbits_with_it(cli, tmp_path):
@@ -65,9 +65,9 @@ def test_states_are_counted_without_symmetry_and_orbits_with_it(cli, tmp_path):
     )
     text = re.sub(r"liveness .*\n", "", text)  # no fairness is declared here
     spec.write_text(text + "instance five: RM = 5\n    expect holds, states 8832, orbits 314\n")
-    found = cli("test", spec, "--json")
-    assert found.code == 0, found.out
-    (row,) = found.json["instances"]
+    outcome = cli("test", spec, "--json")
+    assert outcome.code == 0, outcome.out
+    (row,) = outcome.json["instances"]
     assert (row["states"], row["orbits"]) == (8832, 314)
     spec.write_text(text + "instance five: RM = 5\n    expect holds, orbits 313\n")
     assert "expected orbits 313, got 314" in cli("test", spec).out
@@ -80,8 +80,8 @@ def test_why_an_instance_has_no_verdict(cli, tmp_path):
         "    bound x > 0\n"
     )
     spec.write_text(text)
-    found = cli("test", spec)
-    assert found.code == 1 and "the bound excludes every initial state" in found.out
+    outcome = cli("test", spec)
+    assert outcome.code == 1 and "the bound excludes every initial state" in outcome.out
     spec.write_text(text.replace("terminal", "assume 1 > 2\nterminal"))
     assert "1 > 2" in cli("test", spec).out and "holds" not in cli("test", spec).out.splitlines()[0]
 
@@ -123,9 +123,9 @@ def test_limits_apply_to_each_instance(cli, tmp_path, limit, why, where):
     spec.write_text(
         "".join(x for x in lines if where == "initial values" or not x.startswith("var s"))
     )
-    found = cli("test", spec, *limit, "--junit", report, "--json")
-    quick, large = found.json["instances"]
-    assert found.code == 20 and found.json["ok"] is False
+    outcome = cli("test", spec, *limit, "--junit", report, "--json")
+    quick, large = outcome.json["instances"]
+    assert outcome.code == 20 and outcome.json["ok"] is False
     assert quick["status"] == "ok" and (large["status"], large["found"]) == ("unknown", "unknown")
     assert why in large["problems"][0] and "expected" not in large["problems"][0]
     (suite,) = ElementTree.parse(report).getroot()
@@ -199,7 +199,7 @@ def test_a_shown_walk_has_no_loops(cli):
 
 
 def test_walks_as_files(cli, tmp_path):
-    found = cli(
+    outcome = cli(
         "simulate",
         "lock.spec",
         "--traces",
@@ -210,7 +210,7 @@ def test_walks_as_files(cli, tmp_path):
         tmp_path / "walk.itf.json",
         "--json",
     )
-    assert [Path(f).name for f in found.json["files"]] == [
+    assert [Path(f).name for f in outcome.json["files"]] == [
         "walk-1.itf.json",
         "walk-2.itf.json",
         "walk-3.itf.json",
@@ -267,8 +267,8 @@ def test_the_graph_has_distinct_labels_and_marks_violations(cli):
 
 
 def test_a_graph_too_large_to_draw_is_refused(cli):
-    found = cli("export", "two_phase_commit", "-D", "RM=7", "--to", "dot")
-    assert found.code == 1 and "more than 20,000 states" in found.err and "-D" in found.err
+    outcome = cli("export", "two_phase_commit", "-D", "RM=7", "--to", "dot")
+    assert outcome.code == 1 and "more than 20,000 states" in outcome.err and "-D" in outcome.err
 
 
 def test_export_without_a_counterexample_or_with_an_unknown_witness(cli):
@@ -277,14 +277,14 @@ def test_export_without_a_counterexample_or_with_an_unknown_witness(cli):
 
 
 def test_tla(cli, tmp_path):
-    found = cli("export", "lock.spec", "--to", "tla", "-o", tmp_path / "out", "--json")
-    assert sorted(Path(f).name for f in found.json["written"]) == ["lock.cfg", "lock.tla"]
+    outcome = cli("export", "lock.spec", "--to", "tla", "-o", tmp_path / "out", "--json")
+    assert sorted(Path(f).name for f in outcome.json["written"]) == ["lock.cfg", "lock.tla"]
     assert "MODULE lock" in (tmp_path / "out" / "lock.tla").read_text()
 
 
 def test_show_says_who_sends_what_to_whom(cli):
-    found = cli("show", "lock.spec", "--json").json
-    assert {(s["from"], s["message"], s["to"]) for s in found["sends"]} == {
+    data = cli("show", "lock.spec", "--json").json
+    assert {(s["from"], s["message"], s["to"]) for s in data["sends"]} == {
         ("Client", "Ask", "Server"),
         ("Server", "Grant", "Client"),
         ("Client", "Done", "Server"),
@@ -297,8 +297,8 @@ def test_show_says_who_sends_what_to_whom(cli):
 def test_the_starter_spec_works(cli, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     assert cli("new", "my_lock").code == 0
-    found = cli("check", "my_lock.spec", "--json").json
-    assert (found["spec"], found["verdict"], found["warnings"]) == ("my_lock", "holds", [])
+    data = cli("check", "my_lock.spec", "--json").json
+    assert (data["spec"], data["verdict"], data["warnings"]) == ("my_lock", "holds", [])
     assert cli("test", "my_lock.spec").code == 0
 
 

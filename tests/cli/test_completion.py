@@ -84,10 +84,10 @@ def test_the_script(cli, monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_the_shipped_protocols(cli) -> None:
     """Descriptions are read without parsing, and equal those that the parser reads."""
-    found = spectrace.shipped()
-    assert found["raft"] == " ".join(spectrace.load("raft").doc.split()) and all(found.values())
-    assert [p["name"] for p in cli("list", "--json").json["protocols"]] == list(found)
-    assert len(cli("list").out.splitlines()) == len(found)
+    catalog = spectrace.shipped()
+    assert catalog["raft"] == " ".join(spectrace.load("raft").doc.split()) and all(catalog.values())
+    assert [p["name"] for p in cli("list", "--json").json["protocols"]] == list(catalog)
+    assert len(cli("list").out.splitlines()) == len(catalog)
 
 
 def test_new_in_a_repository_that_ignores_specs(
@@ -100,9 +100,9 @@ def test_new_in_a_repository_that_ignores_specs(
         "`*.spec` (.gitignore:1)" in (warning := cli("new", "lock").err)
         and "`spectrace new lock.spectrace`" in warning
     )
-    found = cli("new", "lock.spectrace")
+    outcome = cli("new", "lock.spectrace")
     assert (
-        found.err == ""
+        outcome.err == ""
         and "`spectrace check lock.spectrace`"
-        in found.out + (tmp_path / "lock.spectrace").read_text()
+        in outcome.out + (tmp_path / "lock.spectrace").read_text()
     )

@@ -59,9 +59,9 @@ def test_limits_end_in_unknown(cli, flag, value, reason):
     spec = (
         ["two_phase_commit", "-D", "RM=9", "--no-symmetry"] if reason == "time" else ["lock.spec"]
     )
-    found = cli("check", *spec, flag, value, "--json")
-    assert found.code == 20
-    assert (found.json["verdict"], found.json["stopped_by"], found.json["exhaustive"]) == (
+    outcome = cli("check", *spec, flag, value, "--json")
+    assert outcome.code == 20
+    assert (outcome.json["verdict"], outcome.json["stopped_by"], outcome.json["exhaustive"]) == (
         "unknown",
         reason,
         False,
@@ -81,9 +81,9 @@ def test_what_the_native_engine_cannot_represent(cli):
 
 
 def test_no_deadlock_flag(cli):
-    found = cli("check", "stuck.spec", "--no-deadlock")
-    assert found.code == 0
-    assert "deadlocks were not checked" in found.out
+    outcome = cli("check", "stuck.spec", "--no-deadlock")
+    assert outcome.code == 0
+    assert "deadlocks were not checked" in outcome.out
 
 
 def test_simulate(cli):
@@ -107,9 +107,13 @@ def test_a_bug_is_reported_without_a_traceback(cli, monkeypatch):
         raise RuntimeError("out of cheese")
 
     monkeypatch.setattr(spectrace.commands.check, "check", break_down)
-    found = cli("check", "lock.spec")
-    assert found.code == 70
-    assert "out of cheese" in found.err and "report" in found.err and "Traceback" not in found.err
+    outcome = cli("check", "lock.spec")
+    assert outcome.code == 70
+    assert (
+        "out of cheese" in outcome.err
+        and "report" in outcome.err
+        and "Traceback" not in outcome.err
+    )
     assert cli("check", "lock.spec", "--json").json["error"]["kind"] == "internal"
     monkeypatch.setenv("SPECTRACE_DEBUG", "1")
     assert "Traceback" in cli("check", "lock.spec").err

@@ -50,18 +50,18 @@ def as_tuples(parts):
 def why(cli):
     """The instance, and a trace of two steps."""
     instance = spectrace.bind("why.spec")
-    found = strip_names(spectrace.simulate(instance, traces=1, depth=0, deadlock=False).traces[0])
+    trace = strip_names(spectrace.simulate(instance, traces=1, depth=0, deadlock=False).traces[0])
     from spectrace.core.semantics.interpreter import successors
     from spectrace.engines.python.explore import as_step
 
     turn = instance.actions[0]
     steps = []
-    state = found.initial
+    state = trace.initial
     for who in (1, 2):
         outcome = next(o for o in successors(instance, turn, state) if o.choices[0][1].index == who)
         steps.append(as_step(turn, outcome))
         state = outcome.state
-    return instance, Trace(found.initial, tuple(steps))
+    return instance, Trace(trace.initial, tuple(steps))
 
 
 @pytest.mark.parametrize("name", REASONS)

@@ -53,6 +53,6 @@ def test_simulate_and_prove_take_faults(cli: Command) -> None:
         ),
     ],
 )
-def test_mistakes(cli: Command, given: str, said: str, hint: str) -> None:
-    found = cli("check", "two_phase_commit", "--faults", given)
-    assert (found.code, found.err) == (1, f"error: --faults {given}: {said}\n  hint: {hint}\n")
+def test_usage_errors(cli: Command, given: str, said: str, hint: str) -> None:
+    outcome = cli("check", "two_phase_commit", "--faults", given)
+    assert (outcome.code, outcome.err) == (1, f"error: --faults {given}: {said}\n  hint: {hint}\n")

@@ -68,8 +68,8 @@ def validate(cli: Any, tmp_path: Any) -> Run:
             else json.dumps(content).encode()
         )
         (tmp_path / name).write_bytes(data)
-        found = cli("validate", tmp_path / "shelf.spec", tmp_path / name)
-        return found.code, found.out + found.err
+        outcome = cli("validate", tmp_path / "shelf.spec", tmp_path / name)
+        return outcome.code, outcome.out + outcome.err
 
     return run
 
@@ -244,8 +244,8 @@ BYTES = {
 @pytest.mark.parametrize("case", BYTES)
 def test_encodings_and_damaged_files(validate: Run, case: str) -> None:
     made, code, message = BYTES[case]
-    found = validate(made(json.dumps(states({"x": 0}, {"x": 1}))))
-    assert found[0] == code and message in found[1]
+    outcome = validate(made(json.dumps(states({"x": 0}, {"x": 1}))))
+    assert outcome[0] == code and message in outcome[1]
 
 
 PRINTED = """TLC2 Version 2.15 of Day Month 20?? (rev: d5b5a7f)
@@ -302,9 +302,9 @@ State 3: <Inc line 5, col 3 to line 9, col 20 of module shelf>
     ],
 )  # fmt: skip
 def test_what_tlc_prints(validate: Run, text: str, code: int) -> None:
-    found = validate(text, "terminal.txt")
-    assert found[0] == code
-    assert code != 1 or re.search(r"terminal\.txt:\d+: |eve", found[1])
+    outcome = validate(text, "terminal.txt")
+    assert outcome[0] == code
+    assert code != 1 or re.search(r"terminal\.txt:\d+: |eve", outcome[1])
 
 
 def test_an_invalid_value_has_a_line_number(validate: Run) -> None:
@@ -388,5 +388,5 @@ def test_written_traces_follow_the_format(cli: Any, tmp_path: Any) -> None:
 
 def test_a_sequence_with_an_item_that_is_no_state(tmp_path: Path) -> None:
     (tmp_path / "trace.tla").write_text("<<[x |-> 0], 3>>")
-    with pytest.raises(spectrace.Mistake, match="is not a trace of TLC"):
+    with pytest.raises(spectrace.UsageError, match="is not a trace of TLC"):
         spectrace.show(tmp_path / "trace.tla")

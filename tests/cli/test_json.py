@@ -99,46 +99,46 @@ SPECS = [
 @pytest.mark.parametrize("engine", ["native", "python"])
 @pytest.mark.parametrize("spec", SPECS)
 def test_check(cli, spec, engine):
-    found = read(cli("check", spec, "--engine", engine, "--no-symmetry", "--json").out)
-    assert found.engine == engine
-    assert found.verdict in ("holds", "violated", "deadlock", "spec_fault", "unknown")
+    data = read(cli("check", spec, "--engine", engine, "--no-symmetry", "--json").out)
+    assert data.engine == engine
+    assert data.verdict in ("holds", "violated", "deadlock", "spec_fault", "unknown")
 
 
 def test_counts(cli):
-    found = read(cli("check", "two_phase_commit", "-i", "three", "--no-symmetry", "--json").out)
-    assert (found.spec, found.instance, found.sizes["RM"]) == ("two_phase_commit", "three", 3)
-    assert (found.verdict, found.distinct_states, found.transitions, found.depth) == (
+    data = read(cli("check", "two_phase_commit", "-i", "three", "--no-symmetry", "--json").out)
+    assert (data.spec, data.instance, data.sizes["RM"]) == ("two_phase_commit", "three", 3)
+    assert (data.verdict, data.distinct_states, data.transitions, data.depth) == (
         "holds",
         288,
         1145,
         10,
     )
-    assert found.exhaustive and not found.symmetry and found.cut == 0 and found.stopped_by is None
-    assert found.seconds.total >= found.seconds.explore
-    assert sum(found.fired.values()) == found.transitions
+    assert data.exhaustive and not data.symmetry and data.cut == 0 and data.stopped_by is None
+    assert data.seconds.total >= data.seconds.explore
+    assert sum(data.fired.values()) == data.transitions
     with_symmetry = read(cli("check", "two_phase_commit", "-i", "three", "--json").out)
     assert (with_symmetry.distinct_states, with_symmetry.symmetric_sorts) == (80, ["RM"])
 
 
 def test_sizes_set_on_the_command_line(cli):
-    found = read(cli("check", "lock.spec", "-D", "Client=3", "-D", "careful=false", "--json").out)
-    assert found.sizes == {"Client": 3, "careful": False}
-    assert found.expected is None and found.as_expected is None
+    data = read(cli("check", "lock.spec", "-D", "Client=3", "-D", "careful=false", "--json").out)
+    assert data.sizes == {"Client": 3, "careful": False}
+    assert data.expected is None and data.as_expected is None
 
 
 def test_trace(cli):
-    found = read(cli("check", "lock.spec", "-i", "careless", "--json").out)
-    assert (found.verdict, found.property) == ("violated", "Exclusive")
-    assert found.trace is not None
-    first, *steps = found.trace
+    data = read(cli("check", "lock.spec", "-i", "careless", "--json").out)
+    assert (data.verdict, data.property) == ("violated", "Exclusive")
+    assert data.trace is not None
+    first, *steps = data.trace
     assert first["state"]["phase"] == {"alice": "idle", "bob": "idle"}
     assert [s["step"] for s in steps] == [1, 2, 3, 4, 5, 6]
     assert steps[1]["kind"] == "handler" and steps[1]["received"]["message"] == "Ask"
     assert steps[1]["sent"][0]["message"] == "Grant"
     assert set(steps[-1]["state"]["phase"].values()) == {"holding"}
-    assert found.reason is not None
-    assert found.reason["property"] == "Exclusive"
-    assert sorted(v for _, v in found.reason["bindings"]) == ["alice", "bob"]
+    assert data.reason is not None
+    assert data.reason["property"] == "Exclusive"
+    assert sorted(v for _, v in data.reason["bindings"]) == ["alice", "bob"]
 
 
 def test_deadlock_and_fault_say_why(cli):
@@ -157,10 +157,10 @@ def test_deadlock_and_fault_say_why(cli):
 
 
 def test_witness(cli):
-    found = read(cli("check", "lock.spec", "--witness", "Held", "--json").out)
-    assert found.witnesses == {"Held": 3}
-    assert found.witness is not None and len(found.witness) == 4
-    assert "holding" in found.witness[-1]["state"]["phase"].values()
+    data = read(cli("check", "lock.spec", "--witness", "Held", "--json").out)
+    assert data.witnesses == {"Held": 3}
+    assert data.witness is not None and len(data.witness) == 4
+    assert "holding" in data.witness[-1]["state"]["phase"].values()
 
 
 def test_main_keys_of_test_simulate_show_export_and_new(cli, tmp_path):
@@ -179,7 +179,7 @@ def test_main_keys_of_test_simulate_show_export_and_new(cli, tmp_path):
         (["new", tmp_path / "fresh"], {"file"}),
     ]
     for args, keys in commands:
-        found = cli(*args, "--json")
-        assert found.code == 0, found
-        assert keys <= found.json.keys(), args
-        assert found.err == ""
+        outcome = cli(*args, "--json")
+        assert outcome.code == 0, outcome
+        assert keys <= outcome.json.keys(), args
+        assert outcome.err == ""

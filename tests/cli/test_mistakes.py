@@ -1,11 +1,11 @@
-"""Mistakes of users get a message, most of them also a hint, and never a traceback."""
+"""Usage errors get a message, most of them also a hint, and never a traceback."""
 
 from __future__ import annotations
 
 import pytest
 from called import HERE
 
-MISTAKES = {  # arguments, a part of the message, a part of the hint
+USAGE_ERRORS = {  # arguments, a part of the message, a part of the hint
     "name of a protocol": (
         ["check", "two_phase_comit"],
         "no file and no shipped protocol",
@@ -109,15 +109,15 @@ def here(cli, tmp_path, monkeypatch):
     return cli
 
 
-@pytest.mark.parametrize("case", MISTAKES)
-def test_mistake(here, case):
-    args, text, hint = MISTAKES[case]
-    found = here(*args)
-    assert found.code == 1
-    assert found.out == ""
-    assert text in found.err
-    assert hint in found.err
-    assert "Traceback" not in found.err
+@pytest.mark.parametrize("case", USAGE_ERRORS)
+def test_usage_error(here, case):
+    args, text, hint = USAGE_ERRORS[case]
+    outcome = here(*args)
+    assert outcome.code == 1
+    assert outcome.out == ""
+    assert text in outcome.err
+    assert hint in outcome.err
+    assert "Traceback" not in outcome.err
     error = here(*args, "--json").json["error"]
     assert error["kind"] == "usage" and text in error["message"] and hint in (error["hint"] or "")
 
@@ -129,16 +129,16 @@ def test_unreadable_file(here, tmp_path, monkeypatch):
         raise PermissionError(13, "Permission denied")
 
     monkeypatch.setattr(Path, "read_bytes", refuse)
-    found = here("check", "lock.spec")
-    assert found.code == 1
-    assert found.err == "error: cannot read lock.spec: permission denied\n"
+    outcome = here("check", "lock.spec")
+    assert outcome.code == 1
+    assert outcome.err == "error: cannot read lock.spec: permission denied\n"
 
 
-def test_mistakes_in_a_spec_have_a_place(cli):
-    found = cli("check", "broken.spec")
-    assert found.code == 2
-    assert "broken.spec:6:13" in found.err and "broken.spec:7:10" in found.err
-    assert "2 errors in broken.spec" in found.err
+def test_errors_in_a_spec_have_a_location(cli):
+    outcome = cli("check", "broken.spec")
+    assert outcome.code == 2
+    assert "broken.spec:6:13" in outcome.err and "broken.spec:7:10" in outcome.err
+    assert "2 errors in broken.spec" in outcome.err
     first, second = cli("check", "broken.spec", "--json").json["error"]["diagnostics"]
     assert (first["code"], first["line"], first["column"], first["file"]) == (
         "E203",
@@ -150,14 +150,14 @@ def test_mistakes_in_a_spec_have_a_place(cli):
 
 
 def test_an_invalid_instance_has_a_place(cli):
-    found = cli("check", "born_wrong.spec")
-    assert found.code == 2
-    assert "born_wrong.spec:5:5" in found.err and "^" in found.err
+    outcome = cli("check", "born_wrong.spec")
+    assert outcome.code == 2
+    assert "born_wrong.spec:5:5" in outcome.err and "^" in outcome.err
     error = cli("check", "born_wrong.spec", "--json").json["error"]
     assert (error["kind"], error["place"]) == ("instance", "born_wrong.spec:5")
 
 
 def test_new_never_overwrites(here, tmp_path):
-    found = here("new", "lock")
-    assert found.code == 1 and "lock.spec is there already" in found.err
+    outcome = here("new", "lock")
+    assert outcome.code == 1 and "lock.spec is there already" in outcome.err
     assert "careless" in (tmp_path / "lock.spec").read_text()

@@ -37,8 +37,8 @@ def spec(tmp_path):
     ],
 )
 def test_the_verdict_is_unknown_as_in_check(cli, spec, command):
-    found = cli(*command.split(), spec, "--json")
-    assert (found.code, found.json["verdict"], found.json["message"]) == (
+    outcome = cli(*command.split(), spec, "--json")
+    assert (outcome.code, outcome.json["verdict"], outcome.json["message"]) == (
         20,
         "unknown",
         "there is no initial state",
@@ -62,13 +62,13 @@ def test_a_proof_goes_on_if_the_solver_cannot_tell(cli, spec, monkeypatch, modul
 
 @pytest.mark.parametrize("step", ["...", "N1: A"])
 def test_a_scenario_is_unknown(cli, spec, step):
-    found = cli("scenario", spec, step)
-    assert found.code == 20 and "unknown: there is no initial state" in found.out
+    outcome = cli("scenario", spec, step)
+    assert outcome.code == 20 and "unknown: there is no initial state" in outcome.out
 
 
 def test_weaken_refuses_it(cli, spec):
-    found = cli("weaken", spec)
-    assert found.code == 1 and "has no initial state" in found.err
+    outcome = cli("weaken", spec)
+    assert outcome.code == 1 and "has no initial state" in outcome.err
 
 
 @pytest.mark.parametrize("form", ["html", "svg", "dot"])
@@ -78,5 +78,5 @@ def test_the_state_graph_says_why_it_is_empty(spec, form):
 
 @pytest.mark.parametrize("engine", ["native", "python"])
 def test_simulate(spec, engine):
-    found = spectrace.simulate(spec, engine=engine)
-    assert found.exit == 20 and "there is no initial state" in str(found)
+    simulation = spectrace.simulate(spec, engine=engine)
+    assert simulation.exit == 20 and "there is no initial state" in str(simulation)

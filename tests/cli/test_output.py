@@ -52,8 +52,8 @@ def test_closed_streams() -> None:
 
 def test_a_dash_as_output_file_is_refused_with_json(cli: Command) -> None:
     for args in (("simulate", "lock.spec", "--traces", 1), ("fmt", "lock.spec")):
-        found = cli(*args, "-o", "-", "--json")
-        assert found.code == 1 and "standard output" in found.json["error"]["message"]
+        outcome = cli(*args, "-o", "-", "--json")
+        assert outcome.code == 1 and "standard output" in outcome.json["error"]["message"]
     assert not (HERE / "specs" / "-").exists()
 
 
@@ -63,11 +63,11 @@ def test_tables_on_standard_output(cli: Command, tmp_path: Path) -> None:
     Everything else goes to standard error.
     """
     (tmp_path / "small.toml").write_text('measure = ["orbits"]\n[[run]]\nspec = "die_hard"\n')
-    found = cli("sweep", tmp_path / "small.toml", "-o", "-")
-    head, row = found.out.splitlines()
+    outcome = cli("sweep", tmp_path / "small.toml", "-o", "-")
+    head, row = outcome.out.splitlines()
     assert (
         head.startswith("command,spec,")
         and row.startswith("check,die_hard,")
-        and "1 run" in found.err
+        and "1 run" in outcome.err
     )
     assert cli("sweep", tmp_path / "small.toml", "-o", "-", "--json").code == 1

@@ -1,4 +1,4 @@
-"""`check --html` and `show --as`: where pictures are written, and what is refused."""
+"""`check --html` and `show --as`: where diagrams are written, and what is refused."""
 
 from __future__ import annotations
 
@@ -18,13 +18,13 @@ def trace(cli: Command, tmp_path: Path) -> Path:
 
 
 def lanes(image: str) -> list[str]:
-    """The shapes in the lanes of a picture."""
+    """The shapes in the lanes of a diagram."""
     return re.findall(r'<(?:path|circle) class="[^/]*/>', image)
 
 
 def test_a_trace_shows_what_the_check_shows(cli: Command, trace: Path, tmp_path: Path) -> None:
-    found = cli("check", "two_phase_commit", "-i", "hasty", "--html", tmp_path / "page.html")
-    assert found.code == 12 and found.out.startswith("two_phase_commit")
+    outcome = cli("check", "two_phase_commit", "-i", "hasty", "--html", tmp_path / "page.html")
+    assert outcome.code == 12 and outcome.out.startswith("two_phase_commit")
     page = (tmp_path / "page.html").read_text(encoding="utf-8")
     shown = cli("show", trace, "--as", "html")
     assert shown.code == 0 and len(lanes(page)) > 9
@@ -33,13 +33,13 @@ def test_a_trace_shows_what_the_check_shows(cli: Command, trace: Path, tmp_path:
 
 
 def test_the_page_on_standard_output(cli: Command) -> None:
-    found = cli("check", "two_phase_commit", "-i", "hasty", "--html", "-")
+    outcome = cli("check", "two_phase_commit", "-i", "hasty", "--html", "-")
     assert (
-        found.code == 12
-        and found.out.startswith("<!doctype html>")
-        and found.out.endswith("</html>\n")
+        outcome.code == 12
+        and outcome.out.startswith("<!doctype html>")
+        and outcome.out.endswith("</html>\n")
     )
-    assert "violated: Consistent" in found.err
+    assert "violated: Consistent" in outcome.err
     refused = cli("check", "two_phase_commit", "--html", "-", "--json")
     assert refused.code == 1 and "standard output" in refused.json["error"]["message"]
 
@@ -69,9 +69,9 @@ def test_formats(cli: Command, trace: Path, tmp_path: Path) -> None:
         ),
     ],
 )
-def test_mistakes(cli: Command, trace: Path, args: tuple[str, ...], why: str) -> None:
-    found = cli("show", *(trace if a == "TRACE" else a for a in args))
-    assert found.code == 1 and why in found.err and found.out == ""
+def test_usage_errors(cli: Command, trace: Path, args: tuple[str, ...], why: str) -> None:
+    outcome = cli("show", *(trace if a == "TRACE" else a for a in args))
+    assert outcome.code == 1 and why in outcome.err and outcome.out == ""
 
 
 def test_logs_and_histories(cli: Command, tmp_path: Path) -> None:
@@ -84,8 +84,8 @@ def test_logs_and_histories(cli: Command, tmp_path: Path) -> None:
         (("validate", "register", history, "--history"), "read() → 55"),
         (("linearizable", history), "read() → 55"),
     ):
-        found = cli(*command, "--html", page)
-        assert found.code == 14 and "REJECT" in found.out
+        outcome = cli(*command, "--html", page)
+        assert outcome.code == 14 and "REJECT" in outcome.out
         assert wanted in page.read_text(encoding="utf-8")
         page.unlink()
         assert cli(*command, "--html", "-", "--json").code == 1

@@ -68,13 +68,13 @@ def rest(terminal: int) -> bytes:
 def test_interrupt_gives_a_partial_verdict():
     code, out, err = interrupt(*BIG, "--json")
     assert code == 130, err
-    found = json.loads(out)
-    assert (found["verdict"], found["stopped_by"], found["exhaustive"]) == (
+    data = json.loads(out)
+    assert (data["verdict"], data["stopped_by"], data["exhaustive"]) == (
         "unknown",
         "interrupt",
         False,
     )
-    assert found["distinct_states"] > 0
+    assert data["distinct_states"] > 0
 
 
 def test_interrupt_in_text():
@@ -150,9 +150,9 @@ def test_full_disk():
 
 def test_standard_input(process):
     text = (HERE / "specs" / "wrong.spec").read_text()
-    found = process("check", "-", "--json", input=text)
-    assert found.code == 12
-    assert found.json["file"] == "<stdin>"
+    outcome = process("check", "-", "--json", input=text)
+    assert outcome.code == 12
+    assert outcome.json["file"] == "<stdin>"
 
 
 def test_a_real_exit_code(process):
@@ -271,14 +271,14 @@ def test_the_same_output_every_time(args):
 def test_version(process):
     from spectrace import __version__
 
-    found = process("--version")
-    assert (found.code, found.out) == (0, f"spectrace {__version__}\n")
+    outcome = process("--version")
+    assert (outcome.code, outcome.out) == (0, f"spectrace {__version__}\n")
 
 
 def test_no_colour_and_no_progress_in_a_pipe(process):
-    found = process("check", "lock.spec", "-i", "careless", "--engine", "python")
-    assert "\x1b" not in found.out and "\r" not in found.out
-    assert found.err == ""
+    outcome = process("check", "lock.spec", "-i", "careless", "--engine", "python")
+    assert "\x1b" not in outcome.out and "\r" not in outcome.out
+    assert outcome.err == ""
 
 
 class Terminal(io.StringIO):

@@ -63,9 +63,9 @@ def tree(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def test_specs_of_a_folder(tree: Path) -> None:
-    found = spec_files.specs_to_test(["."])
-    assert {*found.specs} == {*SPEC_FILES, "gone.spec"}
-    assert {*found.others} == {*OTHER_FILES}
+    specs = spec_files.specs_to_test(["."])
+    assert {*specs.specs} == {*SPEC_FILES, "gone.spec"}
+    assert {*specs.others} == {*OTHER_FILES}
 
 
 def test_each_spec_once(tree: Path) -> None:
@@ -91,9 +91,9 @@ def test_a_folder_without_specs(tree: Path) -> None:
 
 
 def test_a_broken_file_stops_nothing(cli, tree: Path) -> None:
-    found = cli("test", tree, "--json", "--junit", "report.xml", "--github")
-    assert found.code == 1 and len(found.json["left_out"]) == len(OTHER_FILES)
-    status = {Path(r["file"]).name: r["status"] for r in found.json["instances"]}
+    outcome = cli("test", tree, "--json", "--junit", "report.xml", "--github")
+    assert outcome.code == 1 and len(outcome.json["left_out"]) == len(OTHER_FILES)
+    status = {Path(r["file"]).name: r["status"] for r in outcome.json["instances"]}
     assert {name for name, s in status.items() if s == "FAIL"} == {
         "broken.spec",
         "other.spectrace",
@@ -101,8 +101,8 @@ def test_a_broken_file_stops_nothing(cli, tree: Path) -> None:
         "gone.spec",
     }
     assert len(status) == len(SPEC_FILES) + 1
-    assert found.err.count("::error ") == 4
-    assert "nowhere, which is not there" in found.err
+    assert outcome.err.count("::error ") == 4
+    assert "nowhere, which is not there" in outcome.err
 
 
 NASTY = "\x1b[31m ]]> 100%\r\n::error::<b> & \udcff\x00 \ufffe"
@@ -206,15 +206,15 @@ def test_a_counterexample_in_each_report(
     monkeypatch.setenv("GITHUB_ACTIONS", "true")
     xml = tmp_path / "junit.xml"
     log = tmp_path / "log.sarif"
-    found = cli("test", "wrong.spec", "--junit", xml, "--sarif", log)
+    outcome = cli("test", "wrong.spec", "--junit", xml, "--sarif", log)
     (failure,) = ElementTree.parse(xml).getroot().iter("failure")
     (result,) = json.loads(log.read_text())["runs"][0]["results"]
-    (annotation,) = (line for line in found.out.splitlines() if line.startswith("::"))
+    (annotation,) = (line for line in outcome.out.splitlines() if line.startswith("::"))
     for text in (
         str(failure.text),
         result["message"]["text"],
         annotation.replace("%0A", "\n"),
-        found.out,
+        outcome.out,
     ):
         assert "x: 0 → 1" in text and "x == 0 is false, as x = 1" in text
     assert re.match(r"::error file=\S*wrong.spec,line=10,", annotation)

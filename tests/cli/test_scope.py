@@ -121,8 +121,8 @@ def test_the_faults_are_named(cli, tmp_path: Path, command: str):
         ", most = 9, fault crash(Node) <= 1, fault stop(Node) <= len(Node)\n    expect holds",
     )
     assert "under crash(Node) <= 1, stop(Node) <= len(Node)" in cli(command, file).out
-    found = json.loads(cli(command, file, "--json").out)
-    assert found.get("instances", [found])[0]["faults"] == [
+    data = json.loads(cli(command, file, "--json").out)
+    assert data.get("instances", [data])[0]["faults"] == [
         "crash(Node) <= 1",
         "stop(Node) <= len(Node)",
     ]
@@ -147,7 +147,7 @@ instance fault: N = 2
 
 
 @ENGINES
-def test_a_bound_cuts_steps_for_which_there_is_no_room(cli, tmp_path: Path, engine: str):
+def test_a_bound_cuts_steps_that_exceed_a_capacity(cli, tmp_path: Path, engine: str):
     """As with TLC's constraints, a value that does not fit its variable is a fault only if the
     bound does not cut the step.
     """

@@ -89,7 +89,7 @@ def test_load_check_and_errors_of_the_library(tmp_path):
         result.distinct_states
         == spectrace.check(model, sizes={"RM": 4}, symmetry=False).distinct_states
     )
-    with pytest.raises(spectrace.Mistake):
+    with pytest.raises(spectrace.UsageError):
         spectrace.load(tmp_path / "nowhere.spec")
     with pytest.raises(spectrace.BindError):
         spectrace.bind(model, "no such instance")

@@ -47,8 +47,8 @@ TEXTS = {
 
 @pytest.mark.parametrize("name", TEXTS)
 def test_text(cli, snapshot, name):
-    found = cli(*TEXTS[name])
-    assert f"{found.text}--- stderr\n{found.err}--- exit {found.code}\n" == snapshot
+    outcome = cli(*TEXTS[name])
+    assert f"{outcome.text}--- stderr\n{outcome.err}--- exit {outcome.code}\n" == snapshot
 
 
 def test_a_verdict_always_has_its_scope(cli):

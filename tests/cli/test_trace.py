@@ -91,12 +91,12 @@ def test_identities_go_by_their_names(instance):
         (Bool(), 1),
     ],
 )
-def test_a_value_of_another_type_is_a_mistake(instance, t, bad):
+def test_a_value_of_another_type_is_an_error(instance, t, bad):
     with pytest.raises(UsageError):
         ItfCodec(instance).decode(t, bad)
 
 
-def test_unknown_variable_is_a_mistake(instance):
+def test_unknown_variable_is_an_error(instance):
     with pytest.raises(UsageError, match="`z`"):
         states_from_itf(instance, {"states": [{"z": True}]})
 
@@ -124,9 +124,9 @@ def test_traces_of_other_tools(cli, tmp_path):
     assert second.values["q"] == "[(1, a)]"
     file = tmp_path / "t.itf.json"
     file.write_text(json.dumps(data))
-    found = cli("show", file)
-    assert found.code == 0
-    assert found.out.splitlines()[-3:] == [
+    outcome = cli("show", file)
+    assert outcome.code == 0
+    assert outcome.out.splitlines()[-3:] == [
         "1  step 1",
         "     balances[alice]: 0 → 10",
         "     q: [] → [(1, a)]",

@@ -58,9 +58,9 @@ def test_what_no_instance_needs_is_listed_with_its_place(cli: Command, spare: Pa
         f"{spare}:17: action Back never happens",
         f"{spare}:26: discard on Ask discards nothing",
     ]
-    found = cli("show", spare, "--unused", "--json").json
-    assert found["unused"][0].pop("file") == found["file"]
-    assert found["unused"][0] == {
+    data = cli("show", spare, "--unused", "--json").json
+    assert data["unused"][0].pop("file") == data["file"]
+    assert data["unused"][0] == {
         "kind": "member",
         "name": "blue of Color",
         "why": "is never the value of anything",

@@ -42,16 +42,16 @@ def spec(tmp_path: Path) -> Path:
 
 @pytest.mark.parametrize("engine", ["native", "python"])
 def test_every_violation_is_found(spec: Path, engine: str) -> None:
-    found = spectrace.check(spec, every=True, engine=engine)
-    wrong = [(r.verdict, r.property, len(r.trace)) for r in (found, *found.others)]
+    result = spectrace.check(spec, every=True, engine=engine)
+    wrong = [(r.verdict, r.property, len(r.trace)) for r in (result, *result.others)]
     assert wrong == [
         ("violated", "Free", 1),
         ("violated", "Grows", 2),
         ("violated", "AtMostOne", 4),
         ("deadlock", None, 4),
     ]
-    assert [r["property"] for r in found.data()["others"]] == ["Grows", "AtMostOne", None]
-    text = str(found)
+    assert [r["property"] for r in result.data()["others"]] == ["Grows", "AtMostOne", None]
+    text = str(result)
     assert "also violated: AtMostOne (shortest counterexample: 4 steps)" in text
     assert "AtMostOne (line 17) is false" in text and "why each action is disabled" in text
 

@@ -86,16 +86,16 @@ instance two: Node = 2, fault crash(Node) <= 1
 
 def test_what_no_property_notices(cli, tmp_path: Path) -> None:
     (tmp_path / "gate.spec").write_text(GATE)
-    found = cli("weaken", tmp_path / "gate.spec", "--json").json
-    assert [(c["line"], c["change"], c["more"]) for c in found["unnoticed_changes"]] == [
+    data = cli("weaken", tmp_path / "gate.spec", "--json").json
+    assert [(c["line"], c["change"], c["more"]) for c in data["unnoticed_changes"]] == [
         (6, "without `require coins < 2`", True),
         (6, "`coins <= 2` instead of `coins < 2`", True),
         (12, "without `open := false`", False),
     ]
-    assert found["unnoticed_changes"][0]["steps"] == ["Pay", "Pay", "Pay"]
+    assert data["unnoticed_changes"][0]["steps"] == ["Pay", "Pay", "Pay"]
     # same: `require open` only forbids a no-op
-    assert (found["changes"], found["noticed"], found["same"]) == (6, 2, 1)
-    assert found["properties"] == [
+    assert (data["changes"], data["noticed"], data["same"]) == (6, 2, 1)
+    assert data["properties"] == [
         {"name": "Paid", "notices": 1, "alone": 1},
         {"name": "Open", "notices": 1, "alone": 1},
     ]
@@ -105,12 +105,12 @@ def test_what_no_property_notices(cli, tmp_path: Path) -> None:
 
 def test_what_cannot_be_weakened(cli, tmp_path: Path) -> None:
     (tmp_path / "gate.spec").write_text(GATE)
-    found = cli("weaken", tmp_path / "gate.spec", "-i", "closed")
-    assert found.code == 1 and "does not hold (Open)" in found.err
+    outcome = cli("weaken", tmp_path / "gate.spec", "-i", "closed")
+    assert outcome.code == 1 and "does not hold (Open)" in outcome.err
     assert "condition" in cli("weaken", tmp_path / "gate.spec", "--kinds", "conditions").err
     assert "more than 2 states" in cli("weaken", tmp_path / "gate.spec", "--max-states", 2).err
-    found = cli("weaken", "paxos", "--time-limit", "1ms")
-    assert found.code == 20
+    outcome = cli("weaken", "paxos", "--time-limit", "1ms")
+    assert outcome.code == 20
 
 
 def states(instance: Instance) -> tuple[Result, set[object]]:
@@ -141,7 +141,7 @@ ALL = [pytest.param(name, 1, marks=pytest.mark.slow) for name in ("everything", 
 
 
 @pytest.mark.parametrize(("name", "step"), [("everything", 4), *ALL])
-def test_changes_are_judged_as_the_definition_does(name: str, step: int) -> None:
+def test_changes_get_the_verdict_of_the_reference_interpreter(name: str, step: int) -> None:
     """The reference engine explores the changed specs from scratch: all of them, or every fourth if
     `step` is 4.
     """
@@ -159,7 +159,7 @@ def test_changes_are_judged_as_the_definition_does(name: str, step: int) -> None
         if trial.by == ["assumption"]:
             continue
         result, found = states(bind(change.model))
-        if result.verdict == "unknown":  # too large for the definition
+        if result.verdict == "unknown":  # too large for the reference interpreter
             continue
         # a size that the spec leaves out was outgrown, which no property has noticed
         if has_overflowed(result):

@@ -13,7 +13,7 @@ TEXT = """error[E103]: a line cannot begin with `Init` here, whatever stands beh
 """
 
 
-def test_mistakes() -> None:
+def test_usage_errors() -> None:
     lines = wrap_for_terminal(TEXT, 60).split("\n")
     assert lines[:2] == [
         "error[E103]: a line cannot begin with `Init` here, whatever",

@@ -122,9 +122,9 @@ def test_as_many_states_as_in_pluscal(pluscal: str, spec: str, tmp_path: Path) -
         timeout=100,
     )
     out = printed(tmp_path / "Algorithm.tla", "-deadlock")
-    found = re.search(r"([\d,]+) distinct states found", out)
-    assert found and "No error has been found" in out
+    match = re.search(r"([\d,]+) distinct states found", out)
+    assert match and "No error has been found" in out
     result = spectrace.explore(
         bind(load_model(Source("spec", spec))), symmetry=False, deadlock=False
     )
-    assert result.distinct_states == int(found[1].replace(",", ""))
+    assert result.distinct_states == int(match[1].replace(",", ""))

@@ -25,9 +25,9 @@ def z3_answer(text: str) -> str:
 
 
 def status(text: str) -> str:
-    found = re.search(r"\(set-info :status (\w+)\)", text)
-    assert found
-    return found[1]
+    match = re.search(r"\(set-info :status (\w+)\)", text)
+    assert match
+    return match[1]
 
 
 def test_the_proof_of_an_instance() -> None:

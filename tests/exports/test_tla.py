@@ -84,12 +84,12 @@ def run_tlc(
             "\nInit ==", f'\nFirstLevels == TLCGet("level") <= {depth + 1}\nInit ==', 1
         )
         config += "CONSTRAINT FirstLevels\n"
-    found = re.search(r"MODULE (\w+)", module)
-    assert found
-    for name, text in {found[1]: module, **exporter.abstract()}.items():
+    match = re.search(r"MODULE (\w+)", module)
+    assert match
+    for name, text in {match[1]: module, **exporter.abstract()}.items():
         (folder / f"{name}.tla").write_text(text, encoding="utf-8")
-    (folder / f"{found[1]}.cfg").write_text(config, encoding="utf-8")
-    text = printed(folder / f"{found[1]}.tla", short=states <= SHORT_RUN_STATES, seconds=seconds)
+    (folder / f"{match[1]}.cfg").write_text(config, encoding="utf-8")
+    text = printed(folder / f"{match[1]}.tla", short=states <= SHORT_RUN_STATES, seconds=seconds)
     if "is violated by the initial state" in text:
         return Tlc(0, None, 0, False, text)
     counts = re.findall(r"([\d,]+) distinct states found", text)
@@ -170,14 +170,14 @@ def compare(instance: Instance, folder: Path, max_count: int = MAX_TLC_COUNT) ->
     liveness.
     """
     if instance.temporal or instance.refinements:
-        judged = spectrace.explore(instance, symmetry=False)
+        ours = spectrace.explore(instance, symmetry=False)
         exported = {t.name for t in instance.temporal if t.kind != "recoverable"} | {
             r.name for r in instance.refinements
         }
-        if judged.verdict == Verdict.HOLDS or judged.property in exported:
-            tlc = run_tlc(instance, False, folder, states=judged.distinct_states)
-            assert tlc.holds == (judged.verdict == Verdict.HOLDS), tlc.text[-2000:]
-            assert not tlc.holds or tlc.distinct == judged.distinct_states
+        if ours.verdict == Verdict.HOLDS or ours.property in exported:
+            tlc = run_tlc(instance, False, folder, states=ours.distinct_states)
+            assert tlc.holds == (ours.verdict == Verdict.HOLDS), tlc.text[-2000:]
+            assert not tlc.holds or tlc.distinct == ours.distinct_states
             if not (instance.expect and instance.expect.counts.keys() - {"states"}):
                 return
         instance = replace(instance, temporal=(), refinements=())

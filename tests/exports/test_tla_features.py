@@ -109,7 +109,7 @@ def test_features_go_together(name: str) -> None:
 def test_tlc_agrees(name: str, instance: str, tmp_path: Path) -> None:
     jar()
     bound = bind(load_model(Source(name, TEXTS[name])), instance)
-    # its numbers outgrow the first room, on which the module must not depend
+    # its numbers outgrow the first capacity, on which the module must not depend
     if name == "together":
         agree(spectrace.explore(bound), run_tlc(bound, False, tmp_path))
     elif bound.view:

@@ -1,4 +1,4 @@
-"""Random specs with fairness, exported: TLC, the definition and the native engine, with symmetry
+"""Random specs with fairness, exported: TLC, the interpreter and the native engine, with symmetry
 and without, agree on them.
 
 SPECTRACE_SEED (a number) selects other specs, and SPECTRACE_SPECS sets how many.

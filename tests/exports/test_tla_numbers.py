@@ -35,9 +35,9 @@ def exporter(instance: str = "one", **replacements: str) -> Exporter:
 
 
 def test_wide_ranges_of_small_values_are_no_trouble() -> None:
-    found = exporter()
-    text, _ = found.text()
-    assert found.numbers.warnings == [] and "0000000" not in text
+    exported = exporter()
+    text, _ = exported.text()
+    assert exported.numbers.warnings == [] and "0000000" not in text
 
 
 @pytest.mark.parametrize(
@@ -70,8 +70,8 @@ def test_large_constants_are_refused_with_their_place(
     ],
 )
 def test_possible_overflow_gets_a_warning(result: str, told: str, most: str) -> None:
-    found = exporter(RESULT=result)
-    text, _ = found.text()
-    (warning,) = found.numbers.warnings[:1]
+    exported = exporter(RESULT=result)
+    text, _ = exported.text()
+    (warning,) = exported.numbers.warnings[:1]
     assert warning.startswith("a/sizes.spec:7:") and f"`{told}`" in warning and most in warning
     assert "\\* sizes.spec:7:" in text

@@ -1,4 +1,4 @@
-"""Random pairs of specs, exported: TLC and the definition agree on each refinement.
+"""Random pairs of specs, exported: TLC and the reference interpreter agree on each refinement.
 
 SPECTRACE_SEED (a number) selects other specs, and SPECTRACE_SPECS sets how many.
 """

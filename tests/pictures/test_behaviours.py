@@ -55,7 +55,7 @@ def test_texts_fit(text: str, cells: int) -> None:
 
 @pytest.mark.parametrize("form", FORMATS)
 def test_texts_cannot_inject_markup(form: str) -> None:
-    """The structure of a picture does not depend on its texts."""
+    """The structure of a diagram does not depend on its texts."""
     for seed in range(12):
         plain, nasty = (
             render_diagram(behaviour(4, 30, seed, 10, names), form)
@@ -176,7 +176,7 @@ def test_without_a_behaviour() -> None:
     assert holds.verdict == "holds" and "holds: " in "".join(Page(holds.html()).words)
     for form in FORMATS:
         assert "holds" in holds.draw(form)
-    with pytest.raises(spectrace.Mistake, match="unknown diagram format"):
+    with pytest.raises(spectrace.UsageError, match="unknown diagram format"):
         holds.draw("png")
 
 

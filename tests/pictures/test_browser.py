@@ -44,8 +44,8 @@ def opened(chromium: Browser, tmp_path: Path) -> Callable[..., Browser]:
 
 def test_keys_and_clicks(opened: Callable[..., Browser]) -> None:
     b = behaviour(3, 12)
-    found = opened(b, "#0")
-    assert found.run(CURRENT) == "0"
+    window = opened(b, "#0")
+    assert window.run(CURRENT) == "0"
     for key, step in (
         ("ArrowRight", 1),
         ("ArrowDown", 2),
@@ -55,24 +55,24 @@ def test_keys_and_clicks(opened: Callable[..., Browser]) -> None:
         ("Home", 0),
         ("ArrowUp", 0),
     ):
-        found.press(key)
-        assert found.run(CURRENT) == str(step)
-    found.click("tr[data-n='5'] .told")
-    found.run("new Promise(done => setTimeout(done, 300))")
-    assert found.run(CURRENT) == "5" and found.run("location.hash") == "#5"
-    found.click("#next")
-    assert found.run(CURRENT) == "6" and not found.errors
-    assert len(found.requests) == 1
+        window.press(key)
+        assert window.run(CURRENT) == str(step)
+    window.click("tr[data-n='5'] .told")
+    window.run("new Promise(done => setTimeout(done, 300))")
+    assert window.run(CURRENT) == "5" and window.run("location.hash") == "#5"
+    window.click("#next")
+    assert window.run(CURRENT) == "6" and not window.errors
+    assert len(window.requests) == 1
 
 
 def test_the_state_after_each_step(opened: Callable[..., Browser]) -> None:
     b = behaviour(3, 12)
-    found = opened(b, "#0")
+    window = opened(b, "#0")
     state = dict(b.first)
     for n, step in enumerate(b.steps, 1):
-        found.press("ArrowRight")
+        window.press("ArrowRight")
         state |= {c.path: c.new for c in step.changes}
-        cards = found.run(
+        cards = window.run(
             "[...document.querySelectorAll('#state section')].map(c => [...c.children].map(x => "
             "x.textContent))"
         )
@@ -82,7 +82,7 @@ def test_the_state_after_each_step(opened: Callable[..., Browser]) -> None:
             for line in card[1:]
         }
         assert shown == state
-        assert found.run("document.querySelectorAll('#state .new').length") == len(step.changes), n
+        assert window.run("document.querySelectorAll('#state .new').length") == len(step.changes), n
 
 
 IS_IN_VIEW = """(selector, container) => {
@@ -125,22 +125,22 @@ def test_a_page_without_a_trace_has_no_script_error(opened: Callable[..., Browse
 
 
 def test_stepping_wraps_around_a_cycle(opened: Callable[..., Browser]) -> None:
-    found = opened(behaviour(2, 6, loop=3), "#6")
-    assert found.run(CURRENT) == "6"
-    found.press("ArrowRight")
-    assert found.run(CURRENT) == "4"
+    window = opened(behaviour(2, 6, loop=3), "#6")
+    assert window.run(CURRENT) == "6"
+    window.press("ArrowRight")
+    assert window.run(CURRENT) == "4"
 
 
 def test_every_text_is_shown_as_it_is(opened: Callable[..., Browser]) -> None:
     for at in range(0, len(HOSTILE_TEXTS), 8):
         b = behaviour(8, 8, names=HOSTILE_TEXTS[at : at + 8])
-        found = opened(b, "#8")
-        assert found.run("document.querySelector('h1').textContent") == isolate_rtl(
+        window = opened(b, "#8")
+        assert window.run("document.querySelector('h1').textContent") == isolate_rtl(
             escape_invisible(b.title)
         )
-        names = found.run("[...document.querySelectorAll('thead title')].map(x => x.textContent)")
+        names = window.run("[...document.querySelectorAll('thead title')].map(x => x.textContent)")
         assert names == [isolate_rtl(escape_invisible(p)) for p in b.lanes]
-        cards = found.run("[...document.querySelectorAll('#state h2')].map(x => x.textContent)")
+        cards = window.run("[...document.querySelectorAll('#state h2')].map(x => x.textContent)")
         assert cards == [escape_invisible(p) for p in b.processes]
 
 
@@ -151,8 +151,8 @@ def test_texts_do_not_overlap(
 ) -> None:
     """Checks the texts in the lanes and those beside them."""
     names = ("a_rather_long_name_of_something",) if long else ()
-    found = opened(behaviour(lanes, 40, names=names), width=width)
-    overlaps = found.run("""[...document.querySelectorAll('td svg, th svg')].flatMap(svg => {
+    window = opened(behaviour(lanes, 40, names=names), width=width)
+    overlaps = window.run("""[...document.querySelectorAll('td svg, th svg')].flatMap(svg => {
         const boxes = [...svg.querySelectorAll('text')].map(t => t.getBoundingClientRect());
         const edge = svg.getBoundingClientRect();
         return boxes.filter((a, i) => a.left < edge.left - 1 || a.right > edge.right + 1 || boxes.some((b, j) => j < i
@@ -160,13 +160,13 @@ def test_texts_do_not_overlap(
     }).length""")
     assert overlaps == 0
     assert (
-        found.run(
+        window.run(
             "[...document.querySelectorAll('.told')].filter(t => t.scrollWidth > t.clientWidth + "
             "1).length"
         )
         == 0
     )
-    assert found.run(
+    assert window.run(
         "[...document.querySelectorAll('tr[data-n]')].every(r => r.offsetHeight === "
         "r.querySelector('svg').clientHeight)"
     )
@@ -210,8 +210,8 @@ def test_five_hundred_steps(opened: Callable[..., Browser], chromium: Browser) -
 
 def test_print(opened: Callable[..., Browser], tmp_path: Path) -> None:
     """A long behaviour is printed on several pages."""
-    found = opened(behaviour(4, 80))
-    found.paper(tmp_path / "page.pdf")
+    window = opened(behaviour(4, 80))
+    window.paper(tmp_path / "page.pdf")
     assert (tmp_path / "page.pdf").read_bytes().count(b"/Type /Page\n") > 2
 
 

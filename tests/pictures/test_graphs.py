@@ -1,4 +1,4 @@
-"""State graphs as pictures, and what notebooks show."""
+"""State graphs as diagrams, and what notebooks show."""
 
 from __future__ import annotations
 
@@ -125,17 +125,17 @@ def test_states_that_look_alike_are_one_node() -> None:
     """A large graph has one node for each combination of values of the variables that the
     properties read.
     """
-    found = InstanceGraph(spectrace.bind("two_phase_commit", "hasty"))
-    small = found.drawing()
-    whole = found.drawing(whole=True)
-    wanted = {s["rm_state"] for s in found.states.values()}
+    graph = InstanceGraph(spectrace.bind("two_phase_commit", "hasty"))
+    small = graph.drawing()
+    whole = graph.drawing(whole=True)
+    wanted = {s["rm_state"] for s in graph.states.values()}
     assert (
         len(small.nodes) == len(wanted) < 100
         and sum(n.count for n in small.nodes) == len(whole.nodes) == small.merged == 623
     )
     wrong = {
         s["rm_state"]
-        for s in found.states.values()
+        for s in graph.states.values()
         if {"committed", "aborted"} <= set(s["rm_state"].values())
     }
     assert sum("violates Consistent" in n.wrong for n in small.nodes) == len(wrong)
@@ -161,11 +161,11 @@ def test_texts_are_escaped() -> None:
 
 
 def test_a_graph_of_the_library() -> None:
-    found = spectrace.graph("die_hard")
-    assert found.states == 16 and found.draw("dot").count("label=") > 16
-    assert "jugs = (0, 0)" in found.draw("svg")
-    with pytest.raises(spectrace.Mistake, match="unknown format `png`"):
-        found.draw("png")
+    graph = spectrace.graph("die_hard")
+    assert graph.states == 16 and graph.draw("dot").count("label=") > 16
+    assert "jugs = (0, 0)" in graph.draw("svg")
+    with pytest.raises(spectrace.UsageError, match="unknown format `png`"):
+        graph.draw("png")
 
 
 # ── notebooks ──

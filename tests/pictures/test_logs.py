@@ -1,4 +1,4 @@
-"""Rejected logs, records of clusters and histories as pictures."""
+"""Rejected logs, records of clusters and histories as diagrams."""
 
 from __future__ import annotations
 
@@ -22,9 +22,9 @@ REJECTED = sorted(p for p in TRACES.glob("*/rejected/*") if p.parts[-3] != "reco
 
 def page_data(page: str) -> dict[str, Any]:
     """The JSON data that is embedded in a page."""
-    found = json.loads(Page(page).scripts[0])
-    assert isinstance(found, dict)
-    return found
+    data = json.loads(Page(page).scripts[0])
+    assert isinstance(data, dict)
+    return data
 
 
 def test_a_rejected_log() -> None:
@@ -48,9 +48,9 @@ def test_an_accepted_log() -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("log", REJECTED, ids=lambda p: f"{p.parts[-3]}/{p.name}")
 def test_every_rejected_log(log: Path) -> None:
-    found = spectrace.validate(log.parts[-3], log)
-    assert found.verdict == "reject"
-    rows = [a for t, a in Page(found.html()).tags if t == "tr" and "data-n" in a]
+    result = spectrace.validate(log.parts[-3], log)
+    assert result.verdict == "reject"
+    rows = [a for t, a in Page(result.html()).tags if t == "tr" and "data-n" in a]
     assert rows[-1]["class"] == "wrong" and len(rows) > 1
 
 
@@ -145,20 +145,20 @@ def history(texts: tuple[str, ...] = ("write(1)", "read() → 2")) -> Timeline:
 
 
 def test_a_history() -> None:
-    found = spectrace.linearizable(TRACES / "register" / "stale_read.ndjson")
-    image = ElementTree.fromstring(found.draw("svg"))
+    result = spectrace.linearizable(TRACES / "register" / "stale_read.ndjson")
+    image = ElementTree.fromstring(result.draw("svg"))
     bars = [g for g in image.iter("{http://www.w3.org/2000/svg}g") if g.get("class")]
     (stuck,) = [g for g in bars if "stuck" in (g.get("class") or "")]
     assert "read() → 55" in "".join(stuck.itertext())
     order = sorted(int(n) for g in bars if (n := g.get("data-n")))
     assert order == list(range(1, 30))
-    assert "the operation that cannot be linearized" in found.html()
-    with pytest.raises(spectrace.Mistake, match="no diagram format for histories"):
-        found.draw("mermaid")
+    assert "the operation that cannot be linearized" in result.html()
+    with pytest.raises(spectrace.UsageError, match="no diagram format for histories"):
+        result.draw("mermaid")
 
 
 def test_bars_do_not_overlap() -> None:
-    """Operations of one process follow each other, and each has room for its text."""
+    """Operations of one process follow each other, and each has space for its text."""
     texts = tuple(f"write({'x' * (n % 40)})" for n in range(60))
     bars = [
         OperationBar(f"process {i % 4}", t, "", 8 * i, 8 * i + 30, i, t)

@@ -41,7 +41,7 @@ def test_steps(run: Explorer) -> None:
 
 @pytest.mark.parametrize("spec", ["two_phase_commit", "lease_lock", "alternating_bit"])
 def test_it_offers_what_the_definition_allows(spec: str) -> None:
-    """Along a random walk with steps back, the offered steps are those of the definition."""
+    """Along a random walk with steps back, the offered steps are the reference interpreter's."""
     run = spectrace.explorer(spec)
     rnd = random.Random(4)
     for _ in range(12):
@@ -54,8 +54,10 @@ def test_it_offers_what_the_definition_allows(spec: str) -> None:
             run.back()
 
 
-def test_mistakes(run: Explorer) -> None:
-    with pytest.raises(spectrace.Mistake, match="`TM: DecideCommit` is not possible here") as why:
+def test_usage_errors(run: Explorer) -> None:
+    with pytest.raises(
+        spectrace.UsageError, match="`TM: DecideCommit` is not possible here"
+    ) as why:
         run.take("TM: DecideCommit")
     assert why.value.hint and "line 24" in why.value.hint
     for wrong in (
@@ -65,7 +67,7 @@ def test_mistakes(run: Explorer) -> None:
         lambda: run.go([7]),
         lambda: run.take("RM"),
     ):
-        with pytest.raises(spectrace.Mistake):
+        with pytest.raises(spectrace.UsageError):
             wrong()
     with pytest.raises(spectrace.SpecErrors, match="unknown name `tmm`"):
         run.reach("tmm == init")
@@ -105,7 +107,7 @@ def test_from_a_file(run: Explorer, tmp_path: Path) -> None:
         == run.labels[:2]
     )
     with pytest.raises(
-        spectrace.Mistake, match="step 7 of the trace is not possible: TM: DecideCommit"
+        spectrace.UsageError, match="step 7 of the trace is not possible: TM: DecideCommit"
     ):
         spectrace.explorer(
             "two_phase_commit", "hasty", start=_with_a_wrong_last_state(run, tmp_path)
@@ -131,7 +133,7 @@ def test_from_a_log() -> None:
         last.begin.endswith("the last one that the spec accepts")
         and "rm1 receives Commit" in last.next
     )
-    with pytest.raises(spectrace.Mistake, match="no step matches line 9"):
+    with pytest.raises(spectrace.UsageError, match="no step matches line 9"):
         spectrace.explorer("two_phase_commit", start=log, step=9)
 
 

@@ -118,7 +118,7 @@ def test_a_request_that_is_too_long(server: ExplorerServer) -> None:
 
 
 def test_a_port_that_is_taken(server: ExplorerServer) -> None:
-    with pytest.raises(spectrace.Mistake, match=f"--port {server.server_port}"):
+    with pytest.raises(spectrace.UsageError, match=f"--port {server.server_port}"):
         ExplorerServer(server.explorer, "", server.server_port)
 
 
