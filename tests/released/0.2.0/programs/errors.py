@@ -2,19 +2,19 @@
 
 import spectrace
 
-for call, kind in (
-    (lambda: spectrace.check("nothing.spec"), spectrace.Mistake),
-    (lambda: spectrace.check("commit.spec", threads="two"), spectrace.Mistake),
-    (lambda: spectrace.check("broken.spec"), spectrace.SpecErrors),
-    (lambda: spectrace.check("commit.spec", "hastey"), spectrace.BindError),
-    (lambda: spectrace.check("ends.spec", "refused"), spectrace.AssumptionFails),
-    (lambda: spectrace.check("commit.spec", resume="nowhere"), spectrace.Error),
+for call, name in (
+    (lambda: spectrace.check("nothing.spec"), "Mistake"),
+    (lambda: spectrace.check("commit.spec", threads="two"), "Mistake"),
+    (lambda: spectrace.check("broken.spec"), "SpecErrors"),
+    (lambda: spectrace.check("commit.spec", "hastey"), "BindError"),
+    (lambda: spectrace.check("ends.spec", "refused"), "AssumptionFails"),
+    (lambda: spectrace.check("commit.spec", resume="nowhere"), "Error"),
 ):
     try:
         call()
-    except kind as error:
-        print(kind.__name__, int(error.exit), isinstance(error, spectrace.Error), bool(error.text))
+    except getattr(spectrace, name) as error:
+        print(name, int(error.exit), isinstance(error, "Error"), bool(error.text))
 
 print(
-    issubclass(spectrace.Unable, spectrace.Error), issubclass(spectrace.Unanswered, spectrace.Error)
+    issubclass(spectrace.Unable, "Error"), issubclass(spectrace.Unanswered, spectrace.Error)
 )
