@@ -44,7 +44,7 @@ def cycle_of(d: Definition) -> list[Definition]:
 
 
 class Calls(Gathering):
-    """Rules for everything with arguments."""
+    """Rules foreverything with arguments."""
 
     def call(self, e: s.Call) -> ir.Expr:
         name = e.name.name
@@ -139,7 +139,7 @@ class Calls(Gathering):
         if name.startswith(("WF_", "SF_")):
             self.report.error(
                 "E203",
-                "fairness is no formula here",
+                "fairness is not written as a formula",
                 e.name.span,
                 None,
                 "`fair action A`, or `strongly fair action A`",
@@ -151,7 +151,7 @@ class Calls(Gathering):
             )
             return self._failed_call(e)
         self.report.unknown(
-            "E203", "definition", e.name, known, "a definition, a record, or something built in"
+            "E203", "definition", e.name, known, "a definition, a record, or a built-in"
         )
         return self._failed_call(e)
 
@@ -171,8 +171,8 @@ class Calls(Gathering):
                 found.type if found.process is not self.scope.process else found.cell,
                 types.MapOf | types.Seq,
             ):
-                hint = f"an index stands in `[…]`: `{name}[{self.text(e.args[0])}]`"
-        expected = "a definition, a record, or something built in"
+                hint = f"an index goes in `[…]`: `{name}[{self.text(e.args[0])}]`"
+        expected = "a definition, a record, or a built-in"
         self.report.error(
             "E210", f"`{name}` is {what} and cannot be called", e.name.span, expected, hint
         )
@@ -262,7 +262,7 @@ class Calls(Gathering):
             ):
                 return
         if d.footprint.sent and not own and (self.scope.where == "constant" or self.scope.process):
-            self.report_not_local(at, f"`{d.name}` asks what was sent, which")
+            self.report_not_local(at, f"`{d.name}` reads `sent`, which")
         if d.footprint.byzantine:
             self.check_byzantine_use(at, f"`{d.name}`")
         if d.footprint.enabled:
@@ -279,7 +279,7 @@ class Calls(Gathering):
             "E401",
             f"`{d.name}` reads `{v.name}` of every {p.name}, and each {p.name} sees only its own",
             at,
-            f"variables of {p.name}, parameters, and what the message brought",
+            f"variables of {p.name}, parameters, and the message's fields",
             f"a `def` inside the process reads the `{v.name}` of `self`",
         )
         return False
@@ -319,7 +319,7 @@ class Calls(Gathering):
         what = f"the definition `{d.name}` calls itself{through}"
         if not d.params:
             hint = (
-                "each call has to come closer to an end, as in `def f(n: 0..9): "
+                "the recursion must terminate, as in `def f(n: 0..9): "
                 "int = 0 if n == 0 else n + f(n - 1)`"
             )
             self.report.error(
@@ -412,7 +412,7 @@ class Calls(Gathering):
         if not isinstance(at, s.Name) or at.name in self.scope.locals:
             self.report.error(
                 "E208",
-                f"`{self.text(at)}` is no process",
+                f"`{self.text(at)}` is not a process",
                 at.span,
                 "`byzantine(P)` for a process P",
             )
@@ -429,7 +429,7 @@ class Calls(Gathering):
         return ir.Byzantine(types.BOOL if ident is None else types.Set(ident), at.name, span=e.span)
 
     def check_byzantine_use(self, at: Span, what: str) -> None:
-        """Only properties and assignments to ghosts may ask who is Byzantine."""
+        """Only only properties and assignments to ghosts may read this who is Byzantine."""
         if self.scope.where == "constant":
             self.report_not_local(at, f"{what}: who is Byzantine")
         elif self.scope.where in ("action", "process") and not self.scope.ghosts:
@@ -438,7 +438,7 @@ class Calls(Gathering):
                 f"{what}: the protocol cannot know who is Byzantine",
                 at,
                 "what a process can know",
-                "properties and assignments to ghosts may ask",
+                "only properties and assignments to ghosts may read this",
             )
 
     # ── enabled ──
@@ -457,7 +457,7 @@ class Calls(Gathering):
             ]
             expected = "the name of an action, or of a message that is handled"
             if who is None:
-                self.report.error("E215", f"`{self.text(at)}` is no action", at.span, expected)
+                self.report.error("E215", f"`{self.text(at)}` is not an action", at.span, expected)
             else:
                 self.report.unknown("E215", "action", who, [n for n in known if n], expected)
             return self.placeholder(e.span)
@@ -524,9 +524,13 @@ class Calls(Gathering):
         if self.scope.where not in ("property", "step") and (
             self.scope.where != "def" or self.scope.process
         ):
-            hint = "an action repeats the condition, or a `def` says it for both"
+            hint = "repeat the condition in the action, or share it through a `def`"
             self.report.error(
-                "E418", "only properties ask what is enabled", at, "what the state says", hint
+                "E418",
+                "`enabled` is only allowed in properties",
+                at,
+                "a condition on the state",
+                hint,
             )
 
     def _is_sort(self, name: str) -> bool:

@@ -19,7 +19,7 @@ from spectrace.language.names import Names
 from spectrace.language.sums import CannotHoist, Sums, accumulation_kind, added_term, without_fit
 
 AccessPath = tuple[ir.Expr | str, ...]
-HINT = "the runs of a `for` must come to the same in any order"
+HINT = "the iterations of a `for` must give the same result in any order"
 
 
 class Commute:
@@ -95,7 +95,7 @@ class Commute:
                 ):
                     what = (
                         "the order of these messages in the channel would depend on the order of "
-                        "the runs"
+                        "the iterations"
                     )
                     self._error(st, what, f"`send … to {name}`")
         self._messages(loop, inside)
@@ -123,9 +123,9 @@ class Commute:
             for e in expressions(st):
                 for look, at in self._network_reads(e, loop_names):
                     if isinstance(look, ir.InFlight):
-                        what = "`in_flight` is read here, and other runs send"
+                        what = "`in_flight` is read here, and other iterations send"
                     elif look.message in places and not places[look.message] & at:
-                        what = f"`sent {look.message}` is asked here, and other runs send it"
+                        what = f"`sent {look.message}` is read here, and other iterations send it"
                     else:
                         continue
                     hint = "`let` before the `for`, for what was sent before"
@@ -184,7 +184,7 @@ class Commute:
             blamed = next(
                 (w for w in others if _loop_index_position(w, loop.name) is None), writes[0]
             )
-            what = f"what `{user}` is in the end would depend on the order of the runs"
+            what = f"the final value of `{user}` would depend on the order of the iterations"
             self._error(blamed, what, self._alternative(var, name))
             return []
         for st in inside:
@@ -196,8 +196,8 @@ class Commute:
                 ):
                     self._error(
                         st,
-                        f"`{user}` is read here, and other runs change it",
-                        f"what does not depend on `{user}`",
+                        f"`{user}` is read here, and other iterations change it",
+                        f"an expression that does not depend on `{user}`",
                     )
                     return []
         if first != "add" or self.sums.is_monotonic(loop, writes):
@@ -206,7 +206,7 @@ class Commute:
             return self.sums.hoisted(loop, writes)
         except CannotHoist:
             what = (
-                f"`{user}` may go up in some runs and down in others: "
+                f"`{user}` may increase in some iterations and decrease in others: "
                 "whether it leaves its range would depend on their order"
             )
             self._error(writes[0], what, f"`{user} += sum(… for {name} in …)`, outside the `for`")
@@ -218,7 +218,7 @@ class Commute:
                 return f"`{self.user_name[var]}[{loop}] := …`"
             case Set() | Int():
                 return f"`{self.user_name[var]} += …` only"
-        return "a variable with a place for each run"
+        return "a variable with an entry for each iteration"
 
     def _reads_elsewhere(
         self, e: ir.Expr, var: str, prefix: AccessPath, user: str, name: str
@@ -227,11 +227,13 @@ class Commute:
         if _is_part_at(e, var, prefix):
             return
         if isinstance(e, ir.Read) and e.var == var:
-            self._error(e, f"`{user}` is read here, and other runs change it", f"`{user}[{name}]`")
+            self._error(
+                e, f"`{user}` is read here, and other iterations change it", f"`{user}[{name}]`"
+            )
             return
         if isinstance(e, ir.Call) and var in self.definition_reads.get(e.name, ()):
-            what = f"`{ir.base_name(e.name)}` reads `{user}`, and other runs change it"
-            self._error(e, what, f"what does not depend on `{user}`")
+            what = f"`{ir.base_name(e.name)}` reads `{user}`, and other iterations change it"
+            self._error(e, what, f"an expression that does not depend on `{user}`")
         for c in children(e):
             self._reads_elsewhere(c, var, prefix, user, name)
 

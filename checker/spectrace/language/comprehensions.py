@@ -236,7 +236,7 @@ class Gathering(NameLookup):
             domain = self.text(g.domain)
             self.report.error(
                 "E306",
-                f"`{', '.join(names)}` takes tuples of {len(names)} apart, "
+                f"`{', '.join(names)}` unpacks tuples of {len(names)} components, "
                 f"and an element of `{domain}` is {value_of_type(t)}",
                 g.names[0].span.to(g.names[-1].span),
                 "one name for each component",
@@ -295,7 +295,7 @@ class Gathering(NameLookup):
         t = types.Int(_bound(low), _bound(high))
         if isinstance(t.lo, int) and isinstance(t.hi, int) and t.lo > t.hi:
             self.report.error(
-                "E313", f"no number lies in {self.text(e)}", e.span, "the least before the greatest"
+                "E313", f"the range {self.text(e)} is empty", e.span, "the lower bound first"
             )
             return self.placeholder(e.span)
         return self._all_of(t, e)
@@ -303,7 +303,7 @@ class Gathering(NameLookup):
     def _not_total(self, e: s.Expr, expected: str) -> None:
         hint = "leave out keys by mapping them to none"
         self.report.error(
-            "E306", "a map has a value for every key of a type", e.span, expected, hint
+            "E306", "a map has a value forevery key of a type", e.span, expected, hint
         )
 
     def _key(self, key: s.Expr, names: list[s.Ident]) -> None:
@@ -316,7 +316,10 @@ class Gathering(NameLookup):
                 else f"`({', '.join(n.name for n in names)})`"
             )
             self.report.error(
-                "E306", "the keys of a map are the values of a type as they are", key.span, expected
+                "E306",
+                "the key of a map comprehension must be exactly its bound names",
+                key.span,
+                expected,
             )
             return
         for x, n in zip(items, names, strict=True):

@@ -1,7 +1,7 @@
 """Automatic fixes: replacement text for the span of a diagnostic.
 
-They are taken from hints that name a replacement.  A fix is offered only if it removes the error
-and causes no new one.
+They come from hints that carry a replacement (hints.py). A fix is offered only if it removes the
+error and causes no new one.
 """
 
 from __future__ import annotations
@@ -12,51 +12,50 @@ from collections.abc import Iterable, Iterator
 
 from spectrace.base.errors import Diagnostic, SpecErrors
 from spectrace.base.source import Source, Span
+from spectrace.language.hints import FixHint
 from spectrace.language.load import read_text
 from spectrace.language.parts import parse_parts
 
-HINTS = re.compile(
-    r"did you mean `([^`]+)`\?|write `([^`]+)`(?:[ :](?!.*, or ).*)?|compare it: `([^`]+)`|it may be none; `([^`]+)` is its value"
-    r"|a (?:set|sequence) of it is `([^`]+)`|the numbers below it are `([^`]+)`|its (?:keys|size) (?:are|is) `([^`]+)`"
-)
-DELETE_HINT = "end the line here"  # this hint means: delete the span
 MAX_FIXES = 20  # per text, because each fix is verified by loading the text again
 
 
-def suggest_fixes(found: Iterable[Diagnostic]) -> Iterator[str | None]:
+def suggest_fixes(diagnostics: Iterable[Diagnostic]) -> Iterator[str | None]:
     """For each diagnostic, the replacement for its span, or None."""
-    # by file
-    all_ = list(found)
-    tried = 0
-    errors = dict[str, list[Diagnostic]]()
-    tabs = any(d.code == "E101" for d in all_)  # tabs were expanded, so spans do not match the file
-    for d in all_:
-        text = None if tabs or tried >= MAX_FIXES else proposed_replacement(d)
-        if text is not None:
-            tried += 1
-            before = errors.get(d.source.name) or errors.setdefault(
-                d.source.name, _errors(d.source)
-            )
-            text = text if _removes_error(d, text, before) else None
-        yield text
+    diagnostics = list(diagnostics)
+    # Tabs were expanded before parsing, so the spans do not match the file.
+    has_tabs = any(d.code == "E101" for d in diagnostics)
+    errors_by_file: dict[str, list[Diagnostic]] = {}
+    attempts = 0
+    for d in diagnostics:
+        replacement = proposed_replacement(d)
+        if replacement is None or has_tabs or attempts >= MAX_FIXES:
+            yield None
+            continue
+        attempts += 1
+        if d.source.name not in errors_by_file:
+            errors_by_file[d.source.name] = _errors(d.source)
+        yield replacement if _removes_error(d, replacement, errors_by_file[d.source.name]) else None
 
 
 def proposed_replacement(d: Diagnostic) -> str | None:
-    """The replacement that the hint names, if any."""
-    if d.hint and d.hint.startswith(DELETE_HINT):
-        return ""
-    match = HINTS.fullmatch(d.hint or "")
-    if match is None or d.span.line != d.span.end_line:
+    """The replacement that the hint carries, if any."""
+    if not isinstance(d.hint, FixHint) or d.span.line != d.span.end_line:
         return None
-    text: str = next(filter(None, match.groups()))
+    text = d.hint.replacement
+    if not text:
+        return text
     line = d.source.line(d.span.line)
     before = line[: d.span.column - 1][-1:]
     after = line[d.span.end_column - 1 :][:1]
-    # `!a` is `not a`
-    return " " * _joined(before, text[:1]) + text + " " * _joined(text[-1:], after)
+    # Keep words apart: `!a` becomes `not a`.
+    if _form_one_word(before, text[0]):
+        text = " " + text
+    if _form_one_word(text[-1], after):
+        text += " "
+    return text
 
 
-def _joined(a: str, b: str) -> bool:
+def _form_one_word(a: str, b: str) -> bool:
     """Would these two be read as one word?"""
     return bool(re.fullmatch(r"\w\w", a + b))
 
@@ -66,8 +65,8 @@ def _removes_error(d: Diagnostic, text: str, before: list[Diagnostic]) -> bool:
     after = _errors(Source(d.source.name, apply_replacement(d.source.text, d.span, text)))
     if d.code.startswith("E1"):  # a syntax error may hide other errors
         end = d.span.column + len(text)
-        known = {x.message for x in before} - {d.message}
-        here = [x.span for x in after if x.span.line == d.span.line and x.message not in known]
+        unrelated = {x.message for x in before} - {d.message}
+        here = [x.span for x in after if x.span.line == d.span.line and x.message not in unrelated]
         return not any(span.column <= end and d.span.column <= span.end_column for span in here)
     return Counter(x.message for x in after) < Counter(x.message for x in before)
 

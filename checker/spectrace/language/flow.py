@@ -172,11 +172,11 @@ class Flow:
             return
         self.report.error(
             "E406",
-            f"`{self.user_name[var]}` is assigned again, and nobody has looked at what line "
-            f"{first.line} assigned",
+            f"`{self.user_name[var]}` is assigned again, but the value from line "
+            f"{first.line} was never read",
             at,
             "one assignment on each path",
-            f"drop that in line {first.line}",
+            f"remove the assignment in line {first.line}",
         )
 
     def _assigns_whole(self, st: ir.Assign) -> bool:

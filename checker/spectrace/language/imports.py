@@ -100,7 +100,7 @@ class Imports:
                 hint = "`import … as NAME` gives it another name"
                 self._error(
                     "E201",
-                    f"`{d.called}` is already the name of something here",
+                    f"`{d.called}` is already declared here",
                     d.spec.span,
                     "another name",
                     hint,
@@ -182,7 +182,10 @@ class Imports:
                     if p.resolve() not in above
                 ),
             ]
-            expected = 'the name of a spec beside this one or of a shipped module, or a path: `"../queue.spec"`'
+            expected = (
+                "the name of a spec beside this one or of a shipped module, "
+                'or a path: `"../queue.spec"`'
+            )
             self._error(
                 "E701", f"there is no module `{d.written}`", at, expected, nearest(d.written, known)
             )
@@ -248,7 +251,7 @@ class Imports:
                 if number and isinstance(values[name], s.Literal):
                     self._error(
                         "E503",
-                        f"`{name}` is a number, and this is none",
+                        f"`{name}` is a number, but this is not",
                         values[name].span,
                         "a number",
                     )
@@ -267,7 +270,7 @@ class Imports:
                 ).copy(default)
         if left:
             what = " and ".join(f"`{n}`" for n in left)
-            text = f"{what} of {d.written} {'is' if len(left) == 1 else 'are'} left open"
+            text = f"{what} of {d.written} {'is' if len(left) == 1 else 'are'} not set"
             self._error("E704", text, at, ", ".join(f"`{n} = …`" for n in left))
         # The given values use these names, so a local name of the module that equals one is
         # renamed.

@@ -17,6 +17,7 @@ from spectrace.core.typed.subtyping import TypeMismatch, comparison_type, is_ord
 from spectrace.language import syntax as s
 from spectrace.language.calls import Calls
 from spectrace.language.comprehensions import as_set
+from spectrace.language.hints import unwrap_hint, write_instead
 from spectrace.language.scope import FALSE, TRUE, as_members, element, retype_empty
 from spectrace.language.wording import describe, fits, value_of_type
 
@@ -105,7 +106,7 @@ class Infer(Calls):
 
     def unary(self, e: s.Unary) -> ir.Expr:
         if e.op == "not":
-            inner = self.boolean(e.operand, "what stands after `not`")
+            inner = self.boolean(e.operand, "the operand of `not`")
             return ir.Apply(types.BOOL, "not", (inner,), span=e.span)
         return self.apply("neg", [self.expr(e.operand)], e, [e.operand], label="`-`")
 
@@ -151,8 +152,8 @@ class Infer(Calls):
 
     def _binary_operation(self, e: s.Binary, left: ir.Expr, right: ir.Expr) -> ir.Expr:
         if e.op in ("and", "or", "implies"):
-            a = self.truth(left, e.left, f"what stands before `{e.op}`")
-            b = self.truth(right, e.right, f"what stands after `{e.op}`")
+            a = self.truth(left, e.left, f"the left operand of `{e.op}`")
+            b = self.truth(right, e.right, f"the right operand of `{e.op}`")
             then, orelse = {"and": (b, FALSE), "or": (TRUE, b), "implies": (b, TRUE)}[e.op]
             return ir.If(types.BOOL, a, then, orelse, span=e.span)
         if e.op in COMPARE:
@@ -278,7 +279,7 @@ class Infer(Calls):
                     f"`{op}` between a {kind} and an element",
                     node.span,
                     f"a {kind}",
-                    f"write `{one}`",
+                    write_instead(one),
                 )
                 return self.placeholder(e.span)
         return None
@@ -334,13 +335,13 @@ class Infer(Calls):
                 f"`{text}` is the variable of `self`; {own.name} cannot see those of others",
                 base.span,
                 f"`{text}` without an index",
-                "let the other send it in a message",
+                "have the other process send it in a message",
             )
             return
         if isinstance(t, types.Option) and isinstance(t.elem, types.MapOf | types.Seq):
-            hint = f"it may be none; `the({text})` is its value"
+            hint = unwrap_hint(text)
         if isinstance(t, types.BagOf):
-            hint = f"how often it holds x is `count({text}, x)`"
+            hint = f"the number of copies of x is `count({text}, x)`"
         self.report.error(
             "E307",
             f"`{text}` is {value_of_type(t)} and has no index",
@@ -387,7 +388,7 @@ class Infer(Calls):
                 )
                 self.report.warning(
                     "W606",
-                    "a negative position is a fault, and Python counts it from the end",
+                    "a negative index is an error, unlike in Python, which counts from the end",
                     at.span,
                     hint,
                 )
@@ -486,7 +487,7 @@ class Infer(Calls):
 
     def listing(self, e: s.Listing) -> ir.Expr:
         self.report.error(
-            "E306", "a map has a value for every key of a type", e.span, "`{k: … for k in T}`"
+            "E306", "a map has a value forevery key of a type", e.span, "`{k: … for k in T}`"
         )
         return self.placeholder(e.span)
 

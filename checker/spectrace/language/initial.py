@@ -91,7 +91,7 @@ def check_cycles(names: Names) -> None:
                 )
                 text = f"the initial value of `{v.name}` depends on itself{through}"
                 names.report.error(
-                    "E405", text, v.decl.name.span, "a value that can be known first"
+                    "E405", text, v.decl.name.span, "an initial value without a cyclic dependency"
                 )
             done.update(x.key for x in circle)
         elif v.key not in done:

@@ -159,7 +159,7 @@ class Instances:
         if value is not None and value < 1:
             self.report.error(
                 "E504",
-                f"the sort `{name}` has at least 1 identity",
+                f"the sort `{name}` needs at least 1 identity",
                 item.value.span,
                 "a positive number",
             )
@@ -175,7 +175,7 @@ class Instances:
             if not isinstance(x, s.Name):
                 self.report.error(
                     "E503",
-                    "an identity is shown by a name",
+                    "an identity must be given as a name",
                     x.span,
                     f"names, as in `{sort} = {{a, b, c}}`",
                 )
@@ -186,7 +186,7 @@ class Instances:
         if not e.items:
             self.report.error(
                 "E504",
-                f"the sort `{sort}` has at least 1 identity",
+                f"the sort `{sort}` needs at least 1 identity",
                 e.span,
                 "a positive number, or names",
             )
@@ -200,7 +200,7 @@ class Instances:
             what = " and ".join(f"`{n}`" for n in missing)
             self.report.error(
                 "E501",
-                f"{what} {'is' if len(missing) == 1 else 'are'} left open",
+                f"{what} {'is' if len(missing) == 1 else 'are'} not set",
                 d.name.span,
                 ", ".join(f"`{n} = …`" for n in missing),
             )
@@ -222,8 +222,9 @@ class Instances:
         process = kind in PROCESS_FAULTS
         known = self.names.processes if process else self.names.messages
         if process and target is None:
-            whose = "who is Byzantine?" if kind == "byzantine" else f"whose {kind}?"
-            self.report.error("E506", whose, item.kind.span, f"`{kind}(P)` for a process P")
+            self.report.error(
+                "E506", f"`{kind}` needs a process", item.kind.span, f"`{kind}(P)` for a process P"
+            )
             return []
         if target and target.name not in known:
             what = "process" if process else "message"
@@ -241,7 +242,7 @@ class Instances:
         value = literal(item.budget)
         if value is not None and value < 0:
             self.report.error(
-                "E504", "a budget cannot be negative", item.budget.span, "a number from 0"
+                "E504", "a budget cannot be negative", item.budget.span, "a non-negative number"
             )
         return [m.FaultDecl(kind, target.name if target else None, budget, span=item.span)]
 
@@ -271,7 +272,7 @@ class Instances:
         elif item.name.name in self.names.symbols:
             self.report.error(
                 "E507",
-                f"`{item.name.name}` is not a variable of a process, so no crash touches it",
+                f"`{item.name.name}` is not a variable of a process, so crashes do not affect it",
                 item.name.span,
                 expected,
             )
@@ -294,7 +295,7 @@ class Instances:
         elif not all(v.ghost for v in found):
             hint = "`ghost` declares a variable that no step depends on"
             self.report.error(
-                "E511", f"`{item.name.name}` is no ghost", item.name.span, "a ghost", hint
+                "E511", f"`{item.name.name}` is not a ghost", item.name.span, "a ghost", hint
             )
         else:
             self._refer(item.name, found[0].decl.name.span)
@@ -326,7 +327,7 @@ class Instances:
         named = [x.name for x in d.items if isinstance(x, s.AsksItem | s.ExpectItem) and x.name]
         for name in named if item is next(x for x in d.items if isinstance(x, s.ViewItem)) else ():
             if name.name in self._whole_graph_properties():
-                text = f"`{name.name}` is asked of all states and steps, and a view leaves some out"
+                text = f"`{name.name}` needs the whole state graph, but a view omits states"
                 self.report.error("E512", text, name.span, "an instance without `view`")
         return [Infer(self.names, self.types, Scope("property")).expr(e) for e in item.exprs]
 
@@ -422,7 +423,12 @@ class Instances:
                 hint,
             )
         elif verdict.name == "violates" and name is None:
-            self.report.error("E509", "which property?", verdict.span, "`expect violates NAME`")
+            self.report.error(
+                "E509",
+                "`expect violates` needs the name of a property",
+                verdict.span,
+                "`expect violates NAME`",
+            )
         elif verdict.name != "violates" and name is not None:
             self.report.error(
                 "E509", f"`expect {verdict.name}` takes no name", name.span, "the end of the clause"

@@ -382,9 +382,10 @@ class Loader:
                     (infer.declare(name, element(domain.type), "the bound name").name, domain)
                 )
         first = infer.boolean(
-            d.first, f"what stands {f'after `{d.kind}`' if d.then is None else 'before `leads_to`'}"
+            d.first,
+            f"the expression {f'after `{d.kind}`' if d.then is None else 'before `leads_to`'}",
         )
-        then = infer.boolean(d.then, f"what stands after `{d.kind}`") if d.then else None
+        then = infer.boolean(d.then, f"the expression after `{d.kind}`") if d.then else None
         return m.Temporal(d.kind, d.name.name, tuple(binders), first, then, span=d.name.span)
 
     # ── actions ──
@@ -476,7 +477,7 @@ class Loader:
                 f"`discard` in a {self.names.network} network, which forgets what is received",
                 first.span,
             )
-        useless = infer.boolean(first.cond, "what makes a message useless")
+        useless = infer.boolean(first.cond, "the condition of `discard`")
         guard = ir.Require(ir.Apply(BOOL, "not", (useless,)), span=first.span)
         return useless, (guard, *self._statements(infer, h.body[1:]))
 

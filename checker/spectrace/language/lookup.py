@@ -92,7 +92,7 @@ class NameLookup(Typing):
             return self.read(found[0], e)
         if found:
             here = " and ".join(v.process.name for v in found if v.process)
-            hint = f"say which: `{found[0].key}`"
+            hint = f"qualify it: `{found[0].key}`"
             self.report.error(
                 "E205",
                 f"`{e.name}` is a variable of {here}",
@@ -114,7 +114,7 @@ class NameLookup(Typing):
         elif e.name == "_":
             self.report.error(
                 "E203",
-                "`_` stands for anything only in the fields of `sent` and `on`",
+                "the wildcard `_` is only allowed in the fields of `sent` and `on`",
                 e.span,
                 "a value",
             )
@@ -214,7 +214,7 @@ class NameLookup(Typing):
                 "E401",
                 f"{how} is {whose}, and {own.name} cannot see it",
                 at,
-                f"variables of {own.name}, parameters, and what the message brought",
+                f"variables of {own.name}, parameters, and the message's fields",
                 hint,
             )
         else:
@@ -235,7 +235,7 @@ class NameLookup(Typing):
             "E403",
             f"{what} is not known to {name}",
             at,
-            "variables of the process, parameters, and what the message brought",
+            "variables of the process, parameters, and the message's fields",
             "receive the message with `on`, and remember what matters in a variable",
         )
 
@@ -277,7 +277,7 @@ class NameLookup(Typing):
         elif isinstance(t, Union) and (
             having := next((r for r in t.variants if name.name in dict(r.fields)), None)
         ):
-            text = f"`{text}` is one of several records, and a new value is made as a whole"
+            text = f"`{text}` is one of several records, so a field cannot be updated on its own"
             self.report.error(
                 "E307",
                 text,
@@ -320,7 +320,7 @@ class NameLookup(Typing):
             if self.scope.process is p and v.keyed:
                 self.report.error(
                     "E401",
-                    f"`{p.name}.{v.name}` are the variables of all, "
+                    f"`{p.name}.{v.name}` covers all identities, "
                     f"and each {p.name} sees only its own",
                     e.span,
                     f"`{v.name}`, which is that of `self`",
@@ -356,7 +356,7 @@ class NameLookup(Typing):
             found = self._primed(plain := self.expr(e.base), e)
             wrong = isinstance(found.type, Unknown) or len(self.report.errors) > errors
             if found == plain and not wrong:
-                expected = "a prime on a variable, or on what looks at one"
+                expected = "a prime on a variable, or on an expression that reads one"
                 self.report.error(
                     "E408", f"`{self.text(root)}` is not a variable", root.span, expected
                 )
@@ -375,7 +375,7 @@ class NameLookup(Typing):
             if x.primed:
                 self.report.error(
                     "E408",
-                    "a prime inside of a prime",
+                    "a prime inside a primed expression",
                     e.span,
                     "one prime, on the whole or on its parts",
                 )

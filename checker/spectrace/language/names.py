@@ -18,6 +18,7 @@ from spectrace.base.source import LINES_PER_MODULE, Source, Span
 from spectrace.core.typed import ir
 from spectrace.core.typed.types import Enum, Type, Unknown
 from spectrace.language import syntax as s
+from spectrace.language.hints import did_you_mean
 from spectrace.language.uses import Uses
 
 if TYPE_CHECKING:
@@ -107,7 +108,7 @@ def nearest(name: str, known: Iterable[str]) -> str | None:
     close = [
         k for k in names if k.lower() == SYNONYMS.get(name.lower(), name.lower())
     ] or get_close_matches(name, names, 1, 0.6)
-    return f"did you mean `{close[0]}`?" if close else None
+    return did_you_mean(close[0]) if close else None
 
 
 @dataclass

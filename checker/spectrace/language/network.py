@@ -101,7 +101,7 @@ class Network:
                     "which handles it, is single",
                     handler.message.span,
                     "a process with identities",
-                    "a single process is reached without `to`",
+                    "send to a single process without `to`",
                 )
             elif not same_identity_kind(process.ident, site.to):
                 self.report.error(
@@ -155,10 +155,10 @@ class Network:
             )
             expected = "`send` in an action of a process"
         elif len(kinds) > 1:
-            problem = f"`{name}` is sent by {' and '.join(kinds)}: `from` cannot tell"
+            problem = f"`{name}` is sent by {' and '.join(kinds)}: `from` is ambiguous"
             hint = "declare two messages, or put the sender in a field"
         elif process is None and name not in self.report.unparsed_names:
-            problem = f"nobody sends `{name}`"
+            problem = f"no action sends `{name}`"
         elif process and process.ident is None:
             problem = f"`{name}` is sent by {process.name}, which is single and has no identity"
             expected = "no `from`"
@@ -200,7 +200,7 @@ class Network:
         elif not who and msg.sends and msg.name not in self.report.unparsed_names:
             self.report.error(
                 "E415",
-                f"nobody handles `{msg.name}`, so it would stay in the network for ever",
+                f"no process handles `{msg.name}`, so it would stay in the network forever",
                 msg.decl.name.span,
                 f"`on {msg.name}` in a process",
             )
@@ -208,10 +208,10 @@ class Network:
     def _unused(self, msg: Message) -> None:
         name = msg.decl.name
         if not msg.sends:
-            self.report.warning("W604", f"nobody sends `{msg.name}`", name.span)
+            self.report.warning("W604", f"no action sends `{msg.name}`", name.span)
         elif not msg.handlers and not msg.sent_sites and self.names.networks == ["set"]:
             self.report.warning(
-                "W605", f"nobody handles `{msg.name}` or asks whether it was sent", name.span
+                "W605", f"no process handles `{msg.name}` and no `sent` tests for it", name.span
             )
 
 

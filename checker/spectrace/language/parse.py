@@ -41,7 +41,7 @@ def not_too_deep(source: Source, place: Callable[[], Span | None] = lambda: None
     except RecursionError:
         number = max(range(len(source.lines)), key=lambda i: len(source.lines[i])) + 1
         at = place() or Span(number, 1, number, len(source.line(number)) + 1)
-        hint = "name parts of it by definitions"
+        hint = "move parts of it into definitions"
         raise SpecErrors(
             [Diagnostic("E109", "this is nested too deeply", at, source, hint=hint)]
         ) from None

@@ -12,6 +12,7 @@ import unicodedata
 
 from spectrace.base.errors import Diagnostic
 from spectrace.base.source import Source, Span
+from spectrace.language.hints import write_instead
 
 BLANKS = "\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000"
 INVISIBLE = "\u00ad\u180e\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufe00-\ufe0f\ufeff"
@@ -21,13 +22,33 @@ DOUBLE_QUOTES = "“”„‟«»″＂"
 SINGLE_QUOTES = "‘’‚‛′´＇"
 LINE_ENDS = re.compile("\r\n?|[\x0b\x0c\x85\u2028\u2029]")
 PASTED = re.compile(
-    f'(?P<kept>"[^"\n]*"|#[^\n]*)|[{DOUBLE_QUOTES}](?P<text>[^"{DOUBLE_QUOTES}\n]*)[{DOUBLE_QUOTES}]'
-    f"|(?P<blank>[{BLANKS}])|(?P<unseen>[{INVISIBLE}])|(?P<dash>[{DASHES}])|(?P<prime>[{SINGLE_QUOTES}])"
+    f'(?P<kept>"[^"\n]*"|#[^\n]*)'
+    f'|[{DOUBLE_QUOTES}](?P<text>[^"{DOUBLE_QUOTES}\n]*)[{DOUBLE_QUOTES}]'
+    f"|(?P<blank>[{BLANKS}])|(?P<unseen>[{INVISIBLE}])"
+    f"|(?P<dash>[{DASHES}])|(?P<prime>[{SINGLE_QUOTES}])"
 )
 SIGNS = {
-    "≤": "<=", "≥": ">=", "≠": "!=", "∧": "and", "∨": "or", "¬": "not", "∈": "in", "∉": "not in", "∀": "forall", "∃": "exists",
-    "⊆": "subset", "∪": "|", "∩": "&", "∅": "{}", "⇒": "implies", "→": "->", "×": "*", "÷": "//", "…": "..", "≔": ":=",
-}  # fmt: skip
+    "≤": "<=",
+    "≥": ">=",
+    "≠": "!=",
+    "∧": "and",
+    "∨": "or",
+    "¬": "not",
+    "∈": "in",
+    "∉": "not in",
+    "∀": "forall",
+    "∃": "exists",
+    "⊆": "subset",
+    "∪": "|",
+    "∩": "&",
+    "∅": "{}",
+    "⇒": "implies",
+    "→": "->",
+    "×": "*",
+    "÷": "//",
+    "…": "..",
+    "≔": ":=",
+}
 
 
 def normalize(source: Source) -> Source:
@@ -60,7 +81,7 @@ def describe_character(char: str) -> tuple[str, str | None]:
     sign = SIGNS.get(char) or (plain if plain != char and plain.isascii() else None)
     return (
         f"`{char}` ({name})" if char.isprintable() else f"U+{ord(char):04X}",
-        f"write `{sign}`" if sign else None,
+        write_instead(sign) if sign else None,
     )
 
 
@@ -74,5 +95,5 @@ def without_tabs(source: Source) -> tuple[Source, list[Diagnostic]]:
     message = "a tab" + (f" (and in {more} more line{'s' * (more > 1)})" if more else "")
     at = Span(number, column, number, column + 1)
     return Source(source.name, source.text.expandtabs(4)), [
-        Diagnostic("E101", message, at, source, "blanks", "let the editor indent with 4 blanks")
+        Diagnostic("E101", message, at, source, "spaces", "set the editor to indent with 4 spaces")
     ]

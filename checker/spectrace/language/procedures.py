@@ -6,6 +6,7 @@ from collections.abc import Callable
 
 from spectrace.core.typed import ir
 from spectrace.language import syntax as s
+from spectrace.language.hints import write_instead
 from spectrace.language.infer import Infer
 from spectrace.language.names import Procedure
 from spectrace.language.resolve import BUILT_IN
@@ -98,10 +99,10 @@ class Procedures:
                 f"declare it inside `process {own.name}`",
             )
         elif elsewhere and elsewhere.process:
-            text = f"`{name}` belongs to {elsewhere.process.name}, and this is no step of a process"
+            text = f"`{name}` belongs to {elsewhere.process.name}, and this action has no process"
             self.report.error("E421", text, call.name.span, expected)
         elif call.generators or self._is_value(name):
-            text = f"`{name}(…)` is a value, and nothing is done with it"
+            text = f"`{name}(…)` is a value, and it is unused"
             self.report.error(
                 "E421",
                 text,
@@ -111,7 +112,11 @@ class Procedures:
             )
         elif name in self.names.messages:
             self.report.error(
-                "E421", f"`{name}` is a message", call.name.span, expected, f"write `send {name}`"
+                "E421",
+                f"`{name}` is a message",
+                call.name.span,
+                expected,
+                write_instead(f"send {name}"),
             )
         elif "." in name and not self.names.imports(name):
             self.report.error(

@@ -25,12 +25,14 @@ from spectrace.language.raw_lines import code
 from spectrace.language.syntax import DECLARATIONS, MEMBERS
 
 BLOCK_HEAD = re.compile(
-    r"(protocol|process|single|(jointly|strongly|fair)\b.*\b(action|on|steps)|(durable +)?steps(?= +\w)|action|on|refines|import"
-    r"|instance|scenario|impossible|if|elif|else|for|while|either|or)\b"
+    r"(protocol|process|single|(jointly|strongly|fair)\b.*\b(action|on|steps)"
+    r"|(durable +)?steps(?= +\w)"
+    r"|action|on|refines|import|instance|scenario|impossible|if|elif|else|for|while|either|or)\b"
     r"|def\b[^=#]*(#.*)?$"
 )
 STATEMENT_START = re.compile(
-    r"(require|let|choose|if|for|send|pass|var|durable|ghost|action|on|steps|while|either|jointly|strongly|fair)\b|[\w.\[\]]+\s*(:=|\+=|-=)"
+    r"(require|let|choose|if|for|send|pass|var|durable|ghost|action|on|steps|while|either"
+    r"|jointly|strongly|fair)\b|[\w.\[\]]+\s*(:=|\+=|-=)"
 )
 WORD = re.compile(r"\w+")
 MAX_REPAIRS = 40  # errors in one declaration before it is abandoned
@@ -99,7 +101,7 @@ def _parse_cleanly(part: list[tuple[int, list[str]]]) -> list[s.Decl] | None:
 
 def _too_many_errors(source: Source, line: int) -> Diagnostic:
     at = Span(line, 1, line, len(source.line(line)) + 1)
-    what = f"more than {MAX_ERRORS} faults: from here on the text was not read"
+    what = f"more than {MAX_ERRORS} errors: the rest of the file was not read"
     return Diagnostic(
         "E103", what, at, source, "a spec", "`spectrace new NAME` writes one to start from"
     )
@@ -188,7 +190,11 @@ class Chunk:
             if span:
                 bracket = self.source.snippet(span)
                 opens = bracket in "([{"
-                message = f"`{bracket}` is never closed" if opens else f"`{bracket}` closes nothing"
+                message = (
+                    f"`{bracket}` is never closed"
+                    if opens
+                    else f"`{bracket}` has no opening bracket"
+                )
                 partner = dict(zip("([{)]}", ")]}([{", strict=True))[bracket]
                 expected = f"`{partner}`" if opens else f"`{partner}` before it"
                 at_end = code(self.source.line(span.line)).endswith("{") or bracket == "}"

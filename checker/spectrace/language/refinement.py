@@ -99,7 +99,10 @@ class Refinements:
                 "E701", f"there is no file {path}", d.spec.span, expected, nearest(path.name, known)
             )
         elif found is None:
-            expected = 'the name of a spec beside this one or of a shipped protocol, or a path: `"../lock/lock.spec"`'
+            expected = (
+                "the name of a spec beside this one or of a shipped protocol, "
+                'or a path: `"../lock/lock.spec"`'
+            )
             known = [
                 *spec_files.shipped_specs(),
                 *(p.stem for p in spec_files.specs_in(self.here.parent)),
@@ -160,8 +163,7 @@ class Mapping:
         if self.unmapped and not any(n in self.report.unparsed_names for n in self.unmapped):
             what = " and ".join(f"`{n}`" for n in self.unmapped)
             text = (
-                f"{what} of {self.d.name.name} {'is' if len(self.unmapped) == 1 else 'are'} left "
-                "open"
+                f"{what} of {self.d.name.name} {'is' if len(self.unmapped) == 1 else 'are'} not set"
             )
             self.report.error(
                 "E704", text, self.d.spec.span, ", ".join(f"`{n} = …`" for n in self.unmapped)

@@ -266,7 +266,7 @@ class Resolver:
         if t is None:
             if name.name not in self.report.unparsed_names:
                 self.report.error(
-                    "E208", f"no identities are called `{name.name}`", name.span, expected, hint
+                    "E208", f"unknown identity type `{name.name}`", name.span, expected, hint
                 )
         else:
             self.report.error(

@@ -131,7 +131,7 @@ class ScenarioReader:
                 return made(e.kind)
             case "expect":
                 assert e.cond is not None
-                return made(e.kind, cond=self.infer().boolean(e.cond, "what is expected"))
+                return made(e.kind, cond=self.infer().boolean(e.cond, "the condition of `expect`"))
             case "action":
                 return self._action(e)
             case "crash" | "stop":
@@ -229,10 +229,8 @@ class ScenarioReader:
         if len(found) > 1:
             of = [a.process or "no process" for a in found]
             whose = [self.names.processes[a.process] for a in found if a.process]
-            hint = (
-                "say who: "
-                f"{' or '.join(f'`{self._example_names(p.name, p.ident)[0]}: {e.name.name}`' for p in whose)}"
-            )
+            examples = [self._example_names(p.name, p.ident)[0] for p in whose]
+            hint = "name the process: " + " or ".join(f"`{x}: {e.name.name}`" for x in examples)
             self.report.error(
                 "E205",
                 f"`{e.name.name}` is an action of {' and of '.join(of)}",
@@ -336,7 +334,7 @@ class ScenarioReader:
             and self.networks != {"fifo"}
             and self._sender(name) is None
         ):
-            text = f"in this network nobody can tell who has sent `{name}`"
+            text = f"this network does not record the sender of `{name}`"
             self.report.error("E413", text, e.sender.span, "the message without `from`")
         return m.ScenarioEvent(
             e.kind, name, process, identity, given, to, sender, e.forged, chosen, span=e.span

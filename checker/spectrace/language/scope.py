@@ -35,6 +35,7 @@ from spectrace.core.typed.types import (
 )
 from spectrace.core.typed.values import Bag
 from spectrace.language import syntax as s
+from spectrace.language.hints import unwrap_hint, with_fix
 from spectrace.language.names import Definition, Footprint, Names, Process
 from spectrace.language.typenames import TypeReader
 from spectrace.language.uses import Bound
@@ -99,9 +100,10 @@ class Typing:
     def truth(self, found: ir.Expr, e: s.Expr, what: str) -> ir.Expr:
         """`found`, the typed form of e, if it is a bool; otherwise reports an error."""
         if not isinstance(found.type, Bool | Unknown):
-            hint = (
-                f"compare it: `{self.text(e)} != none`" if isinstance(found.type, Option) else None
-            )
+            hint = None
+            if isinstance(found.type, Option):
+                comparison = f"{self.text(e)} != none"
+                hint = with_fix(f"compare it: `{comparison}`", comparison)
             self.report.error(
                 "E305", f"{what} is {value_of_type(found.type)}", e.span, "a bool", hint
             )
@@ -137,13 +139,13 @@ class Typing:
                 else None
             )
         if isinstance(found, Option) and fits(found.elem, t):
-            return f"it may be none; `the({text})` is its value"
+            return unwrap_hint(text)
         if isinstance(found, Set) and fits(found.elem, t):
             return f"`{text}` is a set of them; `choose` one, or quantify over all"
         if isinstance(t, Set) and fits(found, t.elem):
-            return f"a set of it is `{{{text}}}`"
+            return with_fix(f"a set of it is `{{{text}}}`", f"{{{text}}}")
         if isinstance(t, Seq) and fits(found, t.elem):
-            return f"a sequence of it is `[{text}]`"
+            return with_fix(f"a sequence of it is `[{text}]`", f"[{text}]")
         return None
 
     def placeholder(self, span: Span) -> ir.Expr:
@@ -203,10 +205,11 @@ class Typing:
         """`found`, the typed form of e, if it is a set; otherwise reports an error."""
         if isinstance(found.type, Set | Unknown):
             return found
+        text = self.text(e)
         hints: dict[type, str] = {
-            Seq: f"its elements are `elems({self.text(e)})`, its indices `indices({self.text(e)})`",
-            Int: f"the numbers below it are `range(0, {self.text(e)})`",
-            MapOf: f"its keys are `keys({self.text(e)})`",
+            Seq: f"its elements are `elems({text})`, its indices `indices({text})`",
+            Int: with_fix(f"the numbers below it are `range(0, {text})`", f"range(0, {text})"),
+            MapOf: with_fix(f"its keys are `keys({text})`", f"keys({text})"),
         }
         self.report.error(
             "E306",
@@ -277,7 +280,7 @@ class Typing:
             TABLE[op].type(tuple(tried), attr)
         except TypeMismatch:
             return None
-        return f"it may be none; `the({self.text(at)})` is its value"
+        return unwrap_hint(self.text(at))
 
 
 # helpers

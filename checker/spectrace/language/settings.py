@@ -42,7 +42,7 @@ def parse_duration(text: str) -> float:
         raise UsageError(f"`{text}` is not a time", "write a number with a unit: 30s, 2m, 1h")
     seconds = sum(float(n) * _SECONDS[unit] for n, unit in parts)
     if not seconds:
-        raise UsageError(f"a time limit of `{text}`", "give a time longer than nothing")
+        raise UsageError(f"a time limit of `{text}`", "give a time greater than zero")
     return min(seconds, MAX_SECONDS)
 
 
@@ -86,11 +86,11 @@ def validate_sizes(model: Model, given: Mapping[str, Size]) -> dict[str, Size]:
                 if known
                 else f"{model.name} has no sizes or parameters"
             )
-            wrong = f"`{name}` is no sort or parameter of {model.name}"
+            wrong = f"`{name}` is not a sort or parameter of {model.name}"
             hint = suggest_name(str(name), known) or has
         elif name in model.sorts:
             if type(value) is not int or value < 1:
-                wrong = f"{name} is a sort, and its size is a number from 1"
+                wrong = f"{name} is a sort, and its size must be at least 1"
                 hint = f"for example -D {name}=3"
         else:
             wrong, hint = _wrong_parameter(name, model.params[name].type, value)

@@ -50,7 +50,9 @@ class Statements:
         match stmt:
             case s.Require():
                 out.append(
-                    ir.Require(self.infer.boolean(stmt.cond, "what is required"), span=stmt.span)
+                    ir.Require(
+                        self.infer.boolean(stmt.cond, "the condition of `require`"), span=stmt.span
+                    )
                 )
             case s.Discard():
                 self.report.error(
@@ -79,7 +81,7 @@ class Statements:
     def _choose(self, stmt: s.Choose, out: list[ir.Stmt]) -> None:
         for c in stmt.choices:
             domain = self.infer.elements(c.domain)
-            local = self.infer.declare(c.name, element(domain.type), "the chosen")
+            local = self.infer.declare(c.name, element(domain.type), "the chosen value")
             out.append(ir.Choose(local.name, local.type, domain, TRUE, span=stmt.span))
         if stmt.where:
             where = self.infer.boolean(stmt.where, "the condition")
@@ -335,7 +337,7 @@ class Statements:
                 "E302",
                 f"an index of a sequence is a number, not {kind_of(found.type)}",
                 e.index.span,
-                "a number from 0",
+                "a non-negative number",
             )
         return found
 
@@ -367,7 +369,7 @@ class Statements:
         if single is None or single.ident is not None:
             return self.infer.expr(e)
         self.names.use(single.name, e.place)
-        hint = "a single process is reached without `to`"
+        hint = "send to a single process without `to`"
         self.report.error(
             "E416",
             f"`{single.name}` is single and has no identity",

@@ -221,9 +221,9 @@ class Steps:
                 and x.name in bound - self.taken - own
                 and x.name not in self.report.unparsed_names
             ):
-                text = f"`{x.name}` is a name of a step, and ends with it"
+                text = f"`{x.name}` is local to a step and not visible after it"
                 self.report.error(
-                    "E203", text, x.place, "a variable", f"the step can keep it: `x := {x.name}`"
+                    "E203", text, x.place, "a variable", f"store it in a variable: `x := {x.name}`"
                 )
                 self.report.unparsed_names |= {x.name}
 
@@ -280,7 +280,7 @@ class Steps:
                 self.labels[id(first)] = ""
                 yield from self._first_steps(first)
             else:
-                text = "an alternative begins with a step, as that is what is chosen"
+                text = "each alternative of `either` must begin with a step"
                 self.report.error("E422", text, first.span, "`action`, `on` or `await`")
 
     # ── order ──
@@ -308,8 +308,8 @@ class Steps:
 
     def _loop(self, x: s.StepWhile, stages: list[s.Stage], i: int, after: LazyTarget) -> Target:
         if any(x is y for y in self.looping):
-            text = "this `while` can go round without a step"
-            self.report.error("E422", text, x.span, "an `action` or `on` on every way through it")
+            text = "this `while` can loop without taking a step"
+            self.report.error("E422", text, x.span, "an `action` or `on` on every path through it")
             return self._end()
         self.looping.append(x)
         inside = self._enter(x.body, 0, lambda: self._enter(stages, i, after))
@@ -367,7 +367,7 @@ class Steps:
             )
         else:
             if self.process is None:
-                text = "a global step receives no message"
+                text = "a global step cannot receive a message"
                 hint = "declare the steps inside a `process`"
                 self.report.error("E417", text, x.message.span, "`action`", hint)
             self.made.append(replace(x, body=body, fair=x.fair or self.d.fair))

@@ -14,6 +14,7 @@ from spectrace.core.typed.capacities import LOWER_PREFIX, UPPER_PREFIX, OpenSize
 from spectrace.core.typed.operators import TABLE
 from spectrace.core.typed.subtyping import variants
 from spectrace.language import syntax as s
+from spectrace.language.hints import with_fix
 from spectrace.language.names import Names
 from spectrace.language.wording import a_kind, describe
 
@@ -62,7 +63,7 @@ class TypeReader:
                 "E213",
                 f"the type `{name}` contains itself{through}",
                 decl.name.span,
-                "types that end",
+                "a non-recursive type",
                 "link by an index or an identity instead",
             )
             self.names.types[name] = types.Unknown()
@@ -111,7 +112,7 @@ class TypeReader:
                 hint = f"a record can hold it: `record Some{v.name}(it: {v.name})`"
                 self.report.error(
                     "E314",
-                    f"`{describe(one)}` is no record",
+                    f"`{describe(one)}` is not a record",
                     v.span,
                     "records before and after `or`",
                     hint,
@@ -128,7 +129,7 @@ class TypeReader:
         high = self.bound(t.high)
         if isinstance(low, int) and isinstance(high, int) and low > high:
             self.report.error(
-                "E313", f"no number lies in {low}..{high}", t.span, "the least before the greatest"
+                "E313", f"the range {low}..{high} is empty", t.span, "the lower bound first"
             )
         return types.Int(low, high)
 
@@ -137,7 +138,7 @@ class TypeReader:
         found = self.bound(e, "a capacity")
         if isinstance(found, int) and found < 1:
             self.report.error(
-                "E313", f"a capacity of {found} holds nothing", e.span, "a number from 1"
+                "E313", f"a capacity of {found} holds nothing", e.span, "a positive number"
             )
         return found
 
@@ -206,7 +207,7 @@ class TypeReader:
                 "an option of an option",
                 t.span,
                 "one `?`",
-                "one `none` is all there is: use an enum or a record to tell two apart",
+                "there is only one `none`: use an enum or a record to distinguish two cases",
             )
             return elem
         return types.Option(elem)
@@ -261,7 +262,8 @@ class TypeReader:
                 )
             case s.Name() if e.name in self.names.symbols:
                 kind = self.names.symbols[e.name].kind
-                hint = f"its size is `len({e.name})`" if kind == "sort" else None
+                size = f"len({e.name})"
+                hint = with_fix(f"its size is `{size}`", size) if kind == "sort" else None
                 self.report.error(
                     "E311",
                     f"`{e.name}` is {a_kind(kind)}; {self.what} must be constant",
@@ -290,10 +292,10 @@ class TypeReader:
                 )
             case s.Collection(kind=("seq" | "bag") as kind, cap=None):
                 what = "sequences" if kind == "seq" else "bags"
-                hint = "say how many elements they have at most"
+                hint = "give a maximum number of elements"
                 self.report.error(
                     "E310",
-                    f"{what} of any length cannot be listed",
+                    f"{what} of any length cannot be enumerated",
                     t.span,
                     f"`{kind}[T, n]`",
                     hint,
@@ -305,9 +307,9 @@ class TypeReader:
                 )
                 self.report.error(
                     "E310",
-                    f"the values of `{t.name}` cannot be listed",
+                    f"the values of `{t.name}` cannot be enumerated",
                     t.span,
-                    "a type with a largest size",
+                    "a type of bounded size",
                     hint,
                 )
             case _:

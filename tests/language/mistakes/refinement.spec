@@ -14,7 +14,7 @@ action Enter(t: Thread)
 refines lokc                                        #! no such spec
 refines refinement                                  #! itself
 refines "../abstract/chatty.spec"                      #! messages
-refines "../abstract/lock.spec"                        #! `turn` is left open
+refines "../abstract/lock.spec"                        #! `turn` is not set
     Process = Thred                                 #! no such type
     mots = 1                                        #! no such parameter
     holders = phase

@@ -101,5 +101,5 @@ class Children:
 
     def generator_outside_call(self, g: s.Generator) -> None:
         self.problems.append(
-            ("E103", "`for` cannot stand here", g.span, "the fields of a message", None)
+            ("E103", "`for` is not allowed here", g.span, "the fields of a message", None)
         )

@@ -114,7 +114,7 @@ class ExpressionRules(Children):
             self.problems.append(
                 (
                     "E103",
-                    f"`{t}` cannot stand here",
+                    f"`{t}` is not allowed here",
                     span_of(t),
                     "an expression",
                     reserved_word_hint(t),
@@ -245,7 +245,7 @@ def precedence_warnings(items: list[Any]) -> list[tuple[str, Span, str]]:
         (
             f"`{a}` and `{b}` without brackets: this is `{here}`, and in Python `{there}`",
             span_over([a, b]),
-            "put brackets, as `spectrace fmt` does",
+            "add brackets, as `spectrace fmt` does",
         )
         for a, b, here, there in found[:1]
     ]
@@ -276,7 +276,7 @@ class _PrecedenceClimber:
             self.builder.problems.append(
                 (
                     "E103",
-                    "`not` binds looser than the operator before it",
+                    "`not` has lower precedence than the operator before it",
                     span_of(x),
                     "an operand",
                     hint,
