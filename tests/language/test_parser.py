@@ -1,11 +1,7 @@
-"""The parser has its own lexer and reductions for speed.
-
-Its tokens, trees, spans and errors equal those of plain Lark.
-"""
+"""The cached parser gives the same tokens, trees, spans and errors as a freshly built one."""
 
 from __future__ import annotations
 
-import io
 from dataclasses import fields
 from functools import cache
 from types import SimpleNamespace
@@ -20,8 +16,8 @@ from spectrace.base.source import Source
 from spectrace.base.spec_files import shipped_specs
 from spectrace.language import syntax as s
 from spectrace.language.building import Builder
-from spectrace.language.lalr import parser, tables
-from spectrace.language.layout import BadIndent, IndentationLayout
+from spectrace.language.lalr import build_parser, parser, read_grammar
+from spectrace.language.layout import BadIndent
 from spectrace.language.load import load_model
 
 TEXTS = [
@@ -47,9 +43,7 @@ def plain_lark() -> Lark:
     methods = SimpleNamespace(
         **{name: getattr(builder, name) for name in dir(builder) if not name.startswith("_")}
     )
-    return Lark.__new__(Lark)._load(
-        io.BytesIO(tables()), postlex=IndentationLayout(), transformer=methods
-    )
+    return build_parser(read_grammar(), methods)
 
 
 def with_spans(x: Any) -> Any:
@@ -65,10 +59,10 @@ def with_spans(x: Any) -> Any:
 
 def read(lark: Lark, text: str) -> list[Any]:
     """The tokens, and then the tree or the error."""
-    found: list[Any] = []
+    results: list[Any] = []
     try:
         for t in lark.parse_interactive(text, "start").iter_parse():
-            found.append(
+            results.append(
                 (
                     t.type,
                     t.value,
@@ -81,9 +75,9 @@ def read(lark: Lark, text: str) -> list[Any]:
                     t.end_column,
                 )
             )
-        found.append(with_spans(lark.parse(text, "start")))
+        results.append(with_spans(lark.parse(text, "start")))
     except UnexpectedInput as e:
-        found += [
+        results += [
             type(e),
             e.line,
             e.column,
@@ -91,8 +85,8 @@ def read(lark: Lark, text: str) -> list[Any]:
             getattr(e, "token_history", None),
         ]
     except BadIndent as e:
-        found.append(e.span)
-    return found
+        results.append(e.span)
+    return results
 
 
 @pytest.mark.parametrize("text", TEXTS)

@@ -19,7 +19,7 @@ from spectrace.base.source import Source, Span
 from spectrace.language import syntax as s
 from spectrace.language.building import Builder
 from spectrace.language.explain import explain
-from spectrace.language.lalr import CALLBACKS, run
+from spectrace.language.lalr import CURRENT, run
 from spectrace.language.layout import BadIndent
 from spectrace.language.raw_lines import code
 from spectrace.language.syntax import DECLARATIONS, MEMBERS
@@ -163,7 +163,7 @@ class Chunk:
 
     def _next_builder_problem(self, builder: Builder | None = None) -> Diagnostic | None:
         """Pops the next problem that the builder has recorded, if any."""
-        problems = (builder or CALLBACKS.builder).problems
+        problems = (builder or CURRENT.builder).problems
         if not problems:
             return None
         code, text, span, expected, hint = problems.pop(0)
