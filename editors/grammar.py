@@ -1,6 +1,6 @@
 """Writes the TextMate grammar, which colours specs in editors: `python editors/grammar.py`.
 
-Its keywords come from the tables of the front end.  Tests check that the file is up to date, and
+Its keywords come from the tables of the front end. Tests check that the file is up to date, and
 that its colours agree with how the parser reads specs.
 """
 

@@ -57,7 +57,7 @@ def test_hover(spec: File) -> None:
     assert "c: Client" in hover_text("Owner(|c, 1)")
     assert "the value of an option" in hover_text("implies t|he(")
     assert "union and difference" in hover_text("waiting |-= {c}")
-    assert "this step is not possible" in hover_text("requ|ire c in")
+    assert "the step is not enabled" in hover_text("requ|ire c in")
     assert hover_text("nobody|.") == hover_text("at most o|ne") == ""
 
 

@@ -18,7 +18,7 @@ from spectrace.language.load import load_model
 from spectrace.language.recover import code
 from spectrace.language.resolve import BUILT_IN, NETWORKS
 from spectrace.tools.lsp.document import Document
-from spectrace.tools.lsp.renaming import applied, rename
+from spectrace.tools.lsp.renaming import apply_edits, rename
 from spectrace.tools.lsp.specs import Specs
 
 WORDS = {t.pattern.value for t in parser().terminals} | {
@@ -120,7 +120,7 @@ def renamed(specs: Specs, folder: Path, file: str, text: str, new: str) -> dict[
     name = document.name_at(document.places.at(offset))
     assert name
     edits = rename(specs, document, name, new)
-    return {Path(path).name: applied(specs.text(path), found) for path, found in edits.items()}
+    return {Path(path).name: apply_edits(specs.text(path), found) for path, found in edits.items()}
 
 
 def test_renaming_a_variable_changes_nothing_else(specs: Specs, tmp_path: Path) -> None:

@@ -1,7 +1,7 @@
 """The iterations of every `for` that the front end accepts commute.
 
 Random loops that are accepted are run by the definition in random states, with many orders of the
-elements.  All orders must give the same state and messages, or all must fault.
+elements. All orders must give the same state and messages, or all must fault.
 """
 
 from __future__ import annotations
@@ -173,7 +173,7 @@ def outcomes(instance: Instance, state: dict[str, Any]) -> Counter[Any]:
 
 
 def check_loops(seeds: range, monkeypatch: pytest.MonkeyPatch) -> int:
-    """Tests the random loop of each seed.  Returns how many loops were accepted."""
+    """Tests the random loop of each seed. Returns how many loops were accepted."""
     orders = random.Random(0)
 
     def in_some_order(s: Any, env: Any, world: Any, so_far: Any) -> Any:

@@ -1,4 +1,4 @@
-"""The Model that the front end builds for each construct.  All later stages rely on these forms."""
+"""The Model that the front end builds for each construct. All later stages rely on these forms."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 """The addresses of a message that processes over several ranges handle.
 
-Its addressee has the least range that includes them all.  A number in a gap between the ranges is
+Its addressee has the least range that includes them all. A number in a gap between the ranges is
 nobody's address, so sending to it is a spec fault, like sending to a number outside.
 """
 

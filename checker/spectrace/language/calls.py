@@ -1,6 +1,6 @@
 """Type checking of calls: definitions, record constructors, built-ins, and `sent`.
 
-A definition is typed at its first call (or by load.py if it is never called).  Its reads are
+A definition is typed at its first call (or by load.py if it is never called). Its reads are
 checked at each call, in the scope of the caller.
 """
 
@@ -11,7 +11,7 @@ from spectrace.core.typed import ir, types
 from spectrace.core.typed.operators import CALLS
 from spectrace.core.typed.subtyping import TypeMismatch, join
 from spectrace.language import syntax as s
-from spectrace.language.comprehensions import Gathering, as_set
+from spectrace.language.comprehensions import Comprehensions, as_set
 from spectrace.language.names import Definition, Process, SentSite, Variable
 from spectrace.language.resolve import BUILT_IN, RESERVED
 from spectrace.language.scope import Scope, element, retype
@@ -37,13 +37,13 @@ PYTHON_HINTS = {
 
 def cycle_of(d: Definition) -> list[Definition]:
     """The definitions that are mutually recursive with `d`."""
-    found = list(d.cycle)
-    for x in found:  # a worklist: it grows during the loop
-        found += [y for y in x.cycle if y not in found]
-    return found
+    cycle = list(d.cycle)
+    for x in cycle:  # a worklist: it grows during the loop
+        cycle += [y for y in x.cycle if y not in cycle]
+    return cycle
 
 
-class Calls(Gathering):
+class Calls(Comprehensions):
     """Rules foreverything with arguments."""
 
     def call(self, e: s.Call) -> ir.Expr:
@@ -73,29 +73,27 @@ class Calls(Gathering):
         if name in RESERVED or (name in CALLS and not self.names.declares(name)):
             return self.builtin(e)
         if name == "enabled" and not self.names.declares(name):
-            return (
-                self.enabled(e, e.args[0])
-                if self.arity(e, name, ["A(x)"], e.args)
-                else self.placeholder(e.span)
-            )
+            if not self.arity(e, name, ["A(x)"], e.args):
+                return self.placeholder(e.span)
+            return self.enabled(e, e.args[0])
         if name in self.names.symbols and self.names.symbols[name].kind == "record":
             return self.record(e)
         return self._call_out_of_scope(e)
 
     def _call_out_of_scope(self, e: s.Call) -> ir.Expr:
         name = e.name.name
-        found = [p.defs[name] for p in self.names.processes.values() if name in p.defs]
-        if found and self.scope.process is None:
-            if len(found) > 1:
+        in_processes = [p.defs[name] for p in self.names.processes.values() if name in p.defs]
+        if in_processes and self.scope.process is None:
+            if len(in_processes) > 1:
                 self.report.error(
                     "E205",
                     f"`{name}` is a definition of "
-                    f"{' and '.join(d.process.name for d in found if d.process)}",
+                    f"{' and '.join(d.process.name for d in in_processes if d.process)}",
                     e.name.span,
                     "a name that is used once",
                 )
                 return self._failed_call(e)
-            return self.call_definition(found[0], e.args, e)
+            return self.call_definition(in_processes[0], e.args, e)
         if name in self.names.messages:
             self._message_as_value(name, e.name.span)
             return self._failed_call(e)
@@ -111,16 +109,16 @@ class Calls(Gathering):
         if name in self.names.symbols:
             return self._not_callable(e, a_kind(self.names.symbols[name].kind))
         if (
-            found
+            in_processes
             or self.names.process_vars(name)
             or (self.scope.process is not None and name in self.scope.process.vars)
         ):
             return self._not_callable(
-                e, "a definition of another process" if found else "a variable"
+                e, "a definition of another process" if in_processes else "a variable"
             )
         if self.scope.process and name in self.scope.process.procedures:
             return self._not_callable(e, "a definition with a block")
-        known = [
+        candidates = [
             *self.names.defs,
             *(self.scope.process.defs if self.scope.process else ()),
             *BUILT_IN,
@@ -151,13 +149,13 @@ class Calls(Gathering):
             )
             return self._failed_call(e)
         self.report.unknown(
-            "E203", "definition", e.name, known, "a definition, a record, or a built-in"
+            "E203", "definition", e.name, candidates, "a definition, a record, or a built-in"
         )
         return self._failed_call(e)
 
     def _not_callable(self, e: s.Call, what: str) -> ir.Expr:
         name = e.name.name
-        found = self._variable_of(e.name.name)
+        variable = self._variable_of(e.name.name)
         hint = None
         if what == "a definition with a block":
             hint = "a line of its own, `f(…)`, runs its statements; a value is `def f(…) = …`"
@@ -165,10 +163,10 @@ class Calls(Gathering):
                 "E210", f"`{name}` is {what} and has no value", e.name.span, "a value", hint
             )
             return self._failed_call(e)
-        if found:
-            found.read = True
+        if variable:
+            variable.read = True
             if len(e.args) == 1 and isinstance(
-                found.type if found.process is not self.scope.process else found.cell,
+                variable.type if variable.process is not self.scope.process else variable.cell,
                 types.MapOf | types.Seq,
             ):
                 hint = f"an index goes in `[…]`: `{name}[{self.text(e.args[0])}]`"
@@ -200,26 +198,25 @@ class Calls(Gathering):
         self.define(d)
         inside = self.scope.process is d.process
         params = list(d.params)
-        found: list[ir.Expr] = []
         # outside, the process is the first argument
         if d.process and d.process.ident is not None and not inside:
             params.insert(0, (s.Ident(e.span, "self"), d.process.ident))
         if not self.arity(e, d.name, [f"{n.name}: {describe(t)}" for n, t in params], args):
             return self.placeholder(e.span)
-        found = [
-            self.fitted(a, t, f"the argument `{n.name}` of `{d.name}`")
+        typed_args = [
+            self.expr_as(a, t, f"the argument `{n.name}` of `{d.name}`")
             for a, (n, t) in zip(args, params, strict=True)
         ]
         if d.process and d.process.ident is not None:
             if inside and d.footprint.uses_self:
-                found.insert(0, ir.Local(d.process.ident, "self", span=e.span))
+                typed_args.insert(0, ir.Local(d.process.ident, "self", span=e.span))
             elif not inside and not d.footprint.uses_self:
-                del found[0]
+                del typed_args[0]
         self.check_reads(d, e.span)
-        return ir.Call(d.type, d.key, tuple(found), span=e.span)
+        return ir.Call(d.type, d.key, tuple(typed_args), span=e.span)
 
     def arity(self, e: s.Expr, name: str, params: list[str], args: list[s.Expr]) -> bool:
-        """Are there as many arguments as parameters?  An error if not."""
+        """Are there as many arguments as parameters? An error if not."""
         keyword = next((a for a in args if isinstance(a, s.Keyword)), None)
         if keyword:
             self.report.error(
@@ -287,7 +284,7 @@ class Calls(Gathering):
     def define(self, d: Definition) -> None:
         """Types the body of a definition, once."""
         if d.state == "busy":
-            self._calls_itself(d)
+            self._record_recursion(d)
         if d.state != "new":
             return
         d.state = "busy"
@@ -298,7 +295,7 @@ class Calls(Gathering):
         )
         locals_ = [inner.declare(n, t, "the parameter") for n, t in d.params]
         if d.result:
-            d.body = inner.fitted(d.decl.body, d.result, f"the result of `{d.name}`")
+            d.body = inner.expr_as(d.decl.body, d.result, f"the result of `{d.name}`")
         else:
             d.body = inner.expr(d.decl.body)
         own = [("self", ident)] if ident is not None and d.footprint.uses_self else []
@@ -308,14 +305,14 @@ class Calls(Gathering):
         for other in cycle_of(d):  # mutually recursive definitions share one footprint
             other.footprint.add(d.footprint, other.decl.name.span)
 
-    def _calls_itself(self, d: Definition) -> None:
+    def _record_recursion(self, d: Definition) -> None:
         """Records a recursive call.
 
         A recursive definition needs parameters and a declared result type.
         """
-        row = self.names.busy[self.names.busy.index(d) :]
-        way = [f"`{x.name}`" for x in row[1:]]
-        through = f", through {', '.join(way)}" if way else ""
+        cycle = self.names.busy[self.names.busy.index(d) :]
+        others = [f"`{x.name}`" for x in cycle[1:]]
+        through = f", through {', '.join(others)}" if others else ""
         what = f"the definition `{d.name}` calls itself{through}"
         if not d.params:
             hint = (
@@ -333,8 +330,8 @@ class Calls(Gathering):
             params = ", ".join(f"{n.name}: {describe(t)}" for n, t in d.params)
             expected = f"the type of its result: `def {d.name}({params}): T = …`"
             self.report.error("E212", what, d.decl.name.span, expected)
-        d.cycle += row
-        for x in row:
+        d.cycle += cycle
+        for x in cycle:
             x.footprint.uses_self = x.footprint.uses_self or (
                 x.process is not None and x.process.ident is not None
             )
@@ -347,18 +344,22 @@ class Calls(Gathering):
         t = t or self.names.types.get(e.name.name)
         if not isinstance(t, types.Record):
             return self._failed_call(e)
-        args = self._by_name(e, t) if any(isinstance(a, s.Keyword) for a in e.args) else e.args
+        args = (
+            self._order_keyword_args(e, t)
+            if any(isinstance(a, s.Keyword) for a in e.args)
+            else e.args
+        )
         if args is None or not self.arity(
             e, t.name, [f"{n}: {describe(f)}" for n, f in t.fields], args
         ):
             return self.placeholder(e.span)
-        found = [
-            self.fitted(a, f, f"the field `{n}` of `{t.name}`")
+        values = [
+            self.expr_as(a, f, f"the field `{n}` of `{t.name}`")
             for a, (n, f) in zip(args, t.fields, strict=True)
         ]
-        return ir.Apply(t, "record", tuple(found), t, span=e.span)
+        return ir.Apply(t, "record", tuple(values), t, span=e.span)
 
-    def _by_name(self, e: s.Call, t: types.Record) -> list[s.Expr] | None:
+    def _order_keyword_args(self, e: s.Call, t: types.Record) -> list[s.Expr] | None:
         given = {a.name.name: a.value for a in e.args if isinstance(a, s.Keyword)}
         for a in e.args:
             if isinstance(a, s.Keyword) and a.name.name not in dict(t.fields):
@@ -384,17 +385,15 @@ class Calls(Gathering):
         if e.generators:
             return self._fold(e)
         if name == "sum":
-            return (
-                self.sum_of(e.args[0], e.span)
-                if self.arity(e, name, ["numbers"], e.args)
-                else self.placeholder(e.span)
-            )
+            if not self.arity(e, name, ["numbers"], e.args):
+                return self.placeholder(e.span)
+            return self.sum_of(e.args[0], e.span)
         if name == "range" and len(e.args) == 1:
             e = s.Call(e.span, e.name, [s.Number(e.name.span, 0), *e.args])
         if name == "byzantine":
             return self._byzantine(e)
-        row = next((r for r in CALLS[name] if len(r.params) == len(e.args)), CALLS[name][0])
-        if not self.arity(e, name, row.params, e.args):
+        operator = next((r for r in CALLS[name] if len(r.params) == len(e.args)), CALLS[name][0])
+        if not self.arity(e, name, operator.params, e.args):
             return self.placeholder(e.span)
         if name == "len" and isinstance(e.args[0], s.Name) and self._is_sort(e.args[0].name):
             self.names.use(e.args[0].name, e.args[0].place)
@@ -402,10 +401,10 @@ class Calls(Gathering):
         args = list(map(self.expr, e.args))
         if name in FOLDS and len(args) == 1:
             args = [as_set(args[0])]
-        return self.apply(row.name, args, e, e.args, label=f"`{name}`")
+        return self.apply(operator.name, args, e, e.args, label=f"`{name}`")
 
     def _byzantine(self, e: s.Call) -> ir.Expr:
-        """byzantine(P): the Byzantine processes of P.  The protocol itself must not read this."""
+        """byzantine(P): the Byzantine processes of P. The protocol itself must not read this."""
         if not self.arity(e, "byzantine", ["P"], e.args):
             return self.placeholder(e.span)
         at = e.args[0]
@@ -443,82 +442,93 @@ class Calls(Gathering):
 
     # ── enabled ──
 
-    def enabled(self, e: s.Expr, at: s.Expr) -> ir.Expr:
+    def enabled(self, e: s.Expr, action: s.Expr) -> ir.Expr:
         """enabled A(x, _): can this action be taken, or such a message be received?"""
         self.scope.footprint.enabled = self.scope.footprint.enabled or e.span
         self._check_enabled_use(e.span)
-        called = at.name if isinstance(at, s.Call) and not at.generators else None
-        who = s.Ident(at.span, at.name) if isinstance(at, s.Name) else called
-        found = self._actions_named(who.name) if who else []
-        if who is None or not found:
-            known = [
+        called = action.name if isinstance(action, s.Call) and not action.generators else None
+        action_name = s.Ident(action.span, action.name) if isinstance(action, s.Name) else called
+        matches = self._actions_named(action_name.name) if action_name else []
+        if action_name is None or not matches:
+            candidates = [
                 *self.names.global_actions,
                 *(self._name_of(x) for p in self.names.processes.values() for x in p.decl.members),
             ]
             expected = "the name of an action, or of a message that is handled"
-            if who is None:
-                self.report.error("E215", f"`{self.text(at)}` is not an action", at.span, expected)
+            if action_name is None:
+                self.report.error(
+                    "E215", f"`{self.text(action)}` is not an action", action.span, expected
+                )
             else:
-                self.report.unknown("E215", "action", who, [n for n in known if n], expected)
+                self.report.unknown(
+                    "E215", "action", action_name, [n for n in candidates if n], expected
+                )
             return self.placeholder(e.span)
-        if len({p.name if p else "" for p, _ in found}) > 1:
-            several = " and ".join(dict.fromkeys(p.name for p, _ in found if p))
+        if len({p.name if p else "" for p, _ in matches}) > 1:
+            several = " and ".join(dict.fromkeys(p.name for p, _ in matches if p))
             self.report.error(
-                "E205", f"`{who.name}` belongs to {several}", who.span, "a name that is used once"
+                "E205",
+                f"`{action_name.name}` belongs to {several}",
+                action_name.span,
+                "a name that is used once",
             )
             return self.placeholder(e.span)
-        process, decl = found[0]
+        process, decl = matches[0]
         self.names.uses.refer(
-            who.span, (decl.name if isinstance(decl, s.ActionDecl) else decl.message).span
+            action_name.span, (decl.name if isinstance(decl, s.ActionDecl) else decl.message).span
         )
         params = [("self", process.ident)] if process and process.ident is not None else []
         # indices of the parameters that range over a quorum; a Model lists them last
-        drawn: list[int] = []
+        quorum_params: list[int] = []
         if isinstance(decl, s.ActionDecl):
             for f in decl.params or []:
                 if isinstance(f.type, s.Named) and f.type.name in self.names.quorums:
-                    drawn.append(len(params))
+                    quorum_params.append(len(params))
                     family = self.symbol(s.Name(f.type.span, f.type.name))
                     params.append((f.name.name, element(family.type)))
                 else:
                     params.append((f.name.name, self.types.read(f.type)))
         else:
-            params += self.names.messages[who.name].fields
+            params += self.names.messages[action_name.name].fields
         args: list[ir.Expr | None] = [None] * len(params)
-        if isinstance(at, s.Call):
-            if not self.arity(at, who.name, [f"{n}: {describe(t)}" for n, t in params], at.args):
+        if isinstance(action, s.Call):
+            if not self.arity(
+                action, action_name.name, [f"{n}: {describe(t)}" for n, t in params], action.args
+            ):
                 return self.placeholder(e.span)
             args = [
-                None if isinstance(a, s.Name) and a.name == "_" else self.fitted(a, t, f"`{n}`")
-                for a, (n, t) in zip(at.args, params, strict=True)
+                None if isinstance(a, s.Name) and a.name == "_" else self.expr_as(a, t, f"`{n}`")
+                for a, (n, t) in zip(action.args, params, strict=True)
             ]
-        args = [a for i, a in enumerate(args) if i not in drawn] + [args[i] for i in drawn]
+        args = [a for i, a in enumerate(args) if i not in quorum_params] + [
+            args[i] for i in quorum_params
+        ]
         return ir.Enabled(
-            types.BOOL, who.name, process.name if process else None, tuple(args), span=e.span
+            types.BOOL,
+            action_name.name,
+            process.name if process else None,
+            tuple(args),
+            span=e.span,
         )
 
-    def _name_of(self, x: s.Decl) -> str:
-        return (
-            x.name.name
-            if isinstance(x, s.ActionDecl)
-            else x.message.name
-            if isinstance(x, s.Handler)
-            else ""
-        )
+    def _name_of(self, member: s.Decl) -> str:
+        """The name of an action, or the message of a handler; otherwise empty."""
+        if isinstance(member, s.ActionDecl):
+            return member.name.name
+        if isinstance(member, s.Handler):
+            return member.message.name
+        return ""
 
     def _actions_named(self, name: str) -> list[tuple[Process | None, s.ActionDecl | s.Handler]]:
         """The actions and handlers of this name, each with its process."""
-        found: list[tuple[Process | None, s.ActionDecl | s.Handler]] = []
-        found += (
-            [(None, self.names.global_actions[name])] if name in self.names.global_actions else []
-        )
-        for p in self.names.processes.values():
-            found += [
-                (p, x)
-                for x in p.decl.members
-                if isinstance(x, s.ActionDecl | s.Handler) and self._name_of(x) == name
-            ]
-        return found
+        matches: list[tuple[Process | None, s.ActionDecl | s.Handler]] = []
+        if name in self.names.global_actions:
+            matches.append((None, self.names.global_actions[name]))
+        for process in self.names.processes.values():
+            for member in process.decl.members:
+                if isinstance(member, s.ActionDecl | s.Handler) and self._name_of(member) == name:
+                    matches.append((process, member))
+        return matches
 
     def _check_enabled_use(self, at: Span) -> None:
         if self.scope.where not in ("property", "step") and (
@@ -548,7 +558,7 @@ class Calls(Gathering):
                 [e],
                 label=f"`{kind}`",
             )
-        return self.folded(kind, e.generators, body, e.span)
+        return self.fold_generators(kind, e.generators, body, e.span)
 
     # ── messages ──
 
@@ -581,8 +591,8 @@ class Calls(Gathering):
                 e, m.name, [f"{n}: {describe(t)}" for n, t in m.fields], len(args)
             )
             return self.placeholder(e.span)
-        found = tuple(self._pattern(a, (n, t)) for a, (n, t) in zip(args, m.fields, strict=True))
-        return ir.Sent(types.BOOL, m.name, found, to, sender, span=e.span)
+        patterns = tuple(self._pattern(a, (n, t)) for a, (n, t) in zip(args, m.fields, strict=True))
+        return ir.Sent(types.BOOL, m.name, patterns, to, sender, span=e.span)
 
     def _report_field_count(self, e: s.Sent, name: str, fields: list[str], given: int) -> None:
         count = f"{len(fields)} field{'s' * (len(fields) != 1)}"
@@ -593,26 +603,27 @@ class Calls(Gathering):
             f"`{name}({', '.join(fields)})`; `_` matches anything" if fields else f"`sent {name}`",
         )
 
-    def _pattern(self, a: s.Expr, to: tuple[str, types.Type] | None) -> ir.Expr | None:
-        """Types an argument of `sent`; None for `_`, which matches anything.  to: the name and type
-        of the field.  The value is only compared, so it need not fit that type.
+    def _pattern(self, a: s.Expr, field: tuple[str, types.Type] | None) -> ir.Expr | None:
+        """Types an argument of `sent`; None for `_`, which matches anything.
+
+        field: its name and type. The value is only compared, so it need not fit that type.
         """
         if isinstance(a, s.Name) and a.name == "_":
             return None
-        found = self.expr(a)
-        if to is not None:
-            found = retype(found, to[1])
+        value = self.expr(a)
+        if field is not None:
+            value = retype(value, field[1])
             try:
-                join(found.type, to[1])
+                join(value.type, field[1])
             except TypeMismatch:
                 self.report.error(
                     "E303",
-                    f"the field `{to[0]}` is of type `{describe(to[1])}`, "
-                    f"but this is of type `{describe(found.type)}`",
+                    f"the field `{field[0]}` is of type `{describe(field[1])}`, "
+                    f"but this is of type `{describe(value.type)}`",
                     a.span,
-                    f"`{describe(to[1])}` or `_`",
+                    f"`{describe(field[1])}` or `_`",
                 )
-        return found
+        return value
 
     def keyword(self, e: s.Keyword) -> ir.Expr:
         self.report.error(

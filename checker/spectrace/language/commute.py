@@ -2,7 +2,7 @@
 faults.
 
 An iteration may write a location that no other iteration accesses; add to (or only remove from) a
-sum or set that the loop does not read; and send messages that no other iteration tests for.  A sum
+sum or set that the loop does not read; and send messages that no other iteration tests for. A sum
 that goes both up and down could leave its range in one order but not in another, so `sums.py`
 computes it before the loop.
 """
@@ -34,7 +34,7 @@ class Commute:
         self.definition_reads = {key: frozenset(d.footprint.reads) for key, d in self.defs.items()}
         self.sums = Sums(names, self.reads)
 
-    def checked(self, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
+    def check_loops(self, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
         """Checks each loop in `body`, and hoists out the sums that could leave their range
         midway.
         """
@@ -42,10 +42,10 @@ class Commute:
         for st in body:
             match st:
                 case ir.IfStmt():
-                    out.append(_if(st, self.checked(st.then), self.checked(st.orelse)))
+                    out.append(_if(st, self.check_loops(st.then), self.check_loops(st.orelse)))
                 case ir.ForAll():
-                    sums = self._commutes(st)
-                    inner = self.checked(
+                    sums = self._check_loop(st)
+                    inner = self.check_loops(
                         without_assignments(st.body, set(sums)) if sums else st.body
                     )
                     out += [x for before in sums.values() for x in before]
@@ -73,7 +73,7 @@ class Commute:
                 )
         return frozenset().union(*map(self.reads, children(e)))
 
-    def _commutes(self, loop: ir.ForAll) -> dict[str, list[ir.Stmt]]:
+    def _check_loop(self, loop: ir.ForAll) -> dict[str, list[ir.Stmt]]:
         """Reports order dependences.
 
         Returns, by variable, the statements that replace its updates and go before the loop.
@@ -98,34 +98,36 @@ class Commute:
                         "the iterations"
                     )
                     self._error(st, what, f"`send … to {name}`")
-        self._messages(loop, inside)
+        self._check_messages(loop, inside)
         writes = [st for st in inside if isinstance(st, ir.Assign)]
         sums = {}
         for var in dict.fromkeys(w.var for w in writes):
-            if found := self._variable(loop, var, [w for w in writes if w.var == var], inside):
-                sums[var] = found
+            if hoisted := self._check_variable(
+                loop, var, [w for w in writes if w.var == var], inside
+            ):
+                sums[var] = hoisted
         return sums
 
     # messages
 
-    def _messages(self, loop: ir.ForAll, inside: list[ir.Stmt]) -> None:
+    def _check_messages(self, loop: ir.ForAll, inside: list[ir.Stmt]) -> None:
         """Reports iterations that test for messages which other iterations send."""
         sends = [st for st in inside if isinstance(st, ir.Send)]
         if not sends:
             return
         loop_names = frozenset((loop.name,))
         # by message: the positions that hold the loop variable in every send
-        places: dict[str, set[int]] = {}
+        loop_positions: dict[str, set[int]] = {}
         for s in sends:
             at = _loop_variable_positions((*s.args, s.to), loop_names)
-            places[s.message] = places.get(s.message, at) & at
+            loop_positions[s.message] = loop_positions.get(s.message, at) & at
         for st in inside:
             for e in expressions(st):
-                for look, at in self._network_reads(e, loop_names):
-                    if isinstance(look, ir.InFlight):
+                for read, at in self._network_reads(e, loop_names):
+                    if isinstance(read, ir.InFlight):
                         what = "`in_flight` is read here, and other iterations send"
-                    elif look.message in places and not places[look.message] & at:
-                        what = f"`sent {look.message}` is read here, and other iterations send it"
+                    elif read.message in loop_positions and not loop_positions[read.message] & at:
+                        what = f"`sent {read.message}` is read here, and other iterations send it"
                     else:
                         continue
                     hint = "`let` before the `for`, for what was sent before"
@@ -135,7 +137,7 @@ class Commute:
         self, e: ir.Expr, loop_names: frozenset[str], seen: frozenset[str] = frozenset()
     ) -> Iterator[tuple[ir.Sent | ir.InFlight, set[int]]]:
         """Each read of the network in `e`, with the positions of its arguments that are the loop
-        variable.  loop_names: the names that stand for that variable.  seen: the definitions
+        variable. loop_names: the names that stand for that variable. seen: the definitions
         already entered.
         """
         match e:
@@ -157,11 +159,11 @@ class Commute:
 
     # variables
 
-    def _variable(
+    def _check_variable(
         self, loop: ir.ForAll, var: str, writes: list[ir.Assign], inside: list[ir.Stmt]
     ) -> list[ir.Stmt]:
         """Checks one variable that the body writes: it must be indexed by the loop variable, or be
-        a sum that the loop does not read.  Returns the statements to hoist before the loop, if
+        a sum that the loop does not read. Returns the statements to hoist before the loop, if
         any.
         """
         name = ir.base_name(loop.name)
@@ -174,7 +176,7 @@ class Commute:
             if all(_same(w.path[: depth + 1], prefix) for w in writes):
                 for st in inside:
                     for e in expressions(st):
-                        self._reads_elsewhere(e, var, prefix, user, name)
+                        self._report_foreign_reads(e, var, prefix, user, name)
                 return []
         first = accumulation_kind(writes[0])
         others = [
@@ -203,7 +205,7 @@ class Commute:
         if first != "add" or self.sums.is_monotonic(loop, writes):
             return []
         try:
-            return self.sums.hoisted(loop, writes)
+            return self.sums.hoist(loop, writes)
         except CannotHoist:
             what = (
                 f"`{user}` may increase in some iterations and decrease in others: "
@@ -220,7 +222,7 @@ class Commute:
                 return f"`{self.user_name[var]} += …` only"
         return "a variable with an entry for each iteration"
 
-    def _reads_elsewhere(
+    def _report_foreign_reads(
         self, e: ir.Expr, var: str, prefix: AccessPath, user: str, name: str
     ) -> None:
         """Reports every read of `var` outside this iteration's own location, `prefix`."""
@@ -235,7 +237,7 @@ class Commute:
             what = f"`{ir.base_name(e.name)}` reads `{user}`, and other iterations change it"
             self._error(e, what, f"an expression that does not depend on `{user}`")
         for c in children(e):
-            self._reads_elsewhere(c, var, prefix, user, name)
+            self._report_foreign_reads(c, var, prefix, user, name)
 
     def _error(self, node: ir.Node, message: str, expected: str) -> None:
         assert node.span is not None

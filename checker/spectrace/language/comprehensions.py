@@ -1,7 +1,7 @@
 """Comprehensions: `{e for x in S if c}`, `[e for x in s]`, `{k: e for k in K}`, and `sum`, `min`
 and `max` over a generator.
 
-A `for` ranges over a set or a sequence.  Over a sequence it ranges over the indices, so duplicates
+A `for` ranges over a set or a sequence. Over a sequence it ranges over the indices, so duplicates
 count.
 """
 
@@ -28,34 +28,26 @@ RANGES = ("range", "span", "indices")
 
 @dataclass
 class ComprehensionLoop:
-    """A typed `for`: the bound name and its domain.  `is_ordered`: the iteration order is defined.
+    """A typed `for` of a comprehension."""
 
-    In a loop over a sequence, `named` is that sequence.  Unless it is a simple expression, the
-    domain refers to it by the name `sequence`, and `around` wraps an expression in the `let` that
-    binds this name.
-    """
-
-    name: str
+    name: str  # the bound name
     domain: ir.Expr
-    ordered: bool
-    sequence: str = ""
-    named: ir.Expr | None = None
+    ordered: bool  # is the iteration order defined?
+    sequence: str = ""  # the name by which `domain` refers to `named`, unless that is simple
+    named: ir.Expr | None = None  # in a loop over a sequence: that sequence
 
     def around(self, e: ir.Expr) -> ir.Expr:
-        return (
-            ir.Let(e.type, self.sequence, self.named, e, span=e.span)
-            if self.sequence and self.named
-            else e
-        )
+        """Wraps `e` in the `let` that binds the sequence, if one is needed."""
+        if self.sequence and self.named:
+            return ir.Let(e.type, self.sequence, self.named, e, span=e.span)
+        return e
 
 
 def as_set(e: ir.Expr) -> ir.Expr:
-    """For a sequence, the set of its elements.  Any other expression is returned unchanged."""
-    return (
-        ir.Apply(types.Set(e.type.elem), "elems", (e,), span=e.span)
-        if isinstance(e.type, types.Seq)
-        else e
-    )
+    """For a sequence, the set of its elements. Any other expression is returned unchanged."""
+    if isinstance(e.type, types.Seq):
+        return ir.Apply(types.Set(e.type.elem), "elems", (e,), span=e.span)
+    return e
 
 
 def _is_constant(e: ir.Expr) -> bool:
@@ -80,7 +72,7 @@ def _bound(e: ir.Expr) -> int | ir.Expr:
     return int(e.value) if isinstance(e, ir.Const) else e
 
 
-class Gathering(NameLookup):
+class Comprehensions(NameLookup):
     """Rules for comprehensions."""
 
     def set_of_all(self, generators: list[s.Generator], body: s.Expr, at: Span) -> ir.Expr:
@@ -93,9 +85,9 @@ class Gathering(NameLookup):
                 return loop.around(
                     ir.Fold(inner.type, "union", loop.name, loop.domain, where, inner, span=at)
                 )
-            found = self.expr(body)
+            value = self.expr(body)
             return loop.around(
-                ir.SetOf(types.Set(found.type), loop.name, loop.domain, where, found, span=at)
+                ir.SetOf(types.Set(value.type), loop.name, loop.domain, where, value, span=at)
             )
 
     def sequence_of_all(self, generators: list[s.Generator], body: s.Expr, at: Span) -> ir.Expr:
@@ -126,22 +118,24 @@ class Gathering(NameLookup):
                 ir.Fold(inner.type, "concat", loop.name, loop.domain, where, inner, span=at)
             )
 
-    def folded(self, kind: str, generators: list[s.Generator], body: s.Expr, at: Span) -> ir.Expr:
+    def fold_generators(
+        self, kind: str, generators: list[s.Generator], body: s.Expr, at: Span
+    ) -> ir.Expr:
         """sum, min or max of body for …"""
         g, *rest = generators
         if rest and kind != "sum":
-            every = self.set_of_all(generators, body, at)
-            self._check_operand(kind, ir.Local(element(every.type), "_"), body)
-            return ir.Apply(element(every.type), f"{kind}set", (every,), span=at)
+            values = self.set_of_all(generators, body, at)
+            self._check_operand(kind, ir.Local(element(values.type), "_"), body)
+            return ir.Apply(element(values.type), f"{kind}set", (values,), span=at)
         with self._generator_scope(g) as loop:
             where = self._where(g)
-            found = (
-                self.folded(kind, rest, body, at)
+            term = (
+                self.fold_generators(kind, rest, body, at)
                 if rest
                 else self._check_operand(kind, self.expr(body), body)
             )
-            t = types.INT if isinstance(found.type, types.Int) or kind == "sum" else found.type
-            return loop.around(ir.Fold(t, kind, loop.name, loop.domain, where, found, span=at))
+            t = types.INT if isinstance(term.type, types.Int) or kind == "sum" else term.type
+            return loop.around(ir.Fold(t, kind, loop.name, loop.domain, where, term, span=at))
 
     def sum_of(self, items: s.Expr, at: Span) -> ir.Expr:
         """sum(items)"""
@@ -158,9 +152,9 @@ class Gathering(NameLookup):
             )
         )
 
-    def _check_operand(self, kind: str, found: ir.Expr, body: s.Expr) -> ir.Expr:
+    def _check_operand(self, kind: str, operand: ir.Expr, body: s.Expr) -> ir.Expr:
         """Checks the operand: `sum` needs a number, `min` and `max` an ordered type."""
-        t = found.type
+        t = operand.type
         if kind == "sum" and not isinstance(t, types.Int | types.Unknown):
             self.report.error("E302", f"`sum` does not take {kind_of(t)}", body.span, "a number")
         if kind != "sum" and not is_ordered(t):
@@ -170,7 +164,7 @@ class Gathering(NameLookup):
                 body.span,
                 "numbers, members of an enum, or tuples, records and options of these",
             )
-        return found
+        return operand
 
     def _where(self, g: s.Generator) -> ir.Expr:
         return self.boolean(g.where, "the condition") if g.where else TRUE
@@ -186,31 +180,32 @@ class Gathering(NameLookup):
 
     def _loop(self, items: s.Expr, first: s.Ident) -> tuple[ComprehensionLoop, ir.Expr]:
         """A loop over a set or sequence, and its element."""
-        found = self.expr(items)
-        if isinstance(found.type, types.Seq):
+        collection = self.expr(items)
+        if isinstance(collection.type, types.Seq):
             named = (
-                found
-                if is_simple(found)
-                else ir.Local(found.type, self.names.fresh("s"), span=found.span)
+                collection
+                if is_simple(collection)
+                else ir.Local(collection.type, self.names.fresh("s"), span=collection.span)
             )
-            domain: ir.Expr = ir.Apply(types.Set(types.INT), "indices", (named,), span=found.span)
+            domain: ir.Expr = ir.Apply(
+                types.Set(types.INT), "indices", (named,), span=collection.span
+            )
             i = ir.Local(types.INT, self.names.fresh("i"), span=first.span)
             loop = ComprehensionLoop(
                 i.name,
                 domain,
                 True,
-                named.name if isinstance(named, ir.Local) and named is not found else "",
-                found,
+                named.name if isinstance(named, ir.Local) and named is not collection else "",
+                collection,
             )
-            return loop, ir.Apply(found.type.elem, "index", (named, i), span=first.span)
-        domain = self.set_domain(found, items)
+            return loop, ir.Apply(collection.type.elem, "index", (named, i), span=first.span)
+        domain = self.set_domain(collection, items)
         ordered = isinstance(domain, ir.Apply) and (
             domain.op in RANGES or (domain.op == "all" and isinstance(domain.attr, types.Int))
         )
         x = ir.Local(element(domain.type), self.names.fresh(first.name), span=first.span)
-        return ComprehensionLoop(
-            x.name, domain, ordered or isinstance(domain.type, types.Unknown)
-        ), x
+        ordered = ordered or isinstance(domain.type, types.Unknown)
+        return ComprehensionLoop(x.name, domain, ordered), x
 
     def _bind(self, g: s.Generator, value: ir.Expr) -> None:
         """Binds one name to the element, or several names to the components of a tuple."""
@@ -218,11 +213,11 @@ class Gathering(NameLookup):
             self.stands_for(g.names[0], value, BOUND_NAME)
             return
         for i, (name, t) in enumerate(zip(g.names, self._components(g, value.type), strict=True)):
-            known = not isinstance(t, types.Unknown)
+            is_typed = not isinstance(t, types.Unknown)
             self.stands_for(
                 name,
                 ir.Apply(t, "item", (value,), i, span=name.span)
-                if known
+                if is_typed
                 else self.placeholder(name.span),
                 BOUND_NAME,
             )
@@ -255,9 +250,9 @@ class Gathering(NameLookup):
             domain = self._keys(g.domain)
             whole = isinstance(domain, ir.Apply) and domain.op == "all"
             if not whole and not isinstance(domain.type, types.Unknown):
-                self._not_total(g.domain, "the name of a type, or a range between constants")
+                self._report_not_total(g.domain, "the name of a type, or a range between constants")
             if g.where:
-                self._not_total(g.where, "no `if`")
+                self._report_not_total(g.where, "no `if`")
             total = total and whole
             t = element(domain.type)
             parts += [t] if len(g.names) == 1 else self._components(g, t)
@@ -271,7 +266,7 @@ class Gathering(NameLookup):
                 local if len(names) == 1 else ir.Apply(t, "item", (local,), i, span=n.span),
                 BOUND_NAME,
             )
-        self._key(e.key, names)
+        self._check_key(e.key, names)
         body = self.expr(e.value)
         self.scope.locals = outer
         return (
@@ -281,16 +276,16 @@ class Gathering(NameLookup):
         )
 
     def _keys(self, e: s.Expr) -> ir.Expr:
-        """The keys of a map.  A range between constants stands for the type of these numbers."""
-        found = self.domain(e)
+        """The keys of a map. A range between constants stands for the type of these numbers."""
+        domain = self.domain(e)
         if not (
-            isinstance(found, ir.Apply)
-            and found.op in ("span", "range")
-            and all(map(_is_constant, found.args))
+            isinstance(domain, ir.Apply)
+            and domain.op in ("span", "range")
+            and all(map(_is_constant, domain.args))
         ):
-            return found
-        low, high = found.args
-        if found.op == "range":
+            return domain
+        low, high = domain.args
+        if domain.op == "range":
             high = ir.Apply(types.INT, "sub", (high, ir.Const(types.INT, 1)), span=high.span)
         t = types.Int(_bound(low), _bound(high))
         if isinstance(t.lo, int) and isinstance(t.hi, int) and t.lo > t.hi:
@@ -300,13 +295,13 @@ class Gathering(NameLookup):
             return self.placeholder(e.span)
         return self._all_of(t, e)
 
-    def _not_total(self, e: s.Expr, expected: str) -> None:
+    def _report_not_total(self, e: s.Expr, expected: str) -> None:
         hint = "leave out keys by mapping them to none"
         self.report.error(
             "E306", "a map has a value forevery key of a type", e.span, expected, hint
         )
 
-    def _key(self, key: s.Expr, names: list[s.Ident]) -> None:
+    def _check_key(self, key: s.Expr, names: list[s.Ident]) -> None:
         """The key of a map comprehension must be exactly the bound names, in order."""
         items = key.items if isinstance(key, s.TupleOf) and len(names) > 1 else [key]
         if [x.name if isinstance(x, s.Name) else "" for x in items] != [n.name for n in names]:

@@ -1,6 +1,6 @@
 """Converts values between the enums and records of two specs, by the names of members and fields.
 
-An abstract spec and the spec that refines it may both declare `Phase`.  Unless the declarations
+An abstract spec and the spec that refines it may both declare `Phase`. Unless the declarations
 are the same (`subtyping.same_declaration`), they are different types, which no engine mixes.
 """
 
@@ -22,7 +22,7 @@ class CannotConvert(Exception):
 
 
 class Converter:
-    """Builds conversions for the expression at `span`.  `fresh`: makes binder names.  `partial`: a
+    """Builds conversions for the expression at `span`. `fresh`: makes binder names. `partial`: a
     member that the target enum lacks is a spec fault when it occurs, rather than an error now."""
 
     def __init__(self, fresh: Callable[[str], str], span: Span, partial: bool = False) -> None:
@@ -31,8 +31,8 @@ class Converter:
         self.partial = partial
 
     def convert(self, e: ir.Expr, t: Type) -> ir.Expr:
-        """`e` with the enums and records of t in place of its own of the same names.  Any other
-        difference is left to the caller.  Raises CannotConvert."""
+        """`e` with the enums and records of t in place of its own of the same names. Any other
+        difference is left to the caller. Raises CannotConvert."""
         if isinstance(t, types.Option) and not isinstance(e.type, types.Option):
             t = t.elem
         if not _need_conversion(e.type, t):
@@ -104,7 +104,7 @@ class Converter:
         return ir.Apply(t, "record", tuple(fields), t, span=self.span)
 
     def _variants(self, x: ir.Local, t: Type) -> ir.Expr | None:
-        """Converts whichever record x is.  As within one spec, a record that t lacks is a fault."""
+        """Converts whichever record x is. As within one spec, a record that t lacks is a fault."""
         targets = {r.name: r for r in variants(t)}
         shared = [r for r in variants(x.type) if r.name in targets]
         converted: ir.Expr | None = None

@@ -53,12 +53,12 @@ def explain(source: Source, error: Exception) -> Diagnostic:
         )
     assert isinstance(error, UnexpectedInput)
     if isinstance(error, UnexpectedCharacters):
-        return _character(source, error)
+        return _explain_character(source, error)
     assert isinstance(error, UnexpectedToken)
-    return _token(source, error)
+    return _explain_token(source, error)
 
 
-def accepted(e: UnexpectedInput) -> frozenset[str]:
+def expected_terminals(e: UnexpectedInput) -> frozenset[str]:
     """The terminals that the parser expected."""
     parser: Any = e.interactive_parser
     return frozenset(parser.accepts())
@@ -72,35 +72,40 @@ def _match_common_error(source: Source, line: int, column: int) -> tuple[str, st
     before = text[: column - 1]
     here = text[column - 1 :]
     for left, right, message, hint in COMMON_ERRORS:
-        found = re.match(right, here)
-        if found and (behind := re.search(left, before)):
-            start = behind.start(1) + 1 if behind.lastindex else column
-            width = len(re.sub(r"\s*(#.*)?$", "", found.group(0))) or 1
+        at_error = re.match(right, here)
+        if at_error and (before_error := re.search(left, before)):
+            start = before_error.start(1) + 1 if before_error.lastindex else column
+            width = len(re.sub(r"\s*(#.*)?$", "", at_error.group(0))) or 1
             return message, hint, Span(line, start, line, column + width)
     return None
 
 
-def _character(source: Source, e: UnexpectedCharacters) -> Diagnostic:
+def _explain_character(source: Source, e: UnexpectedCharacters) -> Diagnostic:
     common = _match_common_error(source, e.line, e.column)
     if common:
         return Diagnostic("E103", common[0], common[2], source, None, common[1])
     at = Span(e.line, e.column, e.line, e.column + 1)
     char, hint = describe_character(source.snippet(at))
     return Diagnostic(
-        "E102", f"{char} is not a valid character here", at, source, words(accepted(e)), hint
+        "E102",
+        f"{char} is not a valid character here",
+        at,
+        source,
+        describe_terminals(expected_terminals(e)),
+        hint,
     )
 
 
-def _token(source: Source, e: UnexpectedToken) -> Diagnostic:
+def _explain_token(source: Source, e: UnexpectedToken) -> Diagnostic:
     token: Token = e.token
-    accepts = accepted(e)
+    accepts = expected_terminals(e)
     line = token.line or 1
     column = token.column or 1
     first = not source.line(line)[: column - 1].strip()
     if accepts == {"_INDENT"}:
-        return _no_block(source, line, first)
+        return _explain_missing_block(source, line, first)
     if first and token.type not in ("_NL", "$END") and not open_before(source, line):
-        return _first_word(source, token, accepts)
+        return _explain_first_word(source, token, accepts)
     common = _match_common_error(
         source, line, column if token.type != "_NL" else _code_end(source.line(line))
     )
@@ -108,12 +113,12 @@ def _token(source: Source, e: UnexpectedToken) -> Diagnostic:
         return Diagnostic("E103", common[0], common[2], source, None, common[1])
     before = (e.token_history or [None])[-1]
     if before is not None and before.type == "NAME" and before in s.RESERVED and "PLUS" in accepts:
-        return _reserved(source, before)
-    return _other(source, token, accepts)
+        return _explain_reserved_word(source, before)
+    return _explain_other(source, token, accepts)
 
 
-def _reserved(source: Source, word: Token) -> Diagnostic:
-    """A reserved word used as a name.  The parser only notices at the next token."""
+def _explain_reserved_word(source: Source, word: Token) -> Diagnostic:
+    """A reserved word used as a name. The parser only notices at the next token."""
     at = Span(word.line or 1, word.column or 1, word.end_line or 1, word.end_column or 1)
     return Diagnostic(
         "E103",
@@ -130,8 +135,8 @@ def _code_end(text: str) -> int:
     return len(re.sub(r"\s*#.*", "", text).rstrip()) + 1
 
 
-def _no_block(source: Source, line: int, first: bool) -> Diagnostic:
-    """The error for a missing block.  Its header is the last line with code before the error.
+def _explain_missing_block(source: Source, line: int, first: bool) -> Diagnostic:
+    """The error for a missing block. Its header is the last line with code before the error.
     first: the error is at the first word of its line.
     """
     number = line - 1 if first else line
@@ -164,7 +169,7 @@ def _no_block(source: Source, line: int, first: bool) -> Diagnostic:
     )
 
 
-def _first_word(source: Source, token: Token, accepts: frozenset[str]) -> Diagnostic:
+def _explain_first_word(source: Source, token: Token, accepts: frozenset[str]) -> Diagnostic:
     """The error for a line that starts with an unexpected word."""
     line = token.line or 1
     column = token.column or 1
@@ -215,25 +220,30 @@ def _first_word(source: Source, token: Token, accepts: frozenset[str]) -> Diagno
             f"line {above} is not finished",
             Span(above, end, above, end + 1),
             source,
-            words(accepts),
+            describe_terminals(accepts),
             "to continue on the next line, use brackets or indent it further",
         )
-    known = [
+    keywords = [
         w
         for w in (DECLARATIONS if column == 1 else [*MEMBERS, *STATEMENTS])
         if w.upper() in accepts
     ]
-    near = get_close_matches(token, known or DECLARATIONS, 1, 0.7)
+    near = get_close_matches(token, keywords or DECLARATIONS, 1, 0.7)
     hint = SYNONYMS.get(re.sub(r"^[WS]F_.*", "fairness", token))
-    hint = hint or (did_you_mean(near[0]) if near else _misplaced(token))
+    hint = hint or (did_you_mean(near[0]) if near else _misplaced_keyword_hint(token))
     if {"WHILE", "EITHER"} <= accepts:
         hint = IN_STEPS.get(token) or "statements belong inside an `action` or `on`"
     return Diagnostic(
-        "E103", f"a line cannot begin with `{token}` here", at, source, words(accepts), hint
+        "E103",
+        f"a line cannot begin with `{token}` here",
+        at,
+        source,
+        describe_terminals(accepts),
+        hint,
     )
 
 
-def _misplaced(token: str) -> str | None:
+def _misplaced_keyword_hint(token: str) -> str | None:
     """A hint that says where a misplaced keyword belongs."""
     if token == "var":
         return "`let` names a value; variables are declared outside actions"
@@ -246,7 +256,7 @@ def _misplaced(token: str) -> str | None:
     return None
 
 
-def _other(source: Source, token: Token, accepts: frozenset[str]) -> Diagnostic:
+def _explain_other(source: Source, token: Token, accepts: frozenset[str]) -> Diagnostic:
     line = token.line or 1
     column = token.column or 1
     text = source.line(line)
@@ -257,7 +267,7 @@ def _other(source: Source, token: Token, accepts: frozenset[str]) -> Diagnostic:
         and "FIELD" in accepts
         and token.type in OPERANDS
     ):
-        return _unknown_word(source, line, before.group(1), before.start(1) + 1, accepts)
+        return _explain_unknown_word(source, line, before.group(1), before.start(1) + 1, accepts)
     if token.type in ("_NL", "$END"):
         end = _code_end(text)
         hint = _unfinished_line_hint(accepts)
@@ -273,24 +283,26 @@ def _other(source: Source, token: Token, accepts: frozenset[str]) -> Diagnostic:
             "the line ends too early",
             Span(line, end, line, end + 1),
             source,
-            words(accepts),
+            describe_terminals(accepts),
             hint,
         )
     at = Span(line, column, token.end_line or line, token.end_column or column + 1)
     if token.type in ("_INDENT", "_DEDENT"):
-        return Diagnostic("E104", "the indentation changes here", at, source, words(accepts))
+        return Diagnostic(
+            "E104", "the indentation changes here", at, source, describe_terminals(accepts)
+        )
     hint = _missing_comma_hint(accepts) or (
         f"`{token}` is a reserved word" if token in s.RESERVED and "NAME" in accepts else None
     )
-    return Diagnostic("E103", f"`{token}` is not allowed here", at, source, words(accepts), hint)
+    return Diagnostic(
+        "E103", f"`{token}` is not allowed here", at, source, describe_terminals(accepts), hint
+    )
 
 
 def _missing_comma_hint(accepts: frozenset[str]) -> str | None:
-    return (
-        "two values need something between them: `,` or an operator"
-        if {"COMMA", "PLUS"} <= accepts and "RPAR" in accepts
-        else None
-    )
+    if {"COMMA", "PLUS", "RPAR"} <= accepts:
+        return "two values need something between them: `,` or an operator"
+    return None
 
 
 def _unfinished_line_hint(accepts: frozenset[str]) -> str | None:
@@ -301,14 +313,14 @@ def _unfinished_line_hint(accepts: frozenset[str]) -> str | None:
     return None
 
 
-def _unknown_word(
+def _explain_unknown_word(
     source: Source, line: int, word: str, column: int, accepts: frozenset[str]
 ) -> Diagnostic:
     """`requre x > 3`: a misspelt keyword was parsed as a variable, so the error comes at the next
     token.
     """
     near = get_close_matches(word, STATEMENTS, 1, 0.7)
-    hint = SYNONYMS.get(word) or (did_you_mean(near[0]) if near else _misplaced(word))
+    hint = SYNONYMS.get(word) or (did_you_mean(near[0]) if near else _misplaced_keyword_hint(word))
     at = Span(line, column, line, column + len(word))
     return Diagnostic(
         "E103",
@@ -367,8 +379,8 @@ GROUPS: list[tuple[str, str, str]] = [
         "a step, `if`, `while` or `either`",
         "WHILE EITHER",
         (
-            "WHILE EITHER AWAIT BREAK CONTINUE IF PASS ACTION ON JOINTLY STRONGLY FAIR _DEDENT ELIF "
-            "ELSE OR"
+            "WHILE EITHER AWAIT BREAK CONTINUE IF PASS ACTION ON JOINTLY STRONGLY FAIR _DEDENT "
+            "ELIF ELSE OR"
         ),
     ),
     (
@@ -400,21 +412,24 @@ GROUPS: list[tuple[str, str, str]] = [
 ]
 
 
-def words(accepts: frozenset[str]) -> str:
+def describe_terminals(accepts: frozenset[str]) -> str:
     """The expected terminals as a readable list."""
-    left = {f"__{terminal_text(t)}" if t.startswith("__") else t for t in accepts} - {"_DEDENT"}
-    out: list[str] = []
-    for name, signs, members in GROUPS:
-        if set(signs.split()) <= left:
-            left -= set(members.split())
-            out.append(name)
-    out += sorted(_word(t) for t in left)
-    return (
-        ", ".join(out[:-1]) + (" or " if len(out) > 1 else "") + out[-1] if out else "nothing more"
-    )
+    remaining = {f"__{terminal_text(t)}" if t.startswith("__") else t for t in accepts} - {
+        "_DEDENT"
+    }
+    descriptions: list[str] = []
+    for name, markers, members in GROUPS:
+        if set(markers.split()) <= remaining:
+            remaining -= set(members.split())
+            descriptions.append(name)
+    descriptions += sorted(_describe_terminal(t) for t in remaining)
+    if not descriptions:
+        return "nothing more"
+    *others, last = descriptions
+    return f"{', '.join(others)} or {last}" if others else last
 
 
-def _word(terminal: str) -> str:
+def _describe_terminal(terminal: str) -> str:
     special = {
         "NAME": "a name",
         "NUMBER": "a number",

@@ -1,6 +1,6 @@
 """Data flow within an action: finds variables that are assigned twice with no read in between.
 
-Works on the typed core, where all reads are explicit.  A call reads what its definition reads.
+Works on the typed core, where all reads are explicit. A call reads what its definition reads.
 """
 
 from __future__ import annotations
@@ -88,15 +88,13 @@ class Flow:
     def __init__(self, names: Names) -> None:
         self.report = names.report
         self.user_name = {v.key: v.name for v in names.all_vars()}
-        self.procedure_at_line = {
-            line: p for p in names.all_procedures() for line in lines(p)
-        }  # the definition that a line belongs to
+        self.procedure_at_line = {line: p for p in names.all_procedures() for line in lines(p)}
         self.inside: Procedure | None = None
         self.definition_reads = {d.key: frozenset(d.footprint.reads) for d in names.all_defs()}
 
     def check(self, body: tuple[ir.Stmt, ...], inside: Procedure | None = None) -> None:
-        """Reports values that are overwritten unread.  `inside`: the definition whose body this is;
-        None for an action.  Both assignments must stand in this body: overwriting what a called
+        """Reports values that are overwritten unread. `inside`: the definition whose body this is;
+        None for an action. Both assignments must stand in this body: overwriting what a called
         definition assigned is allowed.
         """
         self.inside = inside
@@ -121,14 +119,14 @@ class Flow:
         self, body: tuple[ir.Stmt, ...], pending: dict[str, Span], seen: set[str]
     ) -> dict[str, Span]:
         """`pending`: the variables that were assigned as a whole and not read since, with the
-        assignment's span.  Returns what is pending after `body`, and adds the variables it reads to
+        assignment's span. Returns what is pending after `body`, and adds the variables it reads to
         `seen`.
         """
         pending = dict(pending)
         for st in body:
-            looked = {name for e in expressions(st) for name in self.reads(e)}
-            seen |= looked
-            for name in looked:
+            read_here = {name for e in expressions(st) for name in self.reads(e)}
+            seen |= read_here
+            for name in read_here:
                 pending.pop(name, None)
             match st:
                 case ir.Assign() if (
@@ -166,9 +164,8 @@ class Flow:
         return {k: left[k] for k in left.keys() & right.keys()}
 
     def _report_overwrite(self, var: str, first: Span, at: Span) -> None:
-        if {self.procedure_at_line.get(first.line), self.procedure_at_line.get(at.line)} != {
-            self.inside
-        }:
+        owners = {self.procedure_at_line.get(span.line) for span in (first, at)}
+        if owners != {self.inside}:
             return
         self.report.error(
             "E406",

@@ -1,7 +1,7 @@
 """The formatter: indents by 4 spaces, separates groups by a blank line, breaks long lines and keeps
 comments in place.
 
-The text is split into units (a declaration, a member, a statement, a line of an instance).  A
+The text is split into units (a declaration, a member, a statement, a line of an instance). A
 comment on its own line stays before its unit; a trailing comment stays after the same words.
 Formatting is idempotent.
 """
@@ -80,21 +80,21 @@ def comments_of(text: str) -> list[Comment]:
     """Every comment, in the order of the text."""
     out = []
     for number, line in enumerate(text.split("\n"), 1):
-        for found in re.finditer(r'"[^"]*"|#.*', line):
-            if found.group(0).startswith("#"):
+        for match in re.finditer(r'"[^"]*"|#.*', line):
+            if match.group(0).startswith("#"):
                 out.append(
                     Comment(
                         number,
-                        found.start(),
-                        found.group(0).rstrip(),
-                        not line[: found.start()].strip(),
+                        match.start(),
+                        match.group(0).rstrip(),
+                        not line[: match.start()].strip(),
                     )
                 )
     return out
 
 
 def format_text(source: Source) -> str:
-    """The text in canonical format.  Raises SpecErrors if it does not parse."""
+    """The text in canonical format. Raises SpecErrors if it does not parse."""
     source = normalize(source)
     with not_too_deep(source):
         return Formatter(parse(source), source).text()
@@ -132,7 +132,7 @@ class Formatter:
     # ── units and comments ──
 
     def unit(self, docs: Sequence[Doc], indent: int, line: int, blank: bool = False) -> None:
-        """Writes a unit that began at this source line.  `blank`: put a blank line before it."""
+        """Writes a unit that began at this source line. `blank`: put a blank line before it."""
         taken = self.comments_before(line, indent, blank)
         if (blank and not taken) or line - 1 in self.blank:
             self.blank_line()
@@ -157,8 +157,8 @@ class Formatter:
             self.written = max(self.written, last)
 
     def comments_before(self, line: int, indent: int, blank: bool) -> bool:
-        """Writes the comments above a source line.  Returns whether the last one is directly above
-        it.  `blank`: put a blank line before the comments that are directly above it.
+        """Writes the comments above a source line. Returns whether the last one is directly above
+        it. `blank`: put a blank line before the comments that are directly above it.
         """
         above = []
         while self.comments and self.comments[0].line < line:
@@ -193,7 +193,7 @@ class Formatter:
 
     @property
     def opened(self) -> bool:
-        """Has a block just been opened?  (No blank line after its head.)"""
+        """Has a block just been opened? (No blank line after its head.)"""
         return bool(self.out) and self.out[-1] is self.head
 
     head: str | None = None
@@ -257,9 +257,9 @@ class Formatter:
                 self.block(d.body, indent)
             case s.ImportDecl():
                 alias = f" as {d.alias.name}" if d.alias else ""
-                self.mapped(f"import {quoted(d.spec)}{alias}", d, indent, blank)
+                self.mapping_block(f"import {spec_name_text(d.spec)}{alias}", d, indent, blank)
             case s.RefinesDecl():
-                self.mapped(f"refines {quoted(d.spec)}", d, indent, blank)
+                self.mapping_block(f"refines {spec_name_text(d.spec)}", d, indent, blank)
             case s.InstanceDecl():
                 self.instance(d, indent, blank)
             case s.ScenarioDecl():
@@ -348,7 +348,7 @@ class Formatter:
                     else []
                 )
                 meets: list[Doc] = (
-                    [word(f" meets {', '.join(o.name for o in d.meets)}", d.meets[-1])]
+                    [word(f" meets {', '.join(other.name for other in d.meets)}", d.meets[-1])]
                     if d.meets
                     else []
                 )
@@ -402,7 +402,9 @@ class Formatter:
             fields,
         )
 
-    def mapped(self, head: str, d: s.RefinesDecl | s.ImportDecl, indent: int, blank: bool) -> None:
+    def mapping_block(
+        self, head: str, d: s.RefinesDecl | s.ImportDecl, indent: int, blank: bool
+    ) -> None:
         """Writes an `import` or `refines` with its `name = value` lines."""
         self.open([word(head, d)], indent, d.span.line, blank)
         for x in d.items:
@@ -412,7 +414,7 @@ class Formatter:
     # ── instances ──
 
     def instance(self, d: s.InstanceDecl, indent: int, blank: bool) -> None:
-        """Writes an instance.  Items stay on their source lines as long as they fit."""
+        """Writes an instance. Items stay on their source lines as long as they fit."""
         rows: list[list[s.Item]] = [[]]
         for item in d.items:
             text = self.row(
@@ -445,8 +447,9 @@ class Formatter:
         text = start
         for i, item in enumerate(items):
             apart = isinstance(item, s.ExpectItem) and not isinstance(items[i - 1], s.ExpectItem)
-            gap = "" if i == 0 else "   " if apart else ", "
-            text += gap + item_text(item)
+            if i > 0:
+                text += "   " if apart else ", "
+            text += item_text(item)
         return text
 
     # ── statements ──
@@ -520,7 +523,7 @@ def needs_blank_line(before: s.Decl | None, d: s.Decl) -> bool:
     return group_of(before) != group_of(d)
 
 
-def quoted(spec: s.Ident | s.DocLine) -> str:
+def spec_name_text(spec: s.Ident | s.DocLine) -> str:
     return f'"{spec.text}"' if isinstance(spec, s.DocLine) else spec.name
 
 
@@ -601,7 +604,9 @@ def capacity(e: s.Expr | None) -> list[Doc]:
 
 def who(w: s.Who | None) -> str:
     """A process in a scenario."""
-    return "" if w is None else w.name.name if w.number is None else f"{w.name.name} {w.number}"
+    if w is None:
+        return ""
+    return w.name.name if w.number is None else f"{w.name.name} {w.number}"
 
 
 def event(e: s.Event) -> list[Doc]:

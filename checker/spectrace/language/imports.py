@@ -1,6 +1,6 @@
 """`import`: copies the declarations of another spec into this tree, under names like `queue.push`.
 
-The importer supplies the module's sorts and parameters.  The module's line numbers are shifted
+The importer supplies the module's sorts and parameters. The module's line numbers are shifted
 beyond the importer's (Source.place), so spans stay unique.
 """
 
@@ -32,7 +32,7 @@ Read = Callable[[Path], Source]
 
 
 def read_file(path: Path) -> Source:
-    """The text of a module.  Raises UsageError."""
+    """The text of a module. Raises UsageError."""
     return spec_files.read(str(path))
 
 
@@ -54,19 +54,19 @@ class Imports:
         self.parse = parse
         self.read = read
         self.known = list(source.imported)  # the modules' texts, if a model is being reloaded
-        self.found: list[Source] = []
+        self.modules: list[Source] = []
         self.written: list[str] = []  # each module's name as written in its `import`
         self.dependencies: list[Dependency] = []
         # rewrites `queue.items` for the imports of the outermost file
         self._own: _Qualified | None = None
 
-    def expanded(self, tree: s.File) -> s.File:
-        """The tree with its imports expanded.  Adds the modules to the report's source."""
-        found = self._expand(tree, self.source.name, (Path(self.source.name).resolve(),))
-        self.report.source = replace(self.report.source, imported=tuple(self.found))
-        return found
+    def expand(self, tree: s.File) -> s.File:
+        """The tree with its imports expanded. Adds the modules to the report's source."""
+        expanded = self._expand(tree, self.source.name, (Path(self.source.name).resolve(),))
+        self.report.source = replace(self.report.source, imported=tuple(self.modules))
+        return expanded
 
-    def qualified(self, e: s.Expr) -> s.Expr:
+    def qualify(self, e: s.Expr) -> s.Expr:
         """An expression from outside the text, as in a binding, with `queue.items` as one name."""
         return self._own.copy(e) if self._own else e
 
@@ -74,11 +74,11 @@ class Imports:
         """Drops the uses inside modules, and marks references to a module's names as pointing to
         another file.
         """
-        for at, to in list(uses.found.items()):
+        for at, to in list(uses.references.items()):
             if at.line > LINES_PER_MODULE:
-                del uses.found[at]
+                del uses.references[at]
             elif isinstance(to, Span) and to.line > LINES_PER_MODULE:
-                uses.found[at] = ExternalDecl(
+                uses.references[at] = ExternalDecl(
                     self.written[to.line // LINES_PER_MODULE - 1], self.report.source.snippet(to)
                 )
 
@@ -91,12 +91,12 @@ class Imports:
         ]
         if not imports:
             return tree
-        here = set(declared(tree.decls))
+        own_names = set(declared_names(tree.decls))
         aliases: dict[str, s.ImportDecl] = {}
         duplicates: list[s.Decl] = []
         for d in imports:
             assert isinstance(d, s.ImportDecl)
-            if d.called in here or d.called in aliases:
+            if d.called in own_names or d.called in aliases:
                 hint = "`import … as NAME` gives it another name"
                 self._error(
                     "E201",
@@ -115,19 +115,23 @@ class Imports:
                 members: list[s.Decl] = []
                 for m in (m for m in d.members if not any(m is x for x in duplicates)):
                     if isinstance(m, s.ImportDecl):
-                        for x in self._module(m, tree, file, above):
+                        for x in self._import_module(m, tree, file, above):
                             (decls if isinstance(x, GLOBAL) else members).append(x)
                     else:
                         members.append(m)
                 decls.append(replace(d, members=members))
             else:
-                decls += self._module(d, tree, file, above) if isinstance(d, s.ImportDecl) else [d]
-        known = {
+                decls += (
+                    self._import_module(d, tree, file, above)
+                    if isinstance(d, s.ImportDecl)
+                    else [d]
+                )
+        all_names = {
             n
             for d in decls
-            for n in declared([d, *(d.members if isinstance(d, s.ProcessDecl) else [])])
+            for n in declared_names([d, *(d.members if isinstance(d, s.ProcessDecl) else [])])
         }
-        qualified = _Qualified(aliases, known)
+        qualified = _Qualified(aliases, all_names)
         self._own = qualified if len(above) == 1 else self._own
         return replace(tree, decls=qualified.copy(decls))
 
@@ -138,26 +142,26 @@ class Imports:
 
     # ── one module ──
 
-    def _module(
+    def _import_module(
         self, d: s.ImportDecl, tree: s.File, file: str, above: tuple[Path, ...]
     ) -> list[s.Decl]:
         """The declarations of a module, renamed and instantiated for the importer."""
-        source = self._text(d, file, above)
+        source = self._read_module(d, file, above)
         if source is None:
             self.report.unparsed_names |= {d.called}
             return []
-        self.found.append(source)
+        self.modules.append(source)
         self.dependencies.append(Dependency("import", file, d.written, source))
         self.written.append(d.written)
-        down = LINES_PER_MODULE * len(self.found)
-        self.report.source = replace(self.report.source, imported=tuple(self.found))
+        down = LINES_PER_MODULE * len(self.modules)
+        self.report.source = replace(self.report.source, imported=tuple(self.modules))
         parsed = self.parse(replace(source, imported=()))
         if parsed.problems:
             self.report.errors += [x for x in parsed.problems if x not in self.report.errors]
             self.report.unparsed_names |= {d.called}
             return []
         inner = self._expand(
-            moved(parsed.tree, down), source.name, (*above, Path(source.name).resolve())
+            shift_lines(parsed.tree, down), source.name, (*above, Path(source.name).resolve())
         )
         for x in inner.decls:
             if isinstance(x, s.ProcessDecl | s.MessageDecl | s.NetworkDecl):
@@ -166,15 +170,15 @@ class Imports:
                 self._error("E703", text, d.spec.span, expected)
                 self.report.unparsed_names |= {d.called}
                 return []
-        return self._instantiated(d, inner, tree)
+        return self._instantiate(d, inner, tree)
 
-    def _text(self, d: s.ImportDecl, file: str, above: tuple[Path, ...]) -> Source | None:
+    def _read_module(self, d: s.ImportDecl, file: str, above: tuple[Path, ...]) -> Source | None:
         if self.known:
             return self.known.pop(0)
         path = spec_files.find_module(file, d.written)
         at = d.spec.span
         if path is None:
-            known = [
+            candidates = [
                 *spec_files.shipped_modules(),
                 *(
                     p.stem
@@ -187,7 +191,11 @@ class Imports:
                 'or a path: `"../queue.spec"`'
             )
             self._error(
-                "E701", f"there is no module `{d.written}`", at, expected, nearest(d.written, known)
+                "E701",
+                f"there is no module `{d.written}`",
+                at,
+                expected,
+                nearest(d.written, candidates),
             )
             return None
         if path.resolve() in above:
@@ -199,7 +207,7 @@ class Imports:
             self._error("E701", why.text, at, None, why.hint)
             return None
 
-    def _instantiated(self, d: s.ImportDecl, module: s.File, tree: s.File) -> list[s.Decl]:
+    def _instantiate(self, d: s.ImportDecl, module: s.File, tree: s.File) -> list[s.Decl]:
         """The declarations with the names and values that the importer gives."""
         sorts = [n.name for x in module.decls if isinstance(x, s.SortDecl) for n in x.names]
         params = {x.name.name: x for x in module.decls if isinstance(x, s.ParamDecl)}
@@ -220,10 +228,10 @@ class Imports:
                 )
             lines.setdefault(line.name.name, line)
         kept = [x for x in module.decls if not isinstance(x, NOT_IMPORTED)]
-        names = {name: f"{d.called}.{name}" for name in declared(kept)}
-        here = set(declared(tree.decls))
+        names = {name: f"{d.called}.{name}" for name in declared_names(kept)}
+        own_names = set(declared_names(tree.decls))
         at = d.spec.span
-        left = list[str]()
+        missing = list[str]()
         values = dict[str, s.Expr]()
         defaults = dict[str, s.Expr]()
         ranges: list[s.Decl] = []
@@ -256,29 +264,29 @@ class Imports:
                         "a number",
                     )
                     values[name] = s.Number(at, 1)
-            elif name in here:
+            elif name in own_names:
                 values[name] = s.Name(at, name)
             elif name in params and (default := params[name].default) is not None:
                 values[name] = defaults[name] = default
             else:
-                left.append(name)
+                missing.append(name)
                 values[name] = s.Name(at, "bool") if name in sorts else s.Number(at, 1)
         for _ in defaults:  # they may depend on one another
             for name, default in defaults.items():
                 values[name] = _Module(
                     names, {n: v for n, v in values.items() if n != name}, set()
                 ).copy(default)
-        if left:
-            what = " and ".join(f"`{n}`" for n in left)
-            text = f"{what} of {d.written} {'is' if len(left) == 1 else 'are'} not set"
-            self._error("E704", text, at, ", ".join(f"`{n} = …`" for n in left))
+        if missing:
+            what = " and ".join(f"`{n}`" for n in missing)
+            text = f"{what} of {d.written} {'is' if len(missing) == 1 else 'are'} not set"
+            self._error("E704", text, at, ", ".join(f"`{n} = …`" for n in missing))
         # The given values use these names, so a local name of the module that equals one is
         # renamed.
         clash = {n.name for v in values.values() for n in nodes(v) if isinstance(n, s.Name)}
         constants = {x.name.name for x in tree.decls if isinstance(x, s.ParamDecl)}
         for name, param in params.items():
             used = {n.name for n in nodes(values[name]) if isinstance(n, s.Name)}
-            if isinstance(param.type, s.Range) and name not in left and used <= constants:
+            if isinstance(param.type, s.Range) and name not in missing and used <= constants:
                 kept.append(_range_assumption(param, param.type))
         return [*ranges, *_Module(names, values, clash).copy(kept)]
 
@@ -296,7 +304,7 @@ def _is_import(d: s.Decl) -> bool:
     return isinstance(d, s.ImportDecl)
 
 
-def declared(decls: list[s.Decl]) -> Iterator[str]:
+def declared_names(decls: list[s.Decl]) -> Iterator[str]:
     """The global names that `decls` declare."""
     for d in decls:
         match d:
@@ -336,7 +344,7 @@ def nodes(x: Any) -> Iterator[s.Node]:
 
 
 class Copy:
-    """Copies a tree.  Subclasses override `node` to rewrite nodes."""
+    """Copies a tree. Subclasses override `node` to rewrite nodes."""
 
     def copy(self, x: Any) -> Any:
         if isinstance(x, s.Listed):
@@ -350,11 +358,11 @@ class Copy:
 
     def copy_fields(self, x: s.Node, *kept: str) -> Any:
         """A deep copy of the node, except that the fields in `kept` are shared."""
-        made = object.__new__(type(x))
+        clone = object.__new__(type(x))
         for name in parts(x):
             part = getattr(x, name)
-            setattr(made, name, part if name in kept else self.copy(part))
-        return made
+            setattr(clone, name, part if name in kept else self.copy(part))
+        return clone
 
 
 class _Moved(Copy):
@@ -376,7 +384,7 @@ class _Moved(Copy):
         return super().copy(x)
 
 
-def moved(tree: s.File, down: int) -> s.File:
+def shift_lines(tree: s.File, down: int) -> s.File:
     return _Moved(down).copy(tree)  # type: ignore[no-any-return]
 
 

@@ -1,7 +1,7 @@
-"""Types expressions, from syntax tree to core.  This file has literals, operators, indexing,
+"""Types expressions, from syntax tree to core. This file has literals, operators, indexing,
 updates and binders; RULES lists all rules.
 
-After an error a node has the type Unknown, which is compatible with everything, so one mistake
+After an error a node has the type Unknown, which is compatible with everything, so one error
 gives one message.
 """
 
@@ -39,9 +39,9 @@ class Infer(Calls):
 
     def expr(self, e: s.Expr) -> ir.Expr:
         """The typed expression."""
-        found = RULES[type(e)](self, e)
-        self.names.uses.types[e.place] = found.type
-        return found
+        typed = RULES[type(e)](self, e)
+        self.names.uses.types[e.place] = typed.type
+        return typed
 
     # ── literals ──
 
@@ -99,8 +99,8 @@ class Infer(Calls):
                     f"elements of one type, like `{self.text(items[0])}`",
                 )
                 return self.placeholder(e.span)
-        made = types.Set(t) if op == "set" else types.Seq(t)
-        return ir.Apply(made, op, tuple(args), span=e.span)
+        collection_type = types.Set(t) if op == "set" else types.Seq(t)
+        return ir.Apply(collection_type, op, tuple(args), span=e.span)
 
     # ── operators ──
 
@@ -114,40 +114,43 @@ class Infer(Calls):
         """Types a left-associative chain of operators of one precedence in a loop: it may be too
         long for recursion.
         """
-        row = [e]
+        chain = [e]
         while (
             e.op != "implies"
             and isinstance(e.left, s.Binary)
             and s.PRECEDENCE[e.left.op] == s.PRECEDENCE[e.op]
         ):
             e = e.left
-            row.append(e)
-        row.reverse()
+            chain.append(e)
+        chain.reverse()
         if (
-            len(row) > MAX_CHAIN
-            and len({x.op for x in row}) == 1
+            len(chain) > MAX_CHAIN
+            and len({x.op for x in chain}) == 1
             and e.op in ("and", "or", "+", "|", "&", "*")
         ):
-            return self._balanced(
-                row, [self.expr(x) for x in (e.left, *(x.right for x in row))], 0, len(row) + 1
+            return self._build_balanced(
+                chain,
+                [self.expr(x) for x in (e.left, *(x.right for x in chain))],
+                0,
+                len(chain) + 1,
             )
-        found = self.expr(e.left)
-        for x in row:
-            found = self._binary_operation(x, found, self.expr(x.right))
-        return found
+        result = self.expr(e.left)
+        for x in chain:
+            result = self._binary_operation(x, result, self.expr(x.right))
+        return result
 
-    def _balanced(
-        self, row: list[s.Binary], values: list[ir.Expr], start: int, end: int
+    def _build_balanced(
+        self, chain: list[s.Binary], values: list[ir.Expr], start: int, end: int
     ) -> ir.Expr:
         """A balanced tree of one associative operator over values[start:end]."""
         if end - start == 1:
             return values[start]
         middle = (start + end) // 2
-        left = self._balanced(row, values, start, middle)
-        right = self._balanced(row, values, middle, end)
-        first = row[start - 1].right if start else row[0].left
+        left = self._build_balanced(chain, values, start, middle)
+        right = self._build_balanced(chain, values, middle, end)
+        first = chain[start - 1].right if start else chain[0].left
         return self._binary_operation(
-            replace(row[middle - 1], span=first.span.to(row[end - 2].right.span)), left, right
+            replace(chain[middle - 1], span=first.span.to(chain[end - 2].right.span)), left, right
         )
 
     def _binary_operation(self, e: s.Binary, left: ir.Expr, right: ir.Expr) -> ir.Expr:
@@ -164,7 +167,7 @@ class Infer(Calls):
 
     def _comparison(self, e: s.Binary, left: ir.Expr, right: ir.Expr) -> ir.Expr:
         left, right = retype_empty(left, right.type), retype_empty(right, left.type)
-        t = self.joined(left, right, e.at, f"`{e.op}` between", e)
+        t = self.common_type(left, right, e.at, f"`{e.op}` between", e)
         if t is not None and e.op not in ("==", "!=") and not is_ordered(t):
             hint = self._order_hint(t)
             self.report.error(
@@ -187,7 +190,7 @@ class Infer(Calls):
         )
         return f"identities have no order{inside}" if sort else None
 
-    def joined(
+    def common_type(
         self,
         left: ir.Expr,
         right: ir.Expr,
@@ -196,8 +199,8 @@ class Infer(Calls):
         e: s.Binary | None = None,
         hint: str | None = None,
     ) -> types.Type | None:
-        """The common type of two values.  Reports an error and returns None if there is none.  e:
-        the comparison, if the values are only compared.  what: the start of the error message.
+        """The common type of two values. Reports an error and returns None if there is none. e:
+        the comparison, if the values are only compared. what: the start of the error message.
         """
         try:
             return comparison_type(left.type, right.type) if e else join(left.type, right.type)
@@ -259,9 +262,9 @@ class Infer(Calls):
         return inside if e.op == "in" else ir.Apply(types.BOOL, "not", (inside,), span=e.span)
 
     def _arithmetic(self, e: s.Binary, left: ir.Expr, right: ir.Expr) -> ir.Expr:
-        op = "span" if e.op == ".." else overloaded(e.op, left.type, right.type)
-        found = self.one_element(e, e.op, left, right) if op != "span" else None
-        return found or self.apply(op, [left, right], e, [e.left, e.right], label=f"`{e.op}`")
+        op = "span" if e.op == ".." else resolve_overload(e.op, left.type, right.type)
+        placeholder = self.one_element(e, e.op, left, right) if op != "span" else None
+        return placeholder or self.apply(op, [left, right], e, [e.left, e.right], label=f"`{e.op}`")
 
     def one_element(self, e: s.Binary, op: str, left: ir.Expr, right: ir.Expr) -> ir.Expr | None:
         """Reports `S + x` and `s + x`, where `{x}` and `[x]` are meant."""
@@ -289,7 +292,7 @@ class Infer(Calls):
         then = self.expr(e.then)
         orelse = self.expr(e.orelse)
         then, orelse = retype_empty(then, orelse.type), retype_empty(orelse, then.type)
-        t = self.joined(
+        t = self.common_type(
             then, orelse, e.span, "the two branches are of types", hint=self._with_hint(e)
         )
         return (
@@ -327,7 +330,7 @@ class Infer(Calls):
     def no_index(self, t: types.Type, base: s.Expr) -> None:
         """Reports that a value of this type cannot be indexed."""
         text = self.text(base)
-        hint = None
+        hint: str | None = None
         own = self.scope.process
         if own and isinstance(base, s.Name) and base.name in own.vars and own.vars[base.name].keyed:
             self.report.error(
@@ -394,13 +397,13 @@ class Infer(Calls):
                 )
 
     def with_(self, e: s.With) -> ir.Expr:
-        found = self.expr(e.base)
+        result = self.expr(e.base)
         self.updates |= {id(u.value): e for u in e.updates}
         for u in e.updates:
-            found = self._updated(found, u, e)
-        return found
+            result = self._apply_update(result, u, e)
+        return result
 
-    def _updated(self, base: ir.Expr, u: s.Update, e: s.With) -> ir.Expr:
+    def _apply_update(self, base: ir.Expr, u: s.Update, e: s.With) -> ir.Expr:
         t = base.type
         span = e.base.span.to(u.span)
         if isinstance(u.key, s.Ident):
@@ -409,14 +412,14 @@ class Infer(Calls):
                 self.expr(u.value)
                 return self.placeholder(span)
             self.names.uses.refer_to_field(u.key.span, t, u.key.name)
-            value = self.fitted(u.value, dict(t.fields)[u.key.name], f"`{u.key.name}`")
+            value = self.expr_as(u.value, dict(t.fields)[u.key.name], f"`{u.key.name}`")
             return ir.Apply(t, "with_field", (base, value), u.key.name, span=span)
         if (
             isinstance(t, types.Tuple)
             and isinstance(u.key, s.Number)
             and u.key.value < len(t.elems)
         ):
-            value = self.fitted(u.value, t.elems[u.key.value], f"component {u.key.value}")
+            value = self.expr_as(u.value, t.elems[u.key.value], f"component {u.key.value}")
             return ir.Apply(t, "with_item", (base, value), u.key.value, span=span)
         return self._with_index(base, u, e, span)
 
@@ -429,11 +432,13 @@ class Infer(Calls):
                 self.no_index(t, e.base)
             return self.placeholder(span)
         key = (
-            self.fitted(key_at, t.key, "the index")
+            self.expr_as(key_at, t.key, "the index")
             if isinstance(t, types.MapOf)
             else self.expr(key_at)
         )
-        value = self.fitted(u.value, t.val if isinstance(t, types.MapOf) else t.elem, "the element")
+        value = self.expr_as(
+            u.value, t.val if isinstance(t, types.MapOf) else t.elem, "the element"
+        )
         return self.apply(
             "with_index", [base, key, value], e, [e.base, key_at, u.value], label="an index"
         )
@@ -441,9 +446,9 @@ class Infer(Calls):
     # ── binders ──
 
     def quantified(self, e: s.Quantified) -> ir.Expr:
-        return self._quantified(e, [(b, n) for b in e.binders for n in b.names], e.body)
+        return self._nest_quantifiers(e, [(b, n) for b in e.binders for n in b.names], e.body)
 
-    def _quantified(
+    def _nest_quantifiers(
         self, e: s.Quantified, todo: list[tuple[s.Binder, s.Ident]], body: s.Expr
     ) -> ir.Expr:
         if not todo:
@@ -451,7 +456,7 @@ class Infer(Calls):
         binder, name = todo[0]
         domain = self.binder_domain(binder)
         with self.bind(name, element(domain.type), "the bound name") as local:
-            inner = self._quantified(e, todo[1:], body)
+            inner = self._nest_quantifiers(e, todo[1:], body)
         return ir.Quant(types.BOOL, e.kind, local.name, domain, inner, span=e.span)
 
     def elements(self, e: s.Expr) -> ir.Expr:
@@ -496,7 +501,7 @@ def without_option(t: types.Type) -> types.Type:
     return t.elem if isinstance(t, types.Option) else t
 
 
-def overloaded(op: str, a: types.Type, b: types.Type) -> str:
+def resolve_overload(op: str, a: types.Type, b: types.Type) -> str:
     """The table operator that `+`, `-`, `|`, `&`, … stands for with these operand types."""
     if op == "+" and (isinstance(a, types.Seq) or isinstance(b, types.Seq)):
         return "concat"

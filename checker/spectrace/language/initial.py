@@ -1,4 +1,4 @@
-"""Initial values of variables.  They may depend on other variables, but not cyclically."""
+"""Initial values of variables. They may depend on other variables, but not cyclically."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from spectrace.language.scope import TRUE, LocalName
 
 def desugar_identity_params(tree: s.File) -> s.File:
     """Rewrites `param root: Node`, for a sort Node, to a read-only variable that starts as any
-    identity.  Several such parameters get distinct identities.  Unlike a fixed identity, this keeps
+    identity. Several such parameters get distinct identities. Unlike a fixed identity, this keeps
     the symmetry of the sort.
     """
     sorts: dict[str, list[str]] = {
         n.name: [] for d in tree.decls if isinstance(d, s.SortDecl) for n in d.names
     }
 
-    def changed(d: s.Decl) -> s.Decl:
+    def desugar(d: s.Decl) -> s.Decl:
         if (
             isinstance(d, s.ParamDecl)
             and isinstance(d.type, s.Named)
@@ -39,7 +39,7 @@ def desugar_identity_params(tree: s.File) -> s.File:
             return s.VarDecl(d.span, "param", d.name, d.type, among, True)
         return d
 
-    return replace(tree, decls=[changed(d) for d in tree.decls])
+    return replace(tree, decls=[desugar(d) for d in tree.decls])
 
 
 def initial_value(infer: Infer, v: Variable) -> ir.Expr:
@@ -58,45 +58,45 @@ def initial_value(infer: Infer, v: Variable) -> ir.Expr:
         return TRUE
     what = f"the set of initial values of `{v.name}`"
     if not d.choice:
-        found = infer.fitted(d.init, v.cell, f"`{v.name}`")
+        value = infer.expr_as(d.init, v.cell, f"`{v.name}`")
     elif d.where is None:
-        found = infer.fit(infer.domain(d.init), Set(v.cell), what, d.init.span)
+        value = infer.fit(infer.domain(d.init), Set(v.cell), what, d.init.span)
     else:
         domain = infer.fit(infer.domain(d.init), Set(v.cell), what, d.init.span)
         x = ir.Local(v.cell, infer.names.fresh(v.name), span=d.name.span)
         scope.locals[v.name] = LocalName(x, "the initial value", d.name.span, used=True)
         where = infer.boolean(d.where, "the condition")
-        found = ir.SetOf(Set(v.cell), x.name, domain, where, x, span=d.init.span)
-    looks = scope.footprint
+        value = ir.SetOf(Set(v.cell), x.name, domain, where, x, span=d.init.span)
+    footprint = scope.footprint
     # Other cases are already reported.
-    if at := (looks.sent if v.process is None else None) or (looks.byzantine if v.ghost else None):
+    if at := (footprint.sent if v.process is None else None) or (
+        footprint.byzantine if v.ghost else None
+    ):
         text = "an initial value cannot depend on what was sent, or on who is Byzantine"
         infer.report.error("E311", text, at, "variables, parameters, sizes, and numbers")
-    v.after = tuple(looks.reads)
-    return found
+    v.after = tuple(footprint.reads)
+    return value
 
 
 def check_cycles(names: Names) -> None:
     """Reports variables whose initial values depend on themselves."""
     done: set[str] = set()
 
-    def follow(v: Variable, way: list[Variable]) -> None:
-        if v in way:
-            circle = way[way.index(v) :]
-            if not done & {x.key for x in circle}:
+    def follow(v: Variable, path: list[Variable]) -> None:
+        if v in path:
+            cycle = path[path.index(v) :]
+            if not done & {x.key for x in cycle}:
                 through = (
-                    f", through {', '.join(f'`{x.name}`' for x in circle[1:])}"
-                    if circle[1:]
-                    else ""
+                    f", through {', '.join(f'`{x.name}`' for x in cycle[1:])}" if cycle[1:] else ""
                 )
                 text = f"the initial value of `{v.name}` depends on itself{through}"
                 names.report.error(
                     "E405", text, v.decl.name.span, "an initial value without a cyclic dependency"
                 )
-            done.update(x.key for x in circle)
+            done.update(x.key for x in cycle)
         elif v.key not in done:
             for key in v.after:
-                follow(names.by_key[key], [*way, v])
+                follow(names.by_key[key], [*path, v])
             done.add(v.key)
 
     for v in names.all_vars():

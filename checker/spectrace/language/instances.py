@@ -25,8 +25,8 @@ COUNTS = ("states", "orbits", "transitions", "length", "depth")
 
 
 class Instances:
-    """Reads the instances of one file, once everything else is known.  defaults: the parameters
-    that have a default.  properties: the kind of each property, by its name.
+    """Reads the instances of one file, once everything else is known. defaults: the parameters
+    that have a default. properties: the kind of each property, by its name.
     """
 
     def __init__(
@@ -51,7 +51,10 @@ class Instances:
         self.display: dict[str, tuple[str, ...]] = {}
         self.expect: s.ExpectItem | None = None
         self.counts: dict[str, m.Count] = {}
-        faults, resets, bounds, slow = [], {"volatile": [], "durable": []}, [], False  # type: ignore[var-annotated]
+        faults: list[m.FaultDecl] = []
+        resets: dict[str, list[str]] = {"volatile": [], "durable": []}
+        bounds: list[tuple[ir.Expr | None, ir.Expr | None]] = []
+        slow = False
         fair: list[tuple[str, str, m.Fairness | None]] = []
         asks: list[str] = []
         hidden: list[str] = []
@@ -147,11 +150,11 @@ class Instances:
         if isinstance(item.value, s.SetOf):
             self._names_of(name, item.value)
             return
-        found = self._constant("the size of a sort").expr(item.value)
-        if not isinstance(found.type, Int | Unknown):
+        size = self._constant("the size of a sort").expr(item.value)
+        if not isinstance(size.type, Int | Unknown):
             self.report.error(
                 "E503",
-                f"the size of `{name}` is a number, not of type `{describe(found.type)}`",
+                f"the size of `{name}` is a number, not of type `{describe(size.type)}`",
                 item.value.span,
                 "a number, or names: `{a, b, c}`",
             )
@@ -163,14 +166,14 @@ class Instances:
                 item.value.span,
                 "a positive number",
             )
-        self.sizes[name] = found
+        self.sizes[name] = size
 
     def _names_of(self, sort: str, e: s.SetOf) -> None:
         """Reads `Node = {a, b, c}`: the names by which the identities are shown.
 
         Their number is the size of the sort.
         """
-        found: list[str] = []
+        identities: list[str] = []
         for x in e.items:
             if not isinstance(x, s.Name):
                 self.report.error(
@@ -179,10 +182,10 @@ class Instances:
                     x.span,
                     f"names, as in `{sort} = {{a, b, c}}`",
                 )
-            elif x.name in found:
+            elif x.name in identities:
                 self._report_duplicate(f"the identity `{x.name}`", x)
             else:
-                found.append(x.name)
+                identities.append(x.name)
         if not e.items:
             self.report.error(
                 "E504",
@@ -190,7 +193,7 @@ class Instances:
                 e.span,
                 "a positive number, or names",
             )
-        self.display[sort] = tuple(found)
+        self.display[sort] = tuple(identities)
         self.sizes[sort] = ir.Const(INT, len(e.items), span=e.span)
 
     def _check_complete(self, d: s.InstanceDecl) -> None:
@@ -220,15 +223,15 @@ class Instances:
             )
             return []
         process = kind in PROCESS_FAULTS
-        known = self.names.processes if process else self.names.messages
+        targets = self.names.processes if process else self.names.messages
         if process and target is None:
             self.report.error(
                 "E506", f"`{kind}` needs a process", item.kind.span, f"`{kind}(P)` for a process P"
             )
             return []
-        if target and target.name not in known:
+        if target and target.name not in targets:
             what = "process" if process else "message"
-            self.report.unknown("E506", what, target, known, f"a {what}")
+            self.report.unknown("E506", what, target, targets, f"a {what}")
             return []
         if target:
             self._refer(
@@ -252,22 +255,22 @@ class Instances:
             return []
         if item.process:
             self._refer(item.process)
-        found = [
+        matches = [
             v
             for v in self.names.process_vars(item.name.name)
             if item.process is None or (v.process and v.process.name == item.process.name)
         ]
-        if len(found) == 1:
-            self._refer(item.name, found[0].decl.name.span)
-            return [found[0].key]
-        known = [v.name for p in self.names.processes.values() for v in p.vars.values()]
+        if len(matches) == 1:
+            self._refer(item.name, matches[0].decl.name.span)
+            return [matches[0].key]
+        candidates = [v.name for p in self.names.processes.values() for v in p.vars.values()]
         expected = "a variable of a process"
-        if found:
+        if matches:
             self.report.error(
                 "E205",
                 f"`{item.name.name}` is a variable of more than one process",
                 item.name.span,
-                " or ".join(f"`{v.key}`" for v in found),
+                " or ".join(f"`{v.key}`" for v in matches),
             )
         elif item.name.name in self.names.symbols:
             self.report.error(
@@ -277,29 +280,29 @@ class Instances:
                 expected,
             )
         else:
-            self.report.unknown("E507", "variable", item.name, known, expected)
+            self.report.unknown("E507", "variable", item.name, candidates, expected)
         return []
 
     def _hide(self, item: s.ResetItem) -> list[str]:
         """The ghosts of this name; without a process before it, those of all processes."""
-        among = [
+        candidates = [
             v
             for v in self.names.all_vars()
             if not item.process or (v.process and v.process.name == item.process.name)
         ]
-        found = [v for v in among if v.name == item.name.name]
-        if not found:
+        matches = [v for v in candidates if v.name == item.name.name]
+        if not matches:
             self.report.unknown(
-                "E511", "ghost", item.name, [v.name for v in among if v.ghost], "a ghost"
+                "E511", "ghost", item.name, [v.name for v in candidates if v.ghost], "a ghost"
             )
-        elif not all(v.ghost for v in found):
+        elif not all(v.ghost for v in matches):
             hint = "`ghost` declares a variable that no step depends on"
             self.report.error(
                 "E511", f"`{item.name.name}` is not a ghost", item.name.span, "a ghost", hint
             )
         else:
-            self._refer(item.name, found[0].decl.name.span)
-        return [v.key for v in found]
+            self._refer(item.name, matches[0].decl.name.span)
+        return [v.key for v in matches]
 
     def _bound(self, item: s.BoundItem, again: bool) -> tuple[ir.Expr | None, ir.Expr | None]:
         """Splits a bound into a condition on states and one on steps.
@@ -309,21 +312,20 @@ class Instances:
         if again:
             self._report_duplicate("`bound`", item)
         if not any(isinstance(x, s.Prime) for x in nodes(item.expr)):
-            return Infer(self.names, self.types, Scope("property")).boolean(
-                item.expr, "a bound"
-            ), None
-        found: dict[str, ir.Expr] = {}
+            infer = Infer(self.names, self.types, Scope("property"))
+            return infer.boolean(item.expr, "a bound"), None
+        conditions: dict[str, ir.Expr] = {}
         for e in reversed(list(conjuncts(item.expr))):
             kind = "step" if any(isinstance(x, s.Prime) for x in nodes(e)) else "property"
             part = Infer(self.names, self.types, Scope(kind)).boolean(e, "a bound")
-            rest = found.get(kind)
-            found[kind] = (
+            rest = conditions.get(kind)
+            conditions[kind] = (
                 part if rest is None else ir.If(BOOL, part, rest, FALSE, span=item.expr.span)
             )
-        return found.get("property"), found.get("step")
+        return conditions.get("property"), conditions.get("step")
 
     def _view(self, item: s.ViewItem, d: s.InstanceDecl) -> list[ir.Expr]:
-        """The expressions of one `view` line.  An instance may have several such lines."""
+        """The expressions of one `view` line. An instance may have several such lines."""
         named = [x.name for x in d.items if isinstance(x, s.AsksItem | s.ExpectItem) and x.name]
         for name in named if item is next(x for x in d.items if isinstance(x, s.ViewItem)) else ():
             if name.name in self._whole_graph_properties():
@@ -360,13 +362,13 @@ class Instances:
 
     def _asks(self, item: s.AsksItem) -> None:
         self._refer(item.name, self.names.properties.get(item.name.name))
-        known = self._whole_graph_properties()
-        if item.name.name not in known:
+        candidates = self._whole_graph_properties()
+        if item.name.name not in candidates:
             self.report.unknown(
                 "E505",
                 "property",
                 item.name,
-                known,
+                candidates,
                 "a `liveness`, `recoverable` or `refines` property of this file",
             )
 
@@ -384,22 +386,26 @@ class Instances:
         }
         if item.handler:
             kinds = {"on": names.messages}
-        kind = next((k for k, known in kinds.items() if name in known), None)
+        kind = next((k for k, declared in kinds.items() if name in declared), None)
         if kind is None:
             what = "message" if item.handler else "action or process"
             expected = f"{'a' if item.handler else 'an'} {what}"
             self.report.unknown(
-                "E510", what, item.name, [n for known in kinds.values() for n in known], expected
+                "E510",
+                what,
+                item.name,
+                [n for declared in kinds.values() for n in declared],
+                expected,
             )
             return []
-        places = (
+        spans = (
             [self.names.messages[name].decl.name.span]
             if kind == "on"
             else self.names.actions.get(name, [])
         )
-        for other in places[1:]:  # all actions of this name count as one symbol
-            self.names.uses.refer(other, places[0])
-        self._refer(item.name, places[0] if places else None)
+        for other in spans[1:]:  # all actions of this name count as one symbol
+            self.names.uses.refer(other, spans[0])
+        self._refer(item.name, spans[0] if spans else None)
         fair = m.Fairness(item.fair.strong, item.fair.joint) if item.fair else None
         return [(kind, name, fair)]
 
@@ -483,17 +489,14 @@ def literal(e: s.Expr) -> int | None:
 
 def value_of(infer: Infer, e: s.Expr, name: str, t: Type) -> ir.Expr:
     """The value of a parameter (or the like) of type t."""
-    found = infer.expr(e)
-    alike = (Int, Bool, Enum)
-    same = next(
-        (type(t) is k and isinstance(found.type, k) for k in alike if isinstance(t, k)), True
-    )
-    if isinstance(t, Enum) and isinstance(found.type, Enum):
-        same = same_declaration(t, found.type)
-    if not same and not isinstance(found.type, Unknown):
+    typed = infer.expr(e)
+    same = all(isinstance(typed.type, kind) for kind in (Int, Bool, Enum) if isinstance(t, kind))
+    if isinstance(t, Enum) and isinstance(typed.type, Enum):
+        same = same_declaration(t, typed.type)
+    if not same and not isinstance(typed.type, Unknown):
         infer.report.error(
             "E503",
-            f"{name} is of type `{describe(t)}`, but this is of type `{describe(found.type)}`",
+            f"{name} is of type `{describe(t)}`, but this is of type `{describe(typed.type)}`",
             e.span,
             f"`{describe(t)}`",
         )
@@ -508,4 +511,4 @@ def value_of(infer: Infer, e: s.Expr, name: str, t: Type) -> ir.Expr:
         infer.report.error(
             "E503", f"{name} must lie in {t.lo}..{t.hi}", e.span, f"a number from {t.lo} to {t.hi}"
         )
-    return found
+    return typed

@@ -1,7 +1,7 @@
 """Layout: which line breaks are tokens, and where blocks begin and end.
 
 An indented line opens a block if the previous line starts with one of BLOCK_HEADS, or is a `def`
-without `=`; otherwise it is a continuation line.  Line breaks inside brackets are ignored.  Tokens
+without `=`; otherwise it is a continuation line. Line breaks inside brackets are ignored. Tokens
 are passed on without lookahead, because the lexer depends on the parser's state.
 """
 

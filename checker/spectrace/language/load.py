@@ -56,19 +56,19 @@ class Reading:
 
 
 def load_model(source: Source, above: tuple[Path, ...] = (), refined: bool = True) -> m.Model:
-    """The model a text declares.  Raises SpecErrors with everything that is wrong with it.
+    """The model a text declares. Raises SpecErrors with everything that is wrong with it.
 
-    above: the chain of specs that refine this one.  refined: whether to read its own abstract
+    above: the chain of specs that refine this one. refined: whether to read its own abstract
     specs, which are in other files.
     """
-    found = read_text(source, above, load_file if refined else None)
-    if found.errors:
-        raise SpecErrors(found.errors)
-    return found.model
+    reading = read_text(source, above, load_file if refined else None)
+    if reading.errors:
+        raise SpecErrors(reading.errors)
+    return reading.model
 
 
 def load_file(path: Path, above: tuple[Path, ...]) -> m.Model:
-    """The model of an abstract spec.  Raises Mistake or SpecErrors."""
+    """The model of an abstract spec. Raises UsageError or SpecErrors."""
     return load_model(spec_files.read(str(path)), above)
 
 
@@ -79,8 +79,8 @@ def read_text(
     parse: Callable[[Source], Parsed] = read_once,
     module: Read = read_file,
 ) -> Reading:
-    """Reads a text and collects its errors.  load: reads its abstract specs (None: skip them).
-    module: reads its imports.  Raises SpecErrors only if the text is nested too deeply.
+    """Reads a text and collects its errors. load: reads its abstract specs (None: skip them).
+    module: reads its imports. Raises SpecErrors only if the text is nested too deeply.
     """
     report = Report(source)
     with not_too_deep(source, lambda: report.at):
@@ -109,7 +109,7 @@ class Loader:
         self, tree: s.File, source: Source, report: Report, read: Read = read_file
     ) -> None:
         self.imports = Imports(source, report, read_once, read)
-        tree = desugar_awaits(desugar_identity_params(self.imports.expanded(tree)))
+        tree = desugar_awaits(desugar_identity_params(self.imports.expand(tree)))
         self.tree = desugar_steps(tree, report)
         self.source = report.source
         self.report = report
@@ -129,7 +129,7 @@ class Loader:
     def model(self, refinements: Refinements | None = None) -> m.Model:
         names = self.names
         params = self._params()
-        quorums = self._quorums()
+        quorums, quorum_defs = self._quorums()
         variables = {v.key: self._variable(v) for v in names.all_vars()}
         check_cycles(names)
         for d in names.all_defs():
@@ -202,9 +202,9 @@ class Loader:
                     )
                     for d in names.all_defs()
                 },
-                **quorums[1],
+                **quorum_defs,
             },
-            quorums=quorums[0],
+            quorums=quorums,
             properties=tuple(properties),
             assumes=assumes,
             terminal=terminal,
@@ -227,18 +227,18 @@ class Loader:
     # ── declarations with expressions ──
 
     def _params(self) -> dict[str, m.ParamDecl]:
-        found = {}
+        params = {}
         for d in each(self.tree, s.ParamDecl):
             name = d.name.name
-            if name in self.names.params and name not in found:
+            if name in self.names.params and name not in params:
                 t = self.names.params[name]
                 default = (
                     value_of(self.infer("constant", what="a default"), d.default, f"`{name}`", t)
                     if d.default
                     else None
                 )
-                found[name] = m.ParamDecl(name, t, default, span=d.span)
-        return found
+                params[name] = m.ParamDecl(name, t, default, span=d.span)
+        return params
 
     def _network(self) -> m.NetworkDecl:
         decl = next(iter(each(self.tree, s.NetworkDecl)), None)
@@ -326,16 +326,16 @@ class Loader:
             where = ir.Apply(BOOL, "gt", (doubled, ir.Size(INT, sort.name)))
         everyone = ir.Apply(Set(members), "subsets", (ir.Apply(Set(sort), "all", (), sort),))
         body = ir.SetOf(Set(members), local.name, everyone, where, local, span=d.span)
-        made = m.Quorum(
+        quorum = m.Quorum(
             d.name.name,
             sort.name,
             d.predicate is None,
             local.name,
             where if d.predicate else None,
-            tuple(o.name for o in d.meets),
+            tuple(other.name for other in d.meets),
             span=d.span,
         )
-        return made, m.Def(d.name.name, (), body, span=d.span)
+        return quorum, m.Def(d.name.name, (), body, span=d.span)
 
     def _assume(self, d: s.AssumeDecl) -> m.Assume:
         return m.Assume(
@@ -345,7 +345,7 @@ class Loader:
         )
 
     def _properties(self) -> tuple[list[m.Property], ir.Expr | None]:
-        found = []
+        properties = []
         terminal = None
         for p in (p for p in each(self.tree, s.PropertyDecl) if p.kind != "recoverable"):
             self.report.at = p.name.span if p.name else p.expr.span
@@ -356,20 +356,22 @@ class Loader:
             if p.name is None:
                 terminal = expr
             else:
-                found.append(m.Property(p.kind, p.name.name, expr, span=p.name.span))
-        return found, terminal
+                properties.append(m.Property(p.kind, p.name.name, expr, span=p.name.span))
+        return properties, terminal
 
     def _temporal(self) -> tuple[m.Temporal, ...]:
         """The liveness and `recoverable` properties."""
-        found = []
+        properties = []
         for d in self.tree.decls:
             if isinstance(d, s.PropertyDecl) and d.kind == "recoverable" and d.name:
                 self.report.at = d.name.span
                 expr = self.infer("property").boolean(d.expr, f"`{d.name.name}`")
-                found.append(m.Temporal("recoverable", d.name.name, (), expr, span=d.name.span))
+                properties.append(
+                    m.Temporal("recoverable", d.name.name, (), expr, span=d.name.span)
+                )
             if isinstance(d, s.LivenessDecl):
-                found.append(self._liveness(d))
-        return tuple(found)
+                properties.append(self._liveness(d))
+        return tuple(properties)
 
     def _liveness(self, d: s.LivenessDecl) -> m.Temporal:
         self.report.at = d.name.span
@@ -501,12 +503,12 @@ class Loader:
                 "`_` stands for a field that is not needed" if types else None,
             )
             types = [Unknown()] * len(names)
-        found = []
+        local_names = []
         for n, t in zip(names, types, strict=True):
-            found.append(
+            local_names.append(
                 infer.declare(n, t, "the field").name if n.name != "_" else self.names.fresh("_")
             )
-        return found
+        return local_names
 
     def _sender_type(self, h: s.Handler) -> Type:
         """The identity type of the only process that sends this message, else Unknown.
@@ -519,25 +521,27 @@ class Loader:
     @cached_property
     def senders(self) -> dict[str, list[Process]]:
         """The processes that send each message."""
-        found: dict[str, list[Process]] = {}
+        by_message: dict[str, list[Process]] = {}
         for p in self.names.processes.values():
-            for name in dict.fromkeys(name for member in p.decl.members for name in sent(member)):
-                found.setdefault(name, []).append(p)
-        return found
+            for name in dict.fromkeys(
+                name for member in p.decl.members for name in sent_messages(member)
+            ):
+                by_message.setdefault(name, []).append(p)
+        return by_message
 
     def _flows(self) -> None:
         flow = Flow(self.names)
         loops = Commute(self.names)
         for procedure, block in self.procedures:
             flow.check(block, procedure)
-            loops.checked(block)
+            loops.check_loops(block)
         for body in [*(a.body for a in self.actions), *self.restarts.values()]:
             flow.check(body)
         self.actions = [
-            a if (b := loops.checked(a.body)) is a.body else replace(a, body=b)
+            a if (b := loops.check_loops(a.body)) is a.body else replace(a, body=b)
             for a in self.actions
         ]
-        self.restarts = {name: loops.checked(body) for name, body in self.restarts.items()}
+        self.restarts = {name: loops.check_loops(body) for name, body in self.restarts.items()}
 
     def _check_addresses(self) -> None:
         names = self.names
@@ -550,7 +554,7 @@ def _fair(f: s.Fairness | None) -> tuple[m.Fairness, ...]:
     return (m.Fairness(f.strong, f.joint),) if f else ()
 
 
-def sent(node: object) -> Iterator[str]:
+def sent_messages(node: object) -> Iterator[str]:
     """The messages that a member of a process sends."""
     match node:
         case s.Send():
@@ -558,17 +562,17 @@ def sent(node: object) -> Iterator[str]:
         case s.If():
             for body in [*(body for _, body in node.arms), node.orelse or []]:
                 for x in body:
-                    yield from sent(x)
+                    yield from sent_messages(x)
         case s.For() | s.ProcedureDecl() | s.ActionDecl() | s.Handler() | s.Restart():
             for x in node.body:
-                yield from sent(x)
+                yield from sent_messages(x)
 
 
 def parse_expr_in(
     model: m.Model, text: str, scope: str = "constant", name: str = "<argument>"
 ) -> ir.Expr:
-    """Parses and types a standalone expression, as after `-D`.  scope: "constant" (numbers, bools,
-    enum members, parameters, sizes) or "property" (also the state).  Raises SpecErrors.
+    """Parses and types a standalone expression, as after `-D`. scope: "constant" (numbers, bools,
+    enum members, parameters, sizes) or "property" (also the state). Raises SpecErrors.
     """
     return Phrases(model).read(text, scope, name)
 
@@ -576,8 +580,8 @@ def parse_expr_in(
 def parse_steps(
     model: m.Model, text: str, given: IdentityNames, name: str = "<steps>"
 ) -> tuple[m.Model, m.Scenario]:
-    """A scenario given on its own, as lines.  `given`: the names of identities.  The returned model
-    has a source with these lines, so that reasons can quote them.  Raises SpecErrors, whose places
+    """A scenario given on its own, as lines. `given`: the names of identities. The returned model
+    has a source with these lines, so that reasons can quote them. Raises SpecErrors, whose places
     are in `text`.
     """
     from spectrace.language.recover import recover
@@ -636,8 +640,8 @@ class Phrases:
         name: str = "<argument>",
         names: dict[str, Type] | None = None,
     ) -> ir.Expr:
-        """A typed expression.  `names`: additional names in scope (possibly `self`) with their
-        types; each becomes a Local of the same name.  Raises SpecErrors.
+        """A typed expression. `names`: additional names in scope (possibly `self`) with their
+        types; each becomes a Local of the same name. Raises SpecErrors.
         """
         from spectrace.language.parse import parse_expression
 
@@ -645,15 +649,15 @@ class Phrases:
         loader = self.loader
         given = dict(names or {})
         report = loader.names.report = Report(source)
-        place = Scope(scope, self_type=given.pop("self", None), what="this")
+        inner_scope = Scope(scope, self_type=given.pop("self", None), what="this")
         nowhere = Span(1, 1, 1, 1)
-        place.locals = {
+        inner_scope.locals = {
             n: LocalName(ir.Local(t, n), "a name of the binding", nowhere) for n, t in given.items()
         }
-        infer = Infer(loader.names, loader.types, place)
+        infer = Infer(loader.names, loader.types, inner_scope)
         infer.report = loader.types.report = report
         with not_too_deep(source):
-            found = infer.expr(loader.imports.qualified(parse_expression(source)))
+            typed = infer.expr(loader.imports.qualify(parse_expression(source)))
         if report.errors or report.placeholders:
             raise SpecErrors(
                 report.errors
@@ -662,4 +666,4 @@ class Phrases:
                     for span in report.placeholders
                 ]
             )
-        return found
+        return typed

@@ -27,11 +27,11 @@ class NameLookup(Typing):
     """Rules for names, variables and primes."""
 
     def name(self, e: s.Name) -> ir.Expr:
-        found = self.scope.locals.get(e.name)
-        if found:
-            found.used = True
-            self.names.uses.refer(e.place, found.span)
-            return replace(found.expr, span=e.span)
+        local = self.scope.locals.get(e.name)
+        if local:
+            local.used = True
+            self.names.uses.refer(e.place, local.span)
+            return replace(local.expr, span=e.span)
         own = self.scope.process
         if own and e.name in own.vars:
             return self.read(own.vars[e.name], e)
@@ -87,20 +87,20 @@ class NameLookup(Typing):
 
     def _out_of_scope(self, e: s.Name) -> ir.Expr:
         """A name that is not in scope: a variable of a process, `in_flight`, or an error."""
-        found = self.names.process_vars(e.name)
-        if len(found) == 1:
-            return self.read(found[0], e)
-        if found:
-            here = " and ".join(v.process.name for v in found if v.process)
-            hint = f"qualify it: `{found[0].key}`"
+        variables = self.names.process_vars(e.name)
+        if len(variables) == 1:
+            return self.read(variables[0], e)
+        if variables:
+            owners = " and ".join(v.process.name for v in variables if v.process)
+            hint = f"qualify it: `{variables[0].key}`"
             self.report.error(
                 "E205",
-                f"`{e.name}` is a variable of {here}",
+                f"`{e.name}` is a variable of {owners}",
                 e.span,
-                f"{' or '.join(f'`{v.key}`' for v in found)}",
+                f"{' or '.join(f'`{v.key}`' for v in variables)}",
                 hint,
             )
-            for v in found:
+            for v in variables:
                 v.read = True
         elif e.name in self.names.messages:
             self._message_as_value(e.name, e.span)
@@ -178,7 +178,7 @@ class NameLookup(Typing):
         return ir.Apply(v.cell, "index", (whole, ir.Local(v.process.ident, "self")), span=e.span)
 
     def may_read(self, v: Variable, at: Span, via: str = "") -> bool:
-        """Is reading this variable allowed here?  `via`: the definition that reads it."""
+        """Is reading this variable allowed here? `via`: the definition that reads it."""
         where = self.scope.where
         own = self.scope.process
         how = f"`{via}` reads `{v.name}`, which" if via else f"`{v.name}`"
@@ -304,7 +304,7 @@ class NameLookup(Typing):
                 hint,
             )
 
-    def qualified(self, e: s.Expr) -> bool:
+    def is_process_member(self, e: s.Expr) -> bool:
         return (
             isinstance(e, s.Member)
             and isinstance(e.base, s.Name)
@@ -339,7 +339,7 @@ class NameLookup(Typing):
 
     def prime(self, e: s.Prime) -> ir.Expr:
         root = e.base
-        while isinstance(root, s.Member | s.Index) and not self.qualified(root):
+        while isinstance(root, s.Member | s.Index) and not self.is_process_member(root):
             root = root.base
         if self.scope.where != "step":
             self.report.error(
@@ -353,21 +353,21 @@ class NameLookup(Typing):
             return self.placeholder(e.span)
         if not self._is_variable(root):
             errors = len(self.report.errors)
-            found = self._primed(plain := self.expr(e.base), e)
-            wrong = isinstance(found.type, Unknown) or len(self.report.errors) > errors
-            if found == plain and not wrong:
+            primed = self._add_primes(plain := self.expr(e.base), e)
+            has_error = isinstance(primed.type, Unknown) or len(self.report.errors) > errors
+            if primed == plain and not has_error:
                 expected = "a prime on a variable, or on an expression that reads one"
                 self.report.error(
                     "E408", f"`{self.text(root)}` is not a variable", root.span, expected
                 )
-            return replace(found, span=e.span)
+            return replace(primed, span=e.span)
         before = self.primed
         self.primed = root
-        found = self.expr(e.base)
+        primed = self.expr(e.base)
         self.primed = before
-        return replace(found, span=e.span)
+        return replace(primed, span=e.span)
 
-    def _primed(self, x: ir.Expr, e: s.Prime) -> ir.Expr:
+    def _add_primes(self, x: ir.Expr, e: s.Prime) -> ir.Expr:
         """Primes an expression: every variable in it, and in the definitions that it calls, is read
         after the step.
         """
@@ -382,11 +382,11 @@ class NameLookup(Typing):
                 return x
             x = replace(x, primed=True)
         if isinstance(x, ir.Call):
-            return replace(x, args=tuple(self._primed(a, e) for a in x.args))
-        return map_parts(x, lambda part: self._primed(part, e))
+            return replace(x, args=tuple(self._add_primes(a, e) for a in x.args))
+        return map_parts(x, lambda part: self._add_primes(part, e))
 
     def _is_variable(self, e: s.Expr) -> bool:
-        if self.qualified(e):
+        if self.is_process_member(e):
             return True
         return (
             isinstance(e, s.Name)

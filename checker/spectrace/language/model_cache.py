@@ -27,15 +27,15 @@ MODELS_IN_MEMORY = 64  # models that are also kept in memory
 
 
 def model_of(source: Source, refined: bool = True) -> Model:
-    """The model of a text.  refined: whether to read its abstract specs.  Raises SpecErrors."""
+    """The model of a text. refined: whether to read its abstract specs. Raises SpecErrors."""
     # use the stored modules, not the current files
     if source.imported or (not refined and "refines" in source.text):
         return _stored_model(source, refined)
-    found = _cached_model(source)
-    if not _is_current(found):
+    model = _cached_model(source)
+    if not _is_current(model):
         _cached_model.cache_clear()
-        found = _cached_model(source)
-    return found
+        model = _cached_model(source)
+    return model
 
 
 def _stored_model(source: Source, refined: bool) -> Model:
@@ -43,9 +43,9 @@ def _stored_model(source: Source, refined: bool) -> Model:
     Cached, as every node of a cluster loads it.
     """
     name = f"stored model {code_version()} {refined} {source.name}\0{source.packed}"
-    if (known := cache.read(name)) is not None:
-        found: Model = unpickle_spec(known)
-        return found
+    if (pickled := cache.read(name)) is not None:
+        cached: Model = unpickle_spec(pickled)
+        return cached
     from spectrace.language.load import load_model
 
     model = load_model(source, refined=refined)
@@ -54,15 +54,15 @@ def _stored_model(source: Source, refined: bool) -> Model:
     return model
 
 
-def _write(name: str, made: object) -> None:
+def _write(name: str, value: object) -> None:
     with suppress(RecursionError):
-        cache.write(name, pickle_spec(made))
+        cache.write(name, pickle_spec(value))
 
 
-def pickle_spec(made: object) -> bytes:
+def pickle_spec(value: object) -> bytes:
     """A model or an instance, for another process."""
     with limit_call_depth(2 * READ_DEPTH):
-        return pickle.dumps((made, advance_name_counter()), pickle.HIGHEST_PROTOCOL)
+        return pickle.dumps((value, advance_name_counter()), pickle.HIGHEST_PROTOCOL)
 
 
 def unpickle_spec(data: bytes) -> Any:
@@ -70,18 +70,18 @@ def unpickle_spec(data: bytes) -> Any:
 
     Advances the counter of fresh names past those that the object uses.
     """
-    made, names = pickle.loads(data)
+    value, names = pickle.loads(data)
     advance_name_counter(at_least=names)
-    return made
+    return value
 
 
 @lru_cache(maxsize=MODELS_IN_MEMORY)
 def _cached_model(source: Source) -> Model:
     name = f"model {code_version()} {source.name}\0{source.text}"
-    if (known := cache.read(name)) is not None:
-        found: Model = unpickle_spec(known)
-        if _is_current(found):
-            return found
+    if (pickled := cache.read(name)) is not None:
+        cached: Model = unpickle_spec(pickled)
+        if _is_current(cached):
+            return cached
     from spectrace.language.load import load_model
 
     model = load_model(source)
@@ -117,14 +117,14 @@ def instance_of(
     if not all(type(x) in (int, bool, str) for item in given for x in item):
         return bind()
     name = f"instance {code_version()} {instance!r} {given!r} {source.name}\0{source.text}"
-    known = cache.read(name)
-    found: Instance | None = unpickle_spec(known) if known is not None else None
-    if found is None or not _is_current(found.model):
-        found = bind()
-        _write(name, found)
-    files = [f"{d.source.name}\0{d.source.text}" for d in found.model.dependencies]
-    set_cache_key(found, sha256("\0".join((name, *files)).encode()).hexdigest())
-    return found
+    pickled = cache.read(name)
+    bound: Instance | None = unpickle_spec(pickled) if pickled is not None else None
+    if bound is None or not _is_current(bound.model):
+        bound = bind()
+        _write(name, bound)
+    files = [f"{d.source.name}\0{d.source.text}" for d in bound.model.dependencies]
+    set_cache_key(bound, sha256("\0".join((name, *files)).encode()).hexdigest())
+    return bound
 
 
 __all__ = ["instance_of", "model_of", "pickle_spec", "unpickle_spec"]

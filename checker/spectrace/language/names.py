@@ -1,7 +1,7 @@
 """The symbol tables of one protocol, and the report that collects its errors.
 
 `resolve` fills Names once; `infer` and later passes only look names up (and record uses, for
-warnings).  One table holds all global names except those of messages, actions, properties and
+warnings). One table holds all global names except those of messages, actions, properties and
 instances, which never occur as values.
 """
 
@@ -30,7 +30,7 @@ MAX_COMPARED = 500
 
 
 class Report:
-    """Collects diagnostics.  `unparsed_names`: names in text that failed to parse or to import.
+    """Collects diagnostics. `unparsed_names`: names in text that failed to parse or to import.
     They are not reported as unknown.
     """
 
@@ -52,11 +52,11 @@ class Report:
         expected: str | None = None,
         hint: str | None = None,
     ) -> None:
-        said = self._codes_at.setdefault(span, set())
+        codes = self._codes_at.setdefault(span, set())
         # a module's locals may shadow names of its importer
         hides = code == "E202" and span.line > LINES_PER_MODULE
-        if code not in said and not hides and not (said and code == "E202"):
-            said.add(code)
+        if code not in codes and not hides and not (codes and code == "E202"):
+            codes.add(code)
             source, at = self.source.place(span)
             self.errors.append(Diagnostic(code, message, at, source, expected, hint))
 
@@ -98,22 +98,20 @@ SYNONYMS = {
 }
 
 
-def nearest(name: str, known: Iterable[str]) -> str | None:
+def nearest(name: str, candidates: Iterable[str]) -> str | None:
     """A hint at the known name that was probably meant."""
-    names = [k for k in known if k != name]
+    names = [k for k in candidates if k != name]
     if len(names) > MAX_COMPARED:  # fuzzy matching is slow
-        names = [k for k in names if k[:1] == name[:1] and abs(len(k) - len(name)) < 3][
-            :MAX_COMPARED
-        ]
-    close = [
-        k for k in names if k.lower() == SYNONYMS.get(name.lower(), name.lower())
-    ] or get_close_matches(name, names, 1, 0.6)
+        similar = [k for k in names if k[:1] == name[:1] and abs(len(k) - len(name)) < 3]
+        names = similar[:MAX_COMPARED]
+    synonym = SYNONYMS.get(name.lower(), name.lower())
+    close = [k for k in names if k.lower() == synonym] or get_close_matches(name, names, 1, 0.6)
     return did_you_mean(close[0]) if close else None
 
 
 @dataclass
 class Process:
-    """A process type.  `ident`: the type of its identities; None for a single process."""
+    """A process type. `ident`: the type of its identities; None for a single process."""
 
     name: str
     decl: s.ProcessDecl
@@ -125,20 +123,17 @@ class Process:
 
 @dataclass(eq=False)
 class Variable:
-    """`key`: its name in the model.  `cell`: the declared type.  `type`: the type in the model,
-    which is a map from identities to `cell` if its process has identities.  `after`: the variables
-    on which its initial value depends.
-    """
+    """A state variable, global or of a process."""
 
     name: str
-    key: str
+    key: str  # its name in the model
     decl: s.VarDecl
     process: Process | None
-    type: Type
-    cell: Type
+    type: Type  # in the model: a map from identities to `cell` if its process has identities
+    cell: Type  # the declared type
     read: bool = False
     written: bool = False
-    after: tuple[str, ...] = ()
+    after: tuple[str, ...] = ()  # the variables on which its initial value depends
 
     @property
     def ghost(self) -> bool:
@@ -173,7 +168,7 @@ class Footprint:
 
 @dataclass(eq=False)
 class Definition:
-    """A definition.  `state`: "new", "busy" (its body is being typed) or "done"."""
+    """A definition. `state`: "new", "busy" (its body is being typed) or "done"."""
 
     name: str
     key: str

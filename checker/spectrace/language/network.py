@@ -1,6 +1,6 @@
 """Whole-file checks of each message: its senders, handlers and addressees must be consistent.
 
-Type checking has recorded every `send`, `on` and `sent`.  This module compares the sites of each
+Type checking has recorded every `send`, `on` and `sent`. This module compares the sites of each
 message.
 """
 
@@ -35,7 +35,7 @@ class Network:
         sender = self._sender(msg)
         for kind in self.names.networks:
             if kind != "set":
-                self._one_receiver(msg, kind)
+                self._check_one_receiver(msg, kind)
         if "fifo" in self.names.networks:
             for site in [x for x in msg.sends if x.process is None]:
                 self.report.error(
@@ -46,14 +46,14 @@ class Network:
                     "`send` in an action of a process",
                 )
         self._check_parties(msg, to, sender)
-        self._unused(msg)
+        self._warn_if_unused(msg)
         cap: ir.Expr | None = None
         if msg.decl.capacity:
-            found = self.types.capacity(msg.decl.capacity)
+            capacity = self.types.capacity(msg.decl.capacity)
             cap = (
-                ir.Const(INT, found, span=msg.decl.capacity.span)
-                if isinstance(found, int)
-                else found
+                ir.Const(INT, capacity, span=msg.decl.capacity.span)
+                if isinstance(capacity, int)
+                else capacity
             )
         return m.MessageDecl(
             msg.name, Record(msg.name, tuple(msg.fields)), to, sender, cap, span=msg.decl.span
@@ -84,9 +84,9 @@ class Network:
                 )
         if first is None or first.to is None:
             return None
-        return self._receiving(msg, first)
+        return self._receiver_type(msg, first)
 
-    def _receiving(self, msg: Message, site: SendSite) -> Type | None:
+    def _receiver_type(self, msg: Message, site: SendSite) -> Type | None:
         """The identity type of the receivers.
 
         Checks that every process with a handler has identities of the type of `to`.
@@ -149,10 +149,8 @@ class Network:
         expected = "a message that one kind of process sends"
         hint = None
         if "" in kinds:
-            asked, problem = (
-                kinds[""].span,
-                f"no process sends `{name}` here, but line {asked.line} asks who sent it",
-            )
+            problem = f"no process sends `{name}` here, but line {asked.line} asks who sent it"
+            asked = kinds[""].span
             expected = "`send` in an action of a process"
         elif len(kinds) > 1:
             problem = f"`{name}` is sent by {' and '.join(kinds)}: `from` is ambiguous"
@@ -170,12 +168,12 @@ class Network:
         """Checks p and q in `sent M to p from q` against the message's addressee and sender
         types.
         """
-        for look in msg.sent_sites:
-            if look.to and to is None:
+        for site in msg.sent_sites:
+            if site.to and to is None:
                 self.report.error(
-                    "E416", f"`{msg.name}` is never sent `to` anyone", look.to[1], "no `to`"
+                    "E416", f"`{msg.name}` is never sent `to` anyone", site.to[1], "no `to`"
                 )
-            for asked, have, word in ((look.to, to, "to"), (look.sender, sender, "from")):
+            for asked, have, word in ((site.to, to, "to"), (site.sender, sender, "from")):
                 if asked and have is not None and not same_identity_kind(asked[0], have):
                     self.report.error(
                         "E303",
@@ -187,17 +185,17 @@ class Network:
 
     # ── receivers ──
 
-    def _one_receiver(self, msg: Message, kind: str) -> None:
-        who = list(dict.fromkeys(p.name for p, _ in msg.handlers))
-        if len(who) > 1:
+    def _check_one_receiver(self, msg: Message, kind: str) -> None:
+        receivers = list(dict.fromkeys(p.name for p, _ in msg.handlers))
+        if len(receivers) > 1:
             self.report.error(
                 "E415",
-                f"`{msg.name}` is handled by {' and '.join(who)}",
+                f"`{msg.name}` is handled by {' and '.join(receivers)}",
                 msg.decl.name.span,
                 f"one kind of process for each message of a {kind} network",
                 "declare one message for each",
             )
-        elif not who and msg.sends and msg.name not in self.report.unparsed_names:
+        elif not receivers and msg.sends and msg.name not in self.report.unparsed_names:
             self.report.error(
                 "E415",
                 f"no process handles `{msg.name}`, so it would stay in the network forever",
@@ -205,7 +203,7 @@ class Network:
                 f"`on {msg.name}` in a process",
             )
 
-    def _unused(self, msg: Message) -> None:
+    def _warn_if_unused(self, msg: Message) -> None:
         name = msg.decl.name
         if not msg.sends:
             self.report.warning("W604", f"no action sends `{msg.name}`", name.span)
@@ -216,7 +214,7 @@ class Network:
 
 
 def same_identity_kind(a: Type | None, b: Type | None) -> bool:
-    """Are these identities of one kind, as far as is known?  All numbers are alike here."""
+    """Are these identities of one kind, as far as is known? All numbers are alike here."""
     if a is None or b is None or isinstance(a, Unknown) or isinstance(b, Unknown):
         return True
     return (isinstance(a, Int) and isinstance(b, Int)) or a == b or same_declaration(a, b)

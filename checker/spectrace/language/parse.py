@@ -22,12 +22,12 @@ from spectrace.language.pasted import normalize, without_tabs
 
 
 def parse(source: Source) -> s.File:
-    """The syntax tree of a text.  Raises SpecErrors."""
+    """The syntax tree of a text. Raises SpecErrors."""
     with not_too_deep(source):
-        read = parse_all(source)
-    if read.problems:
-        raise SpecErrors(read.problems)
-    return read.tree
+        parsed = parse_all(source)
+    if parsed.problems:
+        raise SpecErrors(parsed.problems)
+    return parsed.tree
 
 
 @contextmanager
@@ -49,14 +49,12 @@ def not_too_deep(source: Source, place: Callable[[], Span | None] = lambda: None
 
 @dataclass(frozen=True)
 class Parsed:
-    """The result of parsing with error recovery.  `unparsed_names`: the names in the parts that did
-    not parse.  `source`: the text as it was parsed: normalized, and with tabs expanded.
-    """
+    """The result of parsing with error recovery."""
 
     tree: s.File
     problems: list[Diagnostic]
-    unparsed_names: frozenset[str]
-    source: Source
+    unparsed_names: frozenset[str]  # the names in the parts that did not parse
+    source: Source  # the text as it was parsed: normalized, and with tabs expanded
     warnings: tuple[Diagnostic, ...] = ()
 
 
@@ -79,11 +77,11 @@ def parse_all(
 ) -> Parsed:
     """Reads a text, or as much of it as can be read."""
     cleaned, tab_errors = without_tabs(normalize(source))
-    if found := parse_cleanly(cleaned.text):
+    if clean := parse_cleanly(cleaned.text):
         warnings = tuple(
-            Diagnostic("W606", text, at, cleaned, None, hint) for text, at, hint in found[1]
+            Diagnostic("W606", text, at, cleaned, None, hint) for text, at, hint in clean[1]
         )
-        return Parsed(found[0], tab_errors, frozenset(), cleaned, warnings)
+        return Parsed(clean[0], tab_errors, frozenset(), cleaned, warnings)
     from spectrace.language.recover import recover  # only broken texts need it
 
     tree, problems, unparsed_names = recover(cleaned, broken=True)
@@ -94,7 +92,7 @@ _cached_parse = lru_cache(maxsize=128)(_parse_cleanly)
 
 
 def read_once(source: Source) -> Parsed:
-    """Like `parse_all`, but cached by text, so the tree must not be changed.  The same text is
+    """Like `parse_all`, but cached by text, so the tree must not be changed. The same text is
     often read again: for the expressions of a binding, as a module or an abstract spec, and under
     another file name in each record.
     """
@@ -102,7 +100,7 @@ def read_once(source: Source) -> Parsed:
 
 
 def parse_expression(source: Source) -> s.Expr:
-    """One expression on its own.  Raises SpecErrors."""
+    """One expression on its own. Raises SpecErrors."""
     from spectrace.language.recover import diagnose_expression
 
     source = normalize(source)

@@ -32,11 +32,11 @@ def parse_parts(source: Source) -> Parsed:
     unparsed_names = set[str]()
     broken = 0
     for start, lines in chunks(cleaned.text):
-        found = _part(start, "\n".join(lines))
-        if found:
-            decls += found[0]
+        part = _part(start, "\n".join(lines))
+        if part:
+            decls += part[0]
             notes += [
-                Diagnostic("W606", text, at, cleaned, None, hint) for text, at, hint in found[1]
+                Diagnostic("W606", text, at, cleaned, None, hint) for text, at, hint in part[1]
             ]
             continue
         broken += 1
@@ -44,7 +44,7 @@ def parse_parts(source: Source) -> Parsed:
             return parse_all(source)
         chunk = Chunk(cleaned, start, lines)
         decls += chunk.read()
-        problems += chunk.found
+        problems += chunk.diagnostics
         unparsed_names |= chunk.unparsed_names
     return Parsed(
         s.File(s.NOWHERE, decls),
@@ -61,8 +61,8 @@ Part = tuple[list[s.Decl], list[tuple[str, Span, str]]]  # declarations and thei
 @lru_cache(maxsize=CACHE_SIZE)
 def _part(start: int, text: str) -> Part | None:
     """Parses a chunk that begins at line `start`; None if it has an error."""
-    found = _first_parse(text, start)
-    return found[1] if found[0] == start else _moved(found[1], start - found[0])
+    first = _first_parse(text, start)
+    return first[1] if first[0] == start else _shift_lines(first[1], start - first[0])
 
 
 # by text: the line at which it was first parsed, and the result
@@ -87,7 +87,7 @@ def _read(start: int, text: str) -> Part | None:
     return None if builder.problems else (tree.decls, builder.notes)
 
 
-def _moved(x: Any, down: int) -> Any:
+def _shift_lines(x: Any, down: int) -> Any:
     """A copy of a tree with its spans shifted by `down` lines."""
     kind = type(x)
     if kind is Span:
@@ -95,14 +95,14 @@ def _moved(x: Any, down: int) -> Any:
             x if x is s.NOWHERE else Span(x.line + down, x.column, x.end_line + down, x.end_column)
         )
     if kind is list or kind is tuple:
-        return kind([_moved(part, down) for part in x])
+        return kind([_shift_lines(part, down) for part in x])
     if kind is s.Listed:
-        return s.Listed(_moved(x.span, down), [_moved(part, down) for part in x])
+        return s.Listed(_shift_lines(x.span, down), [_shift_lines(part, down) for part in x])
     if not isinstance(x, s.Node):
         return x
     copy = object.__new__(kind)
     for name in FIELD_NAMES.get(kind) or _field_names(kind):
-        setattr(copy, name, _moved(getattr(x, name), down))
+        setattr(copy, name, _shift_lines(getattr(x, name), down))
     return copy
 
 

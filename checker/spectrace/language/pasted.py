@@ -1,7 +1,7 @@
 """Normalizes characters that web pages, PDFs, chats and word processors put into pasted text.
 
-All line ends become newlines.  Outside of strings and comments, look-alikes (Unicode spaces, curly
-quotes, long dashes) become their ASCII forms, and invisible characters are dropped.  A tab is an
+All line ends become newlines. Outside of strings and comments, look-alikes (Unicode spaces, curly
+quotes, long dashes) become their ASCII forms, and invisible characters are dropped. A tab is an
 error, as its width is ambiguous.
 """
 

@@ -128,7 +128,7 @@ class _Layout:
 
 
 def lead(docs: Sequence[Doc], may_end: bool) -> tuple[int, bool]:
-    """The width up to the first possible line break, and whether there is one.  `may_end`: the
+    """The width up to the first possible line break, and whether there is one. `may_end`: the
     breaks of `docs` itself count as possible; those of a nested group always do.
     """
     total = 0

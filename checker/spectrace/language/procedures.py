@@ -16,9 +16,9 @@ Running = tuple[Procedure, ...]  # the stack of definitions that are being inlin
 
 
 class Procedures:
-    """Inlines the calls in one action.  `translate(running, body)` translates a block while the
-    definitions in `running`
-    are being inlined.
+    """Inlines the calls in one action.
+
+    `translate(running, body)` translates a block while the definitions in `running` are inlined.
     """
 
     def __init__(
@@ -35,7 +35,7 @@ class Procedures:
 
     def run(self, stmt: s.Run, out: list[ir.Stmt]) -> None:
         """Adds the statements of the definition that is called."""
-        d = self._called(stmt.call)
+        d = self._find_callee(stmt.call)
         call = stmt.call
         scope = self.infer.scope
         if d is None:
@@ -45,16 +45,14 @@ class Procedures:
         d.used = True
         self.names.uses.refer(call.name.span, d.decl.name.span)
         if d in self.running:
-            circle = self.running[self.running.index(d) :]
-            if not any(x.circular for x in circle):
+            cycle = self.running[self.running.index(d) :]
+            if not any(x.circular for x in cycle):
                 through = (
-                    f", through {', '.join(f'`{x.name}`' for x in circle[1:])}"
-                    if circle[1:]
-                    else ""
+                    f", through {', '.join(f'`{x.name}`' for x in cycle[1:])}" if cycle[1:] else ""
                 )
                 text = f"the definition `{d.name}` calls itself{through}"
                 self.report.error("E212", text, d.decl.name.span, "a block without recursion")
-            for x in circle:
+            for x in cycle:
                 x.circular = True
             return
         if not self.infer.arity(
@@ -62,7 +60,7 @@ class Procedures:
         ):
             return
         args = [
-            self.infer.fitted(a, t, f"`{n.name}` of `{d.name}`")
+            self.infer.expr_as(a, t, f"`{n.name}` of `{d.name}`")
             for a, (n, t) in zip(call.args, d.params, strict=True)
         ]
         outer = scope.locals
@@ -76,13 +74,13 @@ class Procedures:
         scope.locals = outer
         del self.report.warnings[warnings:]  # reported once, at the definition
 
-    def _called(self, call: s.Call) -> Procedure | None:
-        """The definition that is called.  If there is none, reports an error and returns None."""
+    def _find_callee(self, call: s.Call) -> Procedure | None:
+        """The definition that is called. If there is none, reports an error and returns None."""
         name = call.name.name
         own = self.infer.scope.process
-        known = own.procedures if own else self.names.procedures
-        if name in known:
-            return known[name]
+        visible = own.procedures if own else self.names.procedures
+        if name in visible:
+            return visible[name]
         expected = "a definition with a block, or another statement"
         elsewhere = next((d for d in self.names.all_procedures() if d.name == name), None)
         if elsewhere and own:
@@ -127,7 +125,7 @@ class Procedures:
                 no_method(name.rpartition(".")[2]),
             )
         else:
-            self.report.unknown("E203", "definition", call.name, known, expected)
+            self.report.unknown("E203", "definition", call.name, visible, expected)
         return None
 
     def _is_value(self, name: str) -> bool:

@@ -1,8 +1,8 @@
 """Error recovery: parses as much of a broken text as possible, and reports all syntax errors.
 
-The text is split into top-level declarations, and the failing ones are found by bisection.  In
+The text is split into top-level declarations, and the failing ones are found by bisection. In
 each, the offending line is reported and replaced by a harmless line of the same kind, and the
-declaration is parsed again.  Line numbers are preserved, so spans stay valid.  Names in discarded
+declaration is parsed again. Line numbers are preserved, so spans stay valid. Names in discarded
 lines are returned as `unparsed_names`: later checks report no errors about them.
 """
 
@@ -46,12 +46,12 @@ def recover(
     `broken`: the whole text is known to have an error.
     """
     decls: list[s.Decl] = []
-    found: list[Diagnostic] = []
+    diagnostics: list[Diagnostic] = []
     unparsed_names: set[str] = set()
     parts = [chunks(source.text)]  # a stack
     while parts:
         part = parts.pop()
-        if len(found) >= MAX_ERRORS:
+        if len(diagnostics) >= MAX_ERRORS:
             unparsed_names |= {
                 word
                 for p in [part, *parts]
@@ -59,32 +59,36 @@ def recover(
                 for line in lines
                 for word in WORD.findall(line)
             }
-            found.append(_too_many_errors(source, part[0][0]))
+            diagnostics.append(_too_many_errors(source, part[0][0]))
             break
         if len(part) == 1:
             chunk = Chunk(source, *part[0])
             decls += chunk.read()
-            found += chunk.found
+            diagnostics += chunk.diagnostics
             unparsed_names |= chunk.unparsed_names
         elif not broken and (whole := _parse_cleanly(part)) is not None:
             decls += whole
         else:
             parts += [part[len(part) // 2 :], part[: len(part) // 2]]
             broken = False
-    return s.File(s.NOWHERE, decls), _without_follow_ups(source, found), frozenset(unparsed_names)
+    return (
+        s.File(s.NOWHERE, decls),
+        _without_follow_ups(source, diagnostics),
+        frozenset(unparsed_names),
+    )
 
 
-def _without_follow_ups(source: Source, found: list[Diagnostic]) -> list[Diagnostic]:
+def _without_follow_ups(source: Source, diagnostics: list[Diagnostic]) -> list[Diagnostic]:
     """Drops follow-up errors: if a reserved word was declared as a name, each use of it fails
     too.
     """
-    names = {source.snippet(d.span) for d in found if d.code == "E107"}
+    names = {source.snippet(d.span) for d in diagnostics if d.code == "E107"}
 
     def follows(d: Diagnostic) -> bool:
         before = WORD.findall(source.line(d.span.line)[: d.span.column - 1])
         return d.code == "E103" and bool(before) and before[-1] in names
 
-    return [d for d in found if not follows(d)] if names else found
+    return [d for d in diagnostics if not follows(d)] if names else diagnostics
 
 
 def _parse_cleanly(part: list[tuple[int, list[str]]]) -> list[s.Decl] | None:
@@ -138,7 +142,7 @@ class Chunk:
         self.source = source
         self.start = start
         self.lines = list(lines)
-        self.found: list[Diagnostic] = []
+        self.diagnostics: list[Diagnostic] = []
         self.unparsed_names: set[str] = set()
 
     def read(self) -> list[s.Decl]:
@@ -172,21 +176,22 @@ class Chunk:
     def _text(self) -> str:
         return "\n" * (self.start - 1) + "\n".join(self.lines) + "\n"
 
-    def _record(self, found: list[Diagnostic]) -> None:
-        self.found += [
-            Diagnostic(d.code, d.message, d.span, self.source, d.expected, d.hint) for d in found
+    def _record(self, diagnostics: list[Diagnostic]) -> None:
+        self.diagnostics += [
+            Diagnostic(d.code, d.message, d.span, self.source, d.expected, d.hint)
+            for d in diagnostics
         ]
 
     # ── brackets ──
 
     def _repair_brackets(self) -> bool:
-        """Reports unmatched brackets and repairs their lines.  True if there were any."""
-        wrong = False
+        """Reports unmatched brackets and repairs their lines. True if there were any."""
+        repaired = False
         for line in self.logical():
             # a repair may have discarded the remaining lines
-            if len(self.found) >= MAX_ERRORS or line.end > len(self.lines):
+            if len(self.diagnostics) >= MAX_ERRORS or line.end > len(self.lines):
                 break
-            span = self._unmatched(line)
+            span = self._find_unmatched_bracket(line)
             if span:
                 bracket = self.source.snippet(span)
                 opens = bracket in "([{"
@@ -201,10 +206,10 @@ class Chunk:
                 hint = "blocks are made by indentation, without braces" if at_end else None
                 self._record([Diagnostic("E106", message, span, self.source, expected, hint)])
                 self._repair(line)
-                wrong = True
-        return wrong
+                repaired = True
+        return repaired
 
-    def _unmatched(self, line: LogicalLine) -> Span | None:
+    def _find_unmatched_bracket(self, line: LogicalLine) -> Span | None:
         """The first bracket of a logical line that has no partner."""
         stack: list[tuple[str, Span]] = []
         for i in range(line.start, line.end):
@@ -246,7 +251,7 @@ class Chunk:
         """
         if not BLOCK_HEAD.match(self.lines[head.start].lstrip()):
             return False
-        return not self._unmatched(head) or bool(STATEMENT_START.match(text.lstrip()))
+        return not self._find_unmatched_bracket(head) or bool(STATEMENT_START.match(text.lstrip()))
 
     # ── repairs ──
 
@@ -329,10 +334,12 @@ class Chunk:
     def _intended_keyword(self, line: LogicalLine, word: str) -> str | None:
         """The keyword that the misspelt first word of a declaration most likely is, if any."""
         inside = self._enclosing_keyword(line)
-        known = DECLARATIONS if line.indent == 0 else MEMBERS if inside == "process" else []
-        if word in known:
+        if line.indent and inside != "process":
             return None
-        near = get_close_matches(word, known, 1, 0.7)
+        keywords = MEMBERS if line.indent else DECLARATIONS
+        if word in keywords:
+            return None
+        near = get_close_matches(word, keywords, 1, 0.7)
         return near[0] if near else None
 
     def _enclosing_keyword(self, line: LogicalLine) -> str:

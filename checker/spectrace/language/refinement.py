@@ -1,7 +1,7 @@
 """`refines`: loads the abstract spec and reads the mapping of its sorts, parameters and variables.
 
 A mapping expression is typed in the scope of a property, and may also name the types of the
-abstract spec.  If both specs declare an enum member or record of the same name, the expected type
+abstract spec. If both specs declare an enum member or record of the same name, the expected type
 decides which is meant, and a value of this spec's type is converted.
 """
 
@@ -62,14 +62,14 @@ class Refinements:
             return None
         at = d.spec.span
         if path.resolve() in self.above:
-            way = [f"`{p.stem}`" for p in self.above[self.above.index(path.resolve()) :]]
-            through = f", through {', '.join(way[1:])}" if way[1:] else ""
+            cycle = [f"`{p.stem}`" for p in self.above[self.above.index(path.resolve()) :]]
+            through = f", through {', '.join(cycle[1:])}" if cycle[1:] else ""
             self.report.error(
                 "E702", f"`{path.stem}` refines itself{through}", at, "a more abstract spec"
             )
             return None
         try:
-            found = self.load(path, self.above)
+            abstract = self.load(path, self.above)
         except UsageError as why:
             self.report.error(
                 "E701",
@@ -82,33 +82,39 @@ class Refinements:
         except SpecErrors as inner:
             self.report.errors += [x for x in inner.diagnostics if x not in self.report.errors]
             return None
-        if found.messages:
+        if abstract.messages:
             text = f"`{d.name.name}` has messages, so it is not abstract enough"
             self.report.error("E703", text, at, "a spec of global variables and actions")
             return None
-        return found
+        return abstract
 
     def _find(self, d: s.RefinesDecl) -> Path | None:
         """The file of the abstract spec."""
-        found = spec_files.find_abstract_spec(self.names.source.name, d.written)
-        if found is None and spec_files.is_named_spec(Path(d.written)):
+        file = spec_files.find_abstract_spec(self.names.source.name, d.written)
+        if file is None and spec_files.is_named_spec(Path(d.written)):
             path = self.here.parent / d.written
             expected = "a path that begins in the folder of this spec"
-            known = [p.name for p in spec_files.specs_in(path.parent)]
+            candidates = [p.name for p in spec_files.specs_in(path.parent)]
             self.report.error(
-                "E701", f"there is no file {path}", d.spec.span, expected, nearest(path.name, known)
+                "E701",
+                f"there is no file {path}",
+                d.spec.span,
+                expected,
+                nearest(path.name, candidates),
             )
-        elif found is None:
+        elif file is None:
             expected = (
                 "the name of a spec beside this one or of a shipped protocol, "
                 'or a path: `"../lock/lock.spec"`'
             )
-            known = [
+            candidates = [
                 *spec_files.shipped_specs(),
                 *(p.stem for p in spec_files.specs_in(self.here.parent)),
             ]
-            self.report.unknown("E701", "spec", s.Ident(d.spec.span, d.written), known, expected)
-        return found
+            self.report.unknown(
+                "E701", "spec", s.Ident(d.spec.span, d.written), candidates, expected
+            )
+        return file
 
 
 class Mapping:
@@ -128,16 +134,16 @@ class Mapping:
     def read(self) -> m.RefinementDecl:
         spec = self.spec
         variables = {name: v for name, v in spec.vars.items() if not v.ghost}
-        known = [*spec.sorts, *spec.params, *variables]
+        mappable = [*spec.sorts, *spec.params, *variables]
         uses = self.names.uses
         for x in self.d.items:
             if x.name.name in self.lines:
                 self.report.error(
                     "E508", f"`{x.name.name}` is given twice", x.name.span, "one value"
                 )
-            elif x.name.name not in known:
+            elif x.name.name not in mappable:
                 expected = f"a sort, a parameter or a variable of {self.d.name.name}"
-                self.report.unknown("E705", "name", x.name, known, expected, self.d.name.name)
+                self.report.unknown("E705", "name", x.name, mappable, expected, self.d.name.name)
             else:
                 uses.refer(x.name.span, ExternalDecl(self.d.written, x.name.name))
             self.lines.setdefault(x.name.name, x)
@@ -174,12 +180,12 @@ class Mapping:
     def _sort(self, name: str) -> Type:
         """The type to which a sort of the abstract spec is mapped."""
         line = self.lines.get(name)
-        called = (
-            line.value.name if line and isinstance(line.value, s.Name) else None if line else name
-        )
-        self.names.use(called or "", line.value.span if line else None)
-        found = self.names.types.get(called) if called else None
-        if found is None and line:
+        target_name: str | None = name
+        if line:
+            target_name = line.value.name if isinstance(line.value, s.Name) else None
+        self.names.use(target_name or "", line.value.span if line else None)
+        target = self.names.types.get(target_name) if target_name else None
+        if target is None and line:
             types_ = list(self.names.types)
             if isinstance(line.value, s.Name):
                 self.report.unknown(
@@ -189,15 +195,15 @@ class Mapping:
                 self.report.error(
                     "E204", f"`{name}` is a sort", line.value.span, "the name of a sort or type"
                 )
-        elif found is None:
+        elif target is None:
             self.unmapped.append(name)
-        elif clash := find_clash(found, self.spec.types):
+        elif clash := find_clash(target, self.spec.types):
             text = (
                 f"`{name}` holds the record `{clash}`, and {self.d.name.name} has another `{clash}`"
             )
             at = line.value.span if line else self.d.spec.span
             self.report.error("E201", text, at, "another name for one of the records")
-        return found or types.Unknown()
+        return target or types.Unknown()
 
     def _param(self, name: str, p: m.ParamDecl) -> None:
         line = self.lines.get(name)
@@ -216,7 +222,7 @@ class Mapping:
 
     def _variable(self, name: str, v: m.VarDecl) -> ir.Expr:
         line = self.lines.get(name)
-        t = self.translated(v.type)
+        t = self.translate_type(v.type)
         e = line.value if line else s.Name(self.d.spec.span, name)
         if line is None and not (
             name in self.names.vars or name in self.names.defs or self.names.process_vars(name)
@@ -227,26 +233,26 @@ class Mapping:
             self.extended, TypeReader(self.extended, self.reader.decls), Scope("property")
         )
         infer.expect(e, t)
-        found = (
+        value = (
             infer.expr(e)
             if has_unknown(t)
-            else infer.fitted(e, t, f"`{name}` of {self.d.name.name}")
+            else infer.expr_as(e, t, f"`{name}` of {self.d.name.name}")
         )
         self.names.counter = self.extended.counter
-        return found
+        return value
 
-    def translated(self, t: Type) -> Type:
+    def translate_type(self, t: Type) -> Type:
         """A type of the abstract spec, in terms of the refining spec."""
         match t:
             case types.Sort(name):
                 return self.sorts[name]
             case types.Int(low, high, name):
-                return types.Int(self._translated_bound(low), self._translated_bound(high), name)
+                return types.Int(self._translate_bound(low), self._translate_bound(high), name)
             case types.Set(e, cap) | types.Seq(e, cap) | types.BagOf(e, cap):
-                return type(t)(self.translated(e), self._translated_bound(cap))
-        return types.rebuild(t, self.translated)
+                return type(t)(self.translate_type(e), self._translate_bound(cap))
+        return types.rebuild(t, self.translate_type)
 
-    def _translated_bound(self, bound: Any) -> Any:
+    def _translate_bound(self, bound: Any) -> Any:
         return rewrite(bound, self._constant) if isinstance(bound, ir.Expr) else bound
 
     def _constant(self, e: ir.Expr) -> ir.Expr:
@@ -265,18 +271,18 @@ class Mapping:
         that do not clash.
         """
         names = self.names
-        more = dict[str, tuple[str, Type]]()
+        added = dict[str, tuple[str, Type]]()
         for name, t in self.spec.types.items():
             kind = {Enum: "enum", types.Record: "record", types.Sort: "sort"}.get(type(t), "type")
-            more[name] = kind, self.translated(t)
-            more |= dict.fromkeys(t.members if isinstance(t, Enum) else (), ("member", t))
-        more = {name: found for name, found in more.items() if not names.declares(name)}
+            added[name] = kind, self.translate_type(t)
+            added |= dict.fromkeys(t.members if isinstance(t, Enum) else (), ("member", t))
+        added = {name: entry for name, entry in added.items() if not names.declares(name)}
         self.extended = replace(
             names,
-            symbols=names.symbols | {n: Symbol(kind, n, NOWHERE) for n, (kind, _) in more.items()},
-            types=names.types | {n: t for n, (kind, t) in more.items() if kind != "member"},
+            symbols=names.symbols | {n: Symbol(kind, n, NOWHERE) for n, (kind, _) in added.items()},
+            types=names.types | {n: t for n, (kind, t) in added.items() if kind != "member"},
             members=names.members
-            | {n: t for n, (kind, t) in more.items() if kind == "member" and isinstance(t, Enum)},
+            | {n: t for n, (kind, t) in added.items() if kind == "member" and isinstance(t, Enum)},
         )
 
 
@@ -303,8 +309,8 @@ class MappingTyping(Infer):
             return self._abstract_record(e, t)
         return self._convert(super().expr(e), t, e.span)
 
-    def fit(self, found: ir.Expr, t: Type, what: str, span: Span) -> ir.Expr:
-        return super().fit(self._convert(retype(found, t), t, span), t, what, span)
+    def fit(self, value: ir.Expr, t: Type, what: str, span: Span) -> ir.Expr:
+        return super().fit(self._convert(retype(value, t), t, span), t, what, span)
 
     def _convert(self, value: ir.Expr, t: Type, span: Span) -> ir.Expr:
         try:
@@ -315,12 +321,12 @@ class MappingTyping(Infer):
             return self.placeholder(span)
 
     def _abstract_record(self, e: s.Call, t: types.Record) -> ir.Expr:
-        found = self.record(e, t)
+        record = self.record(e, t)
         self.names.uses.refer(e.name.span, ExternalDecl("", e.name.name))
         for a in e.args:
             if isinstance(a, s.Keyword):
                 self.names.uses.refer(a.name.span, ExternalDecl("", f"{e.name.name}.{a.name.name}"))
-        return found
+        return record
 
 
 def has_unknown(t: Type) -> bool:
@@ -329,9 +335,10 @@ def has_unknown(t: Type) -> bool:
 
 
 def expected_types(e: s.Expr, t: Type) -> Iterator[tuple[int, Type]]:
-    """Pushes the expected type t into `e`.  Yields id(node) and type for each record constructor
-    and each
-    innermost expression that forms part of the value.
+    """Pushes the expected type t into `e`.
+
+    Yields id(node) and type for each record constructor, and for each innermost expression that
+    forms part of the value.
     """
     match e, t:
         case _, types.Option(inner):
@@ -339,17 +346,12 @@ def expected_types(e: s.Expr, t: Type) -> Iterator[tuple[int, Type]]:
         case s.Call(), types.Record(name, fields) if e.name.name == name:
             yield id(e), t
             for i, a in enumerate(e.args):
-                key = (
-                    a.name.name
-                    if isinstance(a, s.Keyword)
-                    else fields[i][0]
-                    if i < len(fields)
-                    else ""
-                )
-                yield from expected_types(
-                    a.value if isinstance(a, s.Keyword) else a,
-                    dict(fields).get(key, types.Unknown()),
-                )
+                field_type: Type = types.Unknown()
+                if isinstance(a, s.Keyword):
+                    field_type = dict(fields).get(a.name.name, field_type)
+                elif i < len(fields):
+                    field_type = dict(fields)[fields[i][0]]
+                yield from expected_types(a.value if isinstance(a, s.Keyword) else a, field_type)
         case s.Ternary(), _:
             yield from expected_types(e.then, t)
             yield from expected_types(e.orelse, t)

@@ -2,7 +2,7 @@
 definitions.
 
 There are two passes: the first enters every name (so that order does not matter, and duplicates are
-found), the second reads the types.  Bodies are left to infer.py.
+found), the second reads the types. Bodies are left to infer.py.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ from spectrace.language.wording import a_kind, describe
 
 D = TypeVar("D", bound=s.Decl)
 
-# No definition can have these names.  Other built-in operators can be shadowed, so that a new
+# No definition can have these names. Other built-in operators can be shadowed, so that a new
 # operator breaks no existing spec.
 RESERVED = frozenset(
     [
@@ -125,7 +125,7 @@ class Resolver:
                     self._enter("process", d.name)
 
     def _enter(self, kind: str, name: s.Ident) -> bool:
-        """Enters a global name.  If the name is taken, reports an error and returns False."""
+        """Enters a global name. If the name is taken, reports an error and returns False."""
         if name.name in RESERVED and kind == "def":
             self.report.error("E201", f"`{name.name}` is built in", name.span, "another name")
             return False
@@ -292,7 +292,7 @@ class Resolver:
             )
 
     def _own_name(self, p: Process, name: s.Ident, seen: dict[str, s.Ident]) -> bool:
-        """Adds the name of a member to `seen` if it is free, and says whether it was.  Another
+        """Adds the name of a member to `seen` if it is free, and says whether it was. Another
         process may use the name too, but it must not be a global name.
         """
         before = self.names.symbols.get(name.name)
@@ -349,24 +349,24 @@ class Resolver:
         self._distinct([f.name for f in d.params or []], "parameter")
         params = [(f.name, self.types.read(f.type, stored=False)) for f in d.params or []]
         result = self.types.read(d.result, stored=False) if d.result else None
-        made = Definition(d.name.name, d.name.name, d, p, params, result)
+        definition = Definition(d.name.name, d.name.name, d, p, params, result)
         if p:
-            p.defs[d.name.name] = made
+            p.defs[d.name.name] = definition
         elif self.names.symbols[d.name.name].span == d.name.span:
-            self.names.defs[d.name.name] = made
+            self.names.defs[d.name.name] = definition
 
     def _procedure(self, d: s.ProcedureDecl, p: Process | None) -> None:
         self._distinct([f.name for f in d.params or []], "parameter")
-        made = Procedure(
+        procedure = Procedure(
             d.name.name,
             d,
             p,
             [(f.name, self.types.read(f.type, stored=False)) for f in d.params or []],
         )
         if p:
-            p.procedures[d.name.name] = made
+            p.procedures[d.name.name] = procedure
         elif self.names.symbols[d.name.name].span == d.name.span:
-            self.names.procedures[d.name.name] = made
+            self.names.procedures[d.name.name] = procedure
 
     def _variable_keys(self) -> None:
         """A variable or definition whose name two processes use is called P.x in the model."""

@@ -1,6 +1,6 @@
 """Scenarios: steps written as a trace prints them, including the names of identities.
 
-Elsewhere in a spec the identities of a sort have no names, as they are interchangeable.  Here `RM2`
+Elsewhere in a spec the identities of a sort have no names, as they are interchangeable. Here `RM2`
 is the second of the sort RM, and a name that the instance gives to an identity is that identity.
 """
 
@@ -39,37 +39,37 @@ class ScenarioTyping(Infer):
         if (
             isinstance(e, s.Name)
             and e.name not in self.scope.locals
-            and (found := self.identity(e.name))
+            and (identity := self.identity(e.name))
         ):
-            self.refer(e.place, found)
-            return ir.Const(Sort(found.sort), found, span=e.span)
+            self.refer(e.place, identity)
+            return ir.Const(Sort(identity.sort), identity, span=e.span)
         return super().expr(e)
 
     def _map(self, e: s.Listing, t: types.MapOf) -> ir.Expr:
-        """A map literal as traces print it.  The last value also applies to all unlisted keys."""
+        """A map literal as traces print it. The last value also applies to all unlisted keys."""
         key = ir.Local(t.key, self.names.fresh("key"))
         pairs = [
-            (self.fitted(k, t.key, "a key"), self.fitted(v, t.val, "a value")) for k, v in e.pairs
+            (self.expr_as(k, t.key, "a key"), self.expr_as(v, t.val, "a value")) for k, v in e.pairs
         ]
         body = pairs[-1][1]
         for k, v in reversed(pairs[:-1]):
             body = ir.If(t.val, ir.Apply(types.BOOL, "eq", (key, k)), v, body)
         return ir.Mapping(t, key.name, body, span=e.span)
 
-    def refer(self, at: Span, found: Id) -> None:
+    def refer(self, at: Span, identity: Id) -> None:
         """Notes that `RM2` names the sort RM, for editors."""
-        if found.sort not in self.given:
+        if identity.sort not in self.given:
             self.names.use(
-                found.sort, Span(at.line, at.column, at.line, at.column + len(found.sort))
+                identity.sort, Span(at.line, at.column, at.line, at.column + len(identity.sort))
             )
 
     def identity(self, name: str) -> Id | None:
         """The identity that is printed as `name`, unless the spec declares that name."""
         if self.names.declares(name):
             return None
-        for sort, known in self.given.items():
-            if name in known:
-                return Id(sort, known.index(name))
+        for sort, identity_names in self.given.items():
+            if name in identity_names:
+                return Id(sort, identity_names.index(name))
         for at in range(len(name) - 1, 0, -1):  # a sort may end in a digit itself
             if not name[at].isdigit():
                 break
@@ -109,9 +109,8 @@ class ScenarioReader:
                 )
             elif at := self.instances[i.name].span:
                 self.names.uses.refer(i.span, at)
-        where = [i.name for i in d.instances if i.name in self.instances] or list(self.instances)[
-            :1
-        ]
+        where = [i.name for i in d.instances if i.name in self.instances]
+        where = where or list(self.instances)[:1]
         self.given = self.instances[where[0]].names if where else {}
         own = self.names.network
         self.networks = {self.instances[name].network or own for name in where} or {own}
@@ -119,19 +118,19 @@ class ScenarioReader:
         return m.Scenario(d.name.name, events, d.possible, tuple(where), span=d.name.span)
 
     def infer(self) -> ScenarioTyping:
-        found = ScenarioTyping(self.names, self.types, Scope("property"))
-        found.given = self.given
-        return found
+        typing = ScenarioTyping(self.names, self.types, Scope("property"))
+        typing.given = self.given
+        return typing
 
     def event(self, e: s.Event) -> m.ScenarioEvent:
         """A line of a scenario."""
-        made = partial(m.ScenarioEvent, span=e.span)
+        make_event = partial(m.ScenarioEvent, span=e.span)
         match e.kind:
             case "anything":
-                return made(e.kind)
+                return make_event(e.kind)
             case "expect":
                 assert e.cond is not None
-                return made(e.kind, cond=self.infer().boolean(e.cond, "the condition of `expect`"))
+                return make_event(e.kind, cond=self.infer().boolean(e.cond, "what is expected"))
             case "action":
                 return self._action(e)
             case "crash" | "stop":
@@ -145,7 +144,7 @@ class ScenarioReader:
                         for x in self._crash_choices(name)
                     ],
                 )
-                return made(e.kind, process=process, identity=identity, chosen=chosen)
+                return make_event(e.kind, process=process, identity=identity, chosen=chosen)
         return self._message(e)
 
     # ── who ──
@@ -153,7 +152,7 @@ class ScenarioReader:
     def _who(
         self, w: s.Who | None, able: Collection[str | None], unique: bool = True
     ) -> tuple[str | None, ir.Expr | None]:
-        """The kind of process and its identity; None where unspecified.  Several kinds can have the
+        """The kind of process and its identity; None where unspecified. Several kinds can have the
         same identities: then it is one of those in `able`, which must be the only one if
         `unique`.
         """
@@ -170,8 +169,8 @@ class ScenarioReader:
             if isinstance(own, types.Int):
                 self.names.use(name, w.name.span)
                 return name, ir.Const(types.INT, w.number, span=w.span)
-        elif (found := self.infer().identity(name)) or name in self.names.members:
-            t = Sort(found.sort) if found else self.names.members[name]
+        elif (identity := self.infer().identity(name)) or name in self.names.members:
+            t = Sort(identity.sort) if identity else self.names.members[name]
             kinds = [p.name for p in processes.values() if p.ident == t]
             kinds = [kind for kind in kinds if kind in able] or kinds
             if unique and len(kinds) > 1:
@@ -179,23 +178,24 @@ class ScenarioReader:
                     "E205", f"`{name}` is an identity of {' and of '.join(kinds)}", w.span, "`_`"
                 )
             if kinds:
-                self.infer().refer(w.name.span, found) if found else self.names.use(
-                    name, w.name.span
-                )
-                return kinds[0], ir.Const(t, found or name, span=w.span)
+                if identity:
+                    self.infer().refer(w.name.span, identity)
+                else:
+                    self.names.use(name, w.name.span)
+                return kinds[0], ir.Const(t, identity or name, span=w.span)
         self._report_unknown_process(w)
         return None, None
 
     def _report_unknown_process(self, w: s.Who) -> None:
         shown = w.name.name if w.number is None else f"{w.name.name} {w.number}"
-        known = [
+        examples = [
             name
             for p in self.names.processes.values()
             for name in self._example_names(p.name, p.ident)
         ]
         expected = (
-            f"a process as it is printed: {', '.join(known[:4])}"
-            if known
+            f"a process as it is printed: {', '.join(examples[:4])}"
+            if examples
             else "an action without a process"
         )
         if w.name.name not in self.report.unparsed_names:
@@ -221,14 +221,14 @@ class ScenarioReader:
         assert e.name
         named = [a for a in self.actions if not a.receive and a.name == e.name.name]
         process, identity = self._who(e.who, {a.process for a in named})
-        found = [a for a in named if process in (None, a.process)]
-        if not found:
+        matches = [a for a in named if process in (None, a.process)]
+        if not matches:
             self._no_action(e, e.name, process, named)
             self._check_arguments(e)
             return m.ScenarioEvent(e.kind, e.name.name, span=e.span)
-        if len(found) > 1:
-            of = [a.process or "no process" for a in found]
-            whose = [self.names.processes[a.process] for a in found if a.process]
+        if len(matches) > 1:
+            of = [a.process or "no process" for a in matches]
+            whose = [self.names.processes[a.process] for a in matches if a.process]
             examples = [self._example_names(p.name, p.ident)[0] for p in whose]
             hint = "name the process: " + " or ".join(f"`{x}: {e.name.name}`" for x in examples)
             self.report.error(
@@ -238,7 +238,7 @@ class ScenarioReader:
                 "one of them",
                 hint,
             )
-        a = found[0]
+        a = matches[0]
         if a.span:
             self.names.uses.refer(e.name.span, a.span)
         params = [(ir.base_name(n), t) for n, t in a.params]
@@ -268,9 +268,15 @@ class ScenarioReader:
                 "E203", f"{text}, not of {process}", name.span, f"an action of {process}"
             )
         else:
-            known = [a.name for a in self.actions if not a.receive and process in (None, a.process)]
+            candidates = [
+                a.name for a in self.actions if not a.receive and process in (None, a.process)
+            ]
             self.report.unknown(
-                "E203", "action", name, known, "an action" + (f" of {process}" if process else "")
+                "E203",
+                "action",
+                name,
+                candidates,
+                "an action" + (f" of {process}" if process else ""),
             )
 
     def _receiver(self, message: str) -> str:
@@ -296,11 +302,11 @@ class ScenarioReader:
     def _message(self, e: s.Event) -> m.ScenarioEvent:
         assert e.name
         name = e.name.name
-        known = self.names.messages.get(e.name.name)
+        message = self.names.messages.get(e.name.name)
         senders = self._senders(name)
         receivers = {a.process for a in self.actions if a.receive and a.receive.message == name}
         process, identity = self._who(e.who, receivers if e.kind == "handler" else senders)
-        if known is None:
+        if message is None:
             actions = [a for a in self.actions if not a.receive and a.name == name]
             if actions:
                 self.report.error(
@@ -310,7 +316,7 @@ class ScenarioReader:
                 self.report.unknown("E207", "message", e.name, self.names.messages, "a message")
             self._check_arguments(e)
             return m.ScenarioEvent("handler", name, span=e.span)
-        self.names.uses.refer(e.name.span, known.decl.name.span)
+        self.names.uses.refer(e.name.span, message.decl.name.span)
         handlers = [
             a
             for a in self.actions
@@ -323,7 +329,7 @@ class ScenarioReader:
                 e.name.span,
                 "a message that it handles",
             )
-        given = self._given(e, e.name, known.fields)
+        given = self._given(e, e.name, message.fields)
         chosen = self._chosen(e, [x for a in handlers for x in _choices(a.body)])
         to = self._endpoint(e.to, receivers, f"receive `{name}`")
         sender = self._endpoint(e.sender, senders, f"send `{name}`")
@@ -334,7 +340,7 @@ class ScenarioReader:
             and self.networks != {"fifo"}
             and self._sender(name) is None
         ):
-            text = f"this network does not record the sender of `{name}`"
+            text = f"in this network nobody can tell who has sent `{name}`"
             self.report.error("E413", text, e.sender.span, "the message without `from`")
         return m.ScenarioEvent(
             e.kind, name, process, identity, given, to, sender, e.forged, chosen, span=e.span
@@ -349,8 +355,8 @@ class ScenarioReader:
         return {p for p, send in sends if send.message == message}
 
     def _endpoint(self, w: s.Who | None, able: set[str | None], role: str) -> ir.Expr | None:
-        """A process as the sender or receiver of a message.  Only its identity is compared later,
-        which another kind of process can have, too.  So its kind must be among those in `able`."""
+        """A process as the sender or receiver of a message. Only its identity is compared later,
+        which another kind of process can have, too. So its kind must be among those in `able`."""
         process, identity = self._who(w, able, unique=False)
         if w and process and able and process not in able:
             self.report.error("E416", f"{process} does not {role}", w.span, "a process that does")
@@ -391,43 +397,45 @@ class ScenarioReader:
             )
             self._check_arguments(e)
             return ()
-        places = [n for n, _ in params]
-        found = []
+        param_names = [n for n, _ in params]
+        values = []
         for i, a in enumerate(given):
             value = a
             at = i
             if isinstance(a, s.Keyword):
-                if a.name.name not in places:
+                if a.name.name not in param_names:
                     self.report.unknown(
                         "E206",
                         "field",
                         a.name,
-                        places,
-                        f"one of {', '.join(places)}" if places else "no field",
+                        param_names,
+                        f"one of {', '.join(param_names)}" if param_names else "no field",
                     )
                     continue
                 value = a.value
-                at = places.index(a.name.name)
+                at = param_names.index(a.name.name)
             if at < len(params) and (x := self._pattern_value(value, *params[at])) is not None:
-                found.append((at, x))
-        return tuple(found)
+                values.append((at, x))
+        return tuple(values)
 
     def _pattern_value(self, e: s.Expr, name: str, t: Type) -> ir.Expr | None:
         infer = self.infer()
         infer.maps = dict(_maps(e, t))
         return infer._pattern(e, (name, t))
 
-    def _chosen(self, e: s.Event, known: list[tuple[str, Type]]) -> tuple[tuple[str, ir.Expr], ...]:
+    def _chosen(
+        self, e: s.Event, choices: list[tuple[str, Type]]
+    ) -> tuple[tuple[str, ir.Expr], ...]:
         """The values that the step's `choosing` clause gives."""
-        found = []
-        names = dict(known)
+        values = []
+        names = dict(choices)
         for c in e.chosen:
             if c.name.name not in names:
                 expected = f"one of {', '.join(names)}" if names else "a step without `choosing`"
                 self.report.unknown("E203", "choice", c.name, names, expected)
             elif (x := self._pattern_value(c.value, c.name.name, names[c.name.name])) is not None:
-                found.append((c.name.name, x))
-        return tuple(found)
+                values.append((c.name.name, x))
+        return tuple(values)
 
     def _crash_choices(self, process: str) -> list[tuple[str, Type]]:
         """The names and types of the choices that a crash and restart can make."""

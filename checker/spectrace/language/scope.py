@@ -1,8 +1,8 @@
 """Scopes, and the helpers of all typing rules: fitting a value to a declared type, binding names,
 applying operators.
 
-`Typing` is the base of `Infer` (lookup.py, calls.py and infer.py add the rules); it handles no
-syntax itself.
+`Typing` is the base of `Infer` and handles no syntax itself. The rules are added by
+lookup.py, comprehensions.py, calls.py and infer.py, in this order.
 """
 
 from __future__ import annotations
@@ -47,12 +47,10 @@ FALSE = ir.Const(BOOL, False)
 
 @dataclass
 class LocalName:
-    """A bound name.  expr: the expression that it stands for.  what: its description in messages
-    ("a parameter of the action").
-    """
+    """A bound name."""
 
-    expr: ir.Expr
-    what: str
+    expr: ir.Expr  # the expression that it stands for
+    what: str  # its description in messages, such as "the parameter"
     span: Span
     used: bool = False
 
@@ -97,54 +95,54 @@ class Typing:
         """An expression that must be a bool."""
         return self.truth(self.expr(e), e, what)
 
-    def truth(self, found: ir.Expr, e: s.Expr, what: str) -> ir.Expr:
+    def truth(self, value: ir.Expr, e: s.Expr, what: str) -> ir.Expr:
         """`found`, the typed form of e, if it is a bool; otherwise reports an error."""
-        if not isinstance(found.type, Bool | Unknown):
+        if not isinstance(value.type, Bool | Unknown):
             hint = None
-            if isinstance(found.type, Option):
+            if isinstance(value.type, Option):
                 comparison = f"{self.text(e)} != none"
                 hint = with_fix(f"compare it: `{comparison}`", comparison)
             self.report.error(
-                "E305", f"{what} is {value_of_type(found.type)}", e.span, "a bool", hint
+                "E305", f"{what} is {value_of_type(value.type)}", e.span, "a bool", hint
             )
             return self.placeholder(e.span)
-        return found
+        return value
 
-    def fitted(self, e: s.Expr, t: Type, what: str) -> ir.Expr:
+    def expr_as(self, e: s.Expr, t: Type, what: str) -> ir.Expr:
         """Types an expression and converts it to the declared type t."""
         return self.fit(self.expr(e), t, what, e.span)
 
-    def fit(self, found: ir.Expr, t: Type, what: str, span: Span) -> ir.Expr:
-        """The value converted to type t.  Reports an error if the types are incompatible."""
-        found = retype(found, t)
-        if not fits(found.type, t):
+    def fit(self, value: ir.Expr, t: Type, what: str, span: Span) -> ir.Expr:
+        """The value converted to type t. Reports an error if the types are incompatible."""
+        value = retype(value, t)
+        if not fits(value.type, t):
             self.report.error(
                 "E301",
-                f"{what} is of type `{describe(t)}`, but this is of type `{describe(found.type)}`",
+                f"{what} is of type `{describe(t)}`, but this is of type `{describe(value.type)}`",
                 span,
                 f"`{describe(t)}`",
-                self._fit_hint(found.type, t, span),
+                self._fit_hint(value.type, t, span),
             )
             return self.placeholder(span)
-        if isinstance(t, Unknown) or is_placeholder(found) or (found.type == t and not has_int(t)):
-            return found
-        return ir.Fit(t, found, what, span=span)
+        if isinstance(t, Unknown) or is_placeholder(value) or (value.type == t and not has_int(t)):
+            return value
+        return ir.Fit(t, value, what, span=span)
 
-    def _fit_hint(self, found: Type, t: Type, span: Span) -> str | None:
+    def _fit_hint(self, actual: Type, t: Type, span: Span) -> str | None:
         text = self.report.source.snippet(span)
-        if isinstance(found, Set | Option) and isinstance(found.elem, Unknown):
+        if isinstance(actual, Set | Option) and isinstance(actual.elem, Unknown):
             return (
                 f"`{{k: … for k in {describe(t.key)}}}`"
-                if isinstance(t, MapOf) and isinstance(found, Set)
+                if isinstance(t, MapOf) and isinstance(actual, Set)
                 else None
             )
-        if isinstance(found, Option) and fits(found.elem, t):
+        if isinstance(actual, Option) and fits(actual.elem, t):
             return unwrap_hint(text)
-        if isinstance(found, Set) and fits(found.elem, t):
+        if isinstance(actual, Set) and fits(actual.elem, t):
             return f"`{text}` is a set of them; `choose` one, or quantify over all"
-        if isinstance(t, Set) and fits(found, t.elem):
+        if isinstance(t, Set) and fits(actual, t.elem):
             return with_fix(f"a set of it is `{{{text}}}`", f"{{{text}}}")
-        if isinstance(t, Seq) and fits(found, t.elem):
+        if isinstance(t, Seq) and fits(actual, t.elem):
             return with_fix(f"a sequence of it is `[{text}]`", f"[{text}]")
         return None
 
@@ -169,7 +167,7 @@ class Typing:
         self.scope.locals = outer
 
     def declare(self, name: s.Ident, t: Type, what: str) -> ir.Local:
-        """Declares a bound name.  Shadowing a visible name is an error."""
+        """Declares a bound name. Shadowing a visible name is an error."""
         local = ir.Local(t, self.names.fresh(name.name), span=name.span)
         self.stands_for(name, local, what)
         return local
@@ -201,10 +199,10 @@ class Typing:
         """An expression that must be a set."""
         return self.set_domain(self.expr(e), e)
 
-    def set_domain(self, found: ir.Expr, e: s.Expr) -> ir.Expr:
+    def set_domain(self, value: ir.Expr, e: s.Expr) -> ir.Expr:
         """`found`, the typed form of e, if it is a set; otherwise reports an error."""
-        if isinstance(found.type, Set | Unknown):
-            return found
+        if isinstance(value.type, Set | Unknown):
+            return value
         text = self.text(e)
         hints: dict[type, str] = {
             Seq: f"its elements are `elems({text})`, its indices `indices({text})`",
@@ -213,10 +211,10 @@ class Typing:
         }
         self.report.error(
             "E306",
-            f"`{self.text(e)}` is {value_of_type(found.type)}",
+            f"`{self.text(e)}` is {value_of_type(value.type)}",
             e.span,
             "a set, or the name of a type",
-            hints.get(type(found.type)),
+            hints.get(type(value.type)),
         )
         return self.placeholder(e.span)
 
@@ -257,11 +255,11 @@ class Typing:
                 if where is not None
                 else None
             )
-            wanted, _, found = str(mismatch).partition(", not ")
-            found = f"{value_of_type(args[where].type)}" if where is not None else found
+            wanted, _, actual = str(mismatch).partition(", not ")
+            actual = f"{value_of_type(args[where].type)}" if where is not None else actual
             self.report.error(
                 "E302",
-                f"{label or op} does not take {found}" if found else f"{label or op}: {wanted}",
+                f"{label or op} does not take {actual}" if actual else f"{label or op}: {wanted}",
                 at.span,
                 wanted,
                 hint,
@@ -350,9 +348,9 @@ def as_member(e: ir.Expr, t: Enum) -> ir.Expr | None:
 def as_members(args: list[ir.Expr]) -> list[ir.Expr]:
     """The enum members converted to one of their enums, if one contains them all."""
     for t in {a.type: None for a in args if isinstance(a.type, Enum)}:
-        found = [as_member(a, t) for a in args]
-        if all(found):
-            return found  # type: ignore[return-value]
+        members = [as_member(a, t) for a in args]
+        if all(members):
+            return members  # type: ignore[return-value]
     return args
 
 

@@ -27,12 +27,12 @@ _SECONDS = {"ms": 0.001, "": 1.0, "s": 1.0, "m": 60.0, "h": 3600.0}
 
 def parse_memory(text: str) -> int:
     """Bytes: `500M`, `4G`, `1.5GiB`, `1000000`."""
-    found = re.fullmatch(r"(\d+(?:\.\d+)?)\s*([KMGT]?)(?:i?B)?", text.strip(), re.IGNORECASE)
-    if not found or not float(found[1]):
+    match = re.fullmatch(r"(\d+(?:\.\d+)?)\s*([KMGT]?)(?:i?B)?", text.strip(), re.IGNORECASE)
+    if not match or not float(match[1]):
         raise UsageError(
             f"`{text}` is not an amount of memory", "write a number with a unit: 500M, 4G"
         )
-    return int(min(float(found[1]) * _UNITS[found[2].upper()], MAX_BYTES))
+    return int(min(float(match[1]) * _UNITS[match[2].upper()], MAX_BYTES))
 
 
 def parse_duration(text: str) -> float:
@@ -47,7 +47,7 @@ def parse_duration(text: str) -> float:
 
 
 def parse_sizes(model: Model, given: Sequence[str]) -> dict[str, Size]:
-    """The values of `-D NAME=VALUE`.  Raises UsageError, BindError."""
+    """The values of `-D NAME=VALUE`. Raises UsageError, BindError."""
     return validate_sizes(model, parse_definitions(given))
 
 
@@ -56,63 +56,63 @@ def parse_definitions(given: Iterable[str]) -> dict[str, Size]:
 
     Raises UsageError.
     """
-    found: dict[str, Size] = {}
+    sizes: dict[str, Size] = {}
     for item in given:
         name, equals, text = (part.strip() for part in item.partition("="))
         if not equals or not name or not text:
             raise UsageError(f"-D {item}: it takes NAME=VALUE", f"for example -D {name or 'N'}=3")
-        if name in found:
+        if name in sizes:
             raise UsageError(f"-D {item}: `{name}` is given twice")
-        found[name] = (
+        sizes[name] = (
             int(text)
             if re.fullmatch(r"-?\d{1,4000}", text)
             else {"true": True, "false": False}.get(text, text)
         )
-    return found
+    return sizes
 
 
 def validate_sizes(model: Model, given: Mapping[str, Size]) -> dict[str, Size]:
     """Validates the names and values of sizes and parameters, and returns them without those that
-    only an earlier version of the spec had.  Raises BindError.
+    only an earlier version of the spec had. Raises BindError.
     """
-    known = [*model.sorts, *model.params]
+    settable = [*model.sorts, *model.params]
     given = {name: value for name, value in given.items() if name not in removed_sizes(model)}
     for name, value in given.items():
-        wrong = None
+        problem = None
         hint = None
-        if name not in known:
+        if name not in settable:
             has = (
-                f"{model.name} has {', '.join(known)}"
-                if known
+                f"{model.name} has {', '.join(settable)}"
+                if settable
                 else f"{model.name} has no sizes or parameters"
             )
-            wrong = f"`{name}` is not a sort or parameter of {model.name}"
-            hint = suggest_name(str(name), known) or has
+            problem = f"`{name}` is no sort or parameter of {model.name}"
+            hint = suggest_name(str(name), settable) or has
         elif name in model.sorts:
             if type(value) is not int or value < 1:
-                wrong = f"{name} is a sort, and its size must be at least 1"
+                problem = f"{name} is a sort, and its size is a number from 1"
                 hint = f"for example -D {name}=3"
         else:
-            wrong, hint = _wrong_parameter(name, model.params[name].type, value)
-        if wrong:
+            problem, hint = _wrong_parameter(name, model.params[name].type, value)
+        if problem:
             shown = str(value).lower() if isinstance(value, bool) else value
-            why = BindError(f"-D {name}={shown}: {wrong}", hint=hint)
-            why.given = True
-            raise why
+            error = BindError(f"-D {name}={shown}: {problem}", hint=hint)
+            error.given = True
+            raise error
     return dict(given)
 
 
 def validate_instance_name(model: Model, name: str | None) -> str | None:
-    """The name of an instance, if the model has it.  Raises BindError."""
+    """The name of an instance, if the model has it. Raises BindError."""
     if name is None or name in model.instances or (name == "default" and not model.instances):
         return name
     has = f"it has {', '.join(model.instances)}" if model.instances else "it has none"
-    why = BindError(
+    error = BindError(
         f"{model.name} has no instance `{name}`",
         hint=suggest_name(str(name), model.instances) or has,
     )
-    why.given = True
-    raise why
+    error.given = True
+    raise error
 
 
 def _wrong_parameter(name: str, t: Type, value: Size) -> tuple[str | None, str | None]:
@@ -121,9 +121,8 @@ def _wrong_parameter(name: str, t: Type, value: Size) -> tuple[str | None, str |
         case Bool() if not isinstance(value, bool):
             return f"{name} is a bool", "write true or false"
         case Enum(_, members) if value not in members:
-            return f"{name} is a {show(t)}", suggest_name(
-                str(value), members
-            ) or f"one of {', '.join(members)}"
+            hint = suggest_name(str(value), members) or f"one of {', '.join(members)}"
+            return f"{name} is a {show(t)}", hint
         case Int() if type(value) is not int:
             return f"{name} is a number", f"for example -D {name}=3"
         case Int(int(lo), int(hi)) if isinstance(value, int) and not lo <= value <= hi:

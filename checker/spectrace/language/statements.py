@@ -9,7 +9,7 @@ from __future__ import annotations
 from spectrace.core.typed import ir
 from spectrace.core.typed.types import Int, MapOf, Option, Record, Seq, Set, Tuple, Type, Unknown
 from spectrace.language import syntax as s
-from spectrace.language.infer import Infer, overloaded
+from spectrace.language.infer import Infer, resolve_overload
 from spectrace.language.names import Message, Procedure, SendSite, Variable
 from spectrace.language.procedures import Procedures
 from spectrace.language.scope import TRUE, LocalName, element
@@ -17,7 +17,7 @@ from spectrace.language.wording import a_kind, describe, kind_of
 
 
 class Statements:
-    """Types the statements of one action.  `infer` has the action's scope."""
+    """Types the statements of one action. `infer` has the action's scope."""
 
     def __init__(self, infer: Infer, running: tuple[Procedure, ...] = ()) -> None:
         """`running`: the stack of definitions that are being inlined."""
@@ -28,21 +28,21 @@ class Statements:
         self.scope = infer.scope
 
     def block(self, body: list[s.Stmt]) -> tuple[ir.Stmt, ...]:
-        """The statements of a block.  Its local names go out of scope at the end."""
+        """The statements of a block. Its local names go out of scope at the end."""
         outer = dict(self.scope.locals)
         out: list[ir.Stmt] = []
         for stmt in body:
             self._statement(stmt, out)
         for name, local in self.scope.locals.items():
             if outer.get(name) is not local and not local.used:
-                self._unused(name, local)
+                self._warn_unused(name, local)
         self.scope.locals = outer
         return tuple(out)
 
-    def _inlined(self, running: tuple[Procedure, ...], body: list[s.Stmt]) -> tuple[ir.Stmt, ...]:
+    def _inline(self, running: tuple[Procedure, ...], body: list[s.Stmt]) -> tuple[ir.Stmt, ...]:
         return Statements(self.infer, running).block(body)
 
-    def _unused(self, name: str, local: LocalName) -> None:
+    def _warn_unused(self, name: str, local: LocalName) -> None:
         if not name.startswith("_"):
             self.report.warning("W603", f"{local.what} `{name}` is never used", local.span)
 
@@ -76,7 +76,7 @@ class Statements:
             case s.Send():
                 self._send(stmt, out)
             case s.Run():
-                Procedures(self.infer, self.running, self._inlined).run(stmt, out)
+                Procedures(self.infer, self.running, self._inline).run(stmt, out)
 
     def _choose(self, stmt: s.Choose, out: list[ir.Stmt]) -> None:
         for c in stmt.choices:
@@ -139,38 +139,38 @@ class Statements:
         sign = stmt.op[0]
         old = self._old(v, path, stmt)
         node = s.Binary(stmt.span, sign, stmt.target, stmt.value, stmt.span)
-        hinted = self.infer.one_element(node, stmt.op, old, value)
-        op = overloaded(sign, t, value.type)
-        found = hinted or self.infer.apply(
+        placeholder = self.infer.one_element(node, stmt.op, old, value)
+        op = resolve_overload(sign, t, value.type)
+        combined = placeholder or self.infer.apply(
             op, [old, value], node, [stmt.target, stmt.value], label=f"`{stmt.op}`"
         )
-        return self.infer.fit(found, t, what, stmt.value.span)
+        return self.infer.fit(combined, t, what, stmt.value.span)
 
     def _old(self, v: Variable, path: list[ir.Expr | str], stmt: s.Assign) -> ir.Expr:
         """An expression for the target's value before the assignment."""
         self.scope.footprint.reads.setdefault(v.key, stmt.target.span)
-        found: ir.Expr = ir.Read(v.type, v.key, span=stmt.target.span)
+        value: ir.Expr = ir.Read(v.type, v.key, span=stmt.target.span)
         for step in path:
-            t = found.type
+            t = value.type
             if isinstance(step, str):
                 assert isinstance(t, Record)
-                found = ir.Apply(
-                    dict(t.fields)[step], "field", (found,), step, span=stmt.target.span
+                value = ir.Apply(
+                    dict(t.fields)[step], "field", (value,), step, span=stmt.target.span
                 )
             else:
                 assert isinstance(t, MapOf | Seq)
-                found = ir.Apply(
+                value = ir.Apply(
                     t.val if isinstance(t, MapOf) else t.elem,
                     "index",
-                    (found, step),
+                    (value, step),
                     span=stmt.target.span,
                 )
-        return found
+        return value
 
     def _root(self, e: s.Expr) -> tuple[Variable, list[s.Expr]] | None:
         """The variable that is assigned, and the indices and fields below it, outermost first."""
         steps: list[s.Expr] = []
-        while isinstance(e, s.Member | s.Index) and not self.infer.qualified(e):
+        while isinstance(e, s.Member | s.Index) and not self.infer.is_process_member(e):
             steps.insert(0, e)
             e = e.base
         v = self._variable(e)
@@ -226,10 +226,10 @@ class Statements:
         return self._out_of_scope(e)
 
     def _out_of_scope(self, e: s.Name) -> Variable | None:
-        found = self.names.process_vars(e.name)
-        if len(found) == 1:
-            return found[0]
-        if found:
+        variables = self.names.process_vars(e.name)
+        if len(variables) == 1:
+            return variables[0]
+        if variables:
             self.infer.expr(e)
         elif e.name in self.names.symbols:
             self.report.error(
@@ -243,12 +243,15 @@ class Statements:
                 "E409", f"`{e.name}` is a definition, not a variable", e.span, "a variable"
             )
         else:
-            known = [*(self.scope.process.vars if self.scope.process else ()), *self.names.vars]
+            candidates = [
+                *(self.scope.process.vars if self.scope.process else ()),
+                *self.names.vars,
+            ]
             self.report.unknown(
                 "E203",
                 "variable",
                 e,
-                known or (v.name for v in self.names.all_vars()),
+                candidates or (v.name for v in self.names.all_vars()),
                 "a variable",
             )
         return None
@@ -289,7 +292,8 @@ class Statements:
             t = v.cell
         for e in steps:
             step, t = self._step(t, e)
-            path += [step] if step is not None else []
+            if step is not None:
+                path.append(step)
         return path, t
 
     def _step(self, t: Type, e: s.Expr) -> tuple[ir.Expr | str | None, Type]:
@@ -300,9 +304,8 @@ class Statements:
                 return e.name.name, dict(t.fields)[e.name.name]
             self._no_field(t, e)
         elif isinstance(t, MapOf):
-            return self.infer.fitted(
-                e.index, t.key, f"the index of `{self.infer.text(e.base)}`"
-            ), t.val
+            what = f"the index of `{self.infer.text(e.base)}`"
+            return self.infer.expr_as(e.index, t.key, what), t.val
         elif isinstance(t, Seq):
             return self._sequence_index(e), t.elem
         elif isinstance(t, Tuple):
@@ -331,15 +334,15 @@ class Statements:
             self.infer.no_field(t, e.name, self.infer.text(e.base))
 
     def _sequence_index(self, e: s.Index) -> ir.Expr | None:
-        found = self.infer.expr(e.index)
-        if not isinstance(found.type, Int | Unknown):
+        index = self.infer.expr(e.index)
+        if not isinstance(index.type, Int | Unknown):
             self.report.error(
                 "E302",
-                f"an index of a sequence is a number, not {kind_of(found.type)}",
+                f"an index of a sequence is a number, not {kind_of(index.type)}",
                 e.index.span,
                 "a non-negative number",
             )
-        return found
+        return index
 
     # ── sending ──
 
@@ -395,6 +398,6 @@ class Statements:
                 )
             return None
         return tuple(
-            self.infer.fitted(a, t, f"the field `{n}` of `{m.name}`")
+            self.infer.expr_as(a, t, f"the field `{n}` of `{m.name}`")
             for a, (n, t) in zip(given, m.fields, strict=True)
         )

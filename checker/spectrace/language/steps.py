@@ -49,10 +49,10 @@ def desugar_awaits(tree: s.File) -> s.File:
     }
     names = (name for n in count(1) if (name := f"Await_{n}" if n > 1 else "Await") not in taken)
 
-    def desugared(x: Any) -> Any:
+    def desugar(x: Any) -> Any:
         match x:
             case list():
-                return [desugared(y) for y in x]
+                return [desugar(y) for y in x]
             case s.StepAwait():
                 return s.ActionDecl(
                     x.span,
@@ -61,18 +61,18 @@ def desugar_awaits(tree: s.File) -> s.File:
                     [s.Require(x.span, x.cond)],
                 )
             case s.ProcessDecl():
-                return replace(x, members=desugared(x.members))
+                return replace(x, members=desugar(x.members))
             case s.StepsDecl() | s.StepWhile():
-                return replace(x, body=desugared(x.body))
+                return replace(x, body=desugar(x.body))
             case s.StepIf():
                 return replace(
-                    x, arms=[(c, desugared(body)) for c, body in x.arms], orelse=desugared(x.orelse)
+                    x, arms=[(c, desugar(body)) for c, body in x.arms], orelse=desugar(x.orelse)
                 )
             case s.StepEither():
-                return replace(x, choices=desugared(x.choices))
+                return replace(x, choices=desugar(x.choices))
         return x
 
-    return replace(tree, decls=desugared(tree.decls))
+    return replace(tree, decls=desugar(tree.decls))
 
 
 def desugar_steps(tree: s.File, report: Report) -> s.File:
@@ -84,11 +84,11 @@ def desugar_steps(tree: s.File, report: Report) -> s.File:
     for d in tree.decls:
         enums: list[s.Decl] = []
         if isinstance(d, s.ProcessDecl):
-            members = [x for m in d.members for x in _desugared(m, d, taken, enums, report)]
+            members = [x for m in d.members for x in _desugar_decl(m, d, taken, enums, report)]
             decls += [*enums, replace(d, members=members)]
         else:
-            found = list(_desugared(d, None, taken, enums, report))
-            decls += [*enums, *found]
+            desugared = list(_desugar_decl(d, None, taken, enums, report))
+            decls += [*enums, *desugared]
     return replace(tree, decls=decls)
 
 
@@ -102,7 +102,7 @@ def steps_by_span(tree: s.File) -> dict[Span, str]:
     return names
 
 
-def _desugared(
+def _desugar_decl(
     d: s.Decl, process: s.ProcessDecl | None, taken: set[str], enums: list[s.Decl], report: Report
 ) -> Iterator[s.Decl]:
     if isinstance(d, s.StepsDecl):
@@ -159,7 +159,7 @@ class Steps:
         self.members: list[s.Ident] = []
         self.ends = False
         self.looping: list[s.StepWhile] = []  # loops entered without reaching a step yet
-        self.made: list[s.Decl] = []
+        self.generated: list[s.Decl] = []
         self.jumps: dict[int, LazyTarget] = {}  # the target of each `break` and `continue`, by id()
 
     def declarations(self, enums: list[s.Decl]) -> Iterator[s.Decl]:
@@ -199,7 +199,7 @@ class Steps:
             init = s.Mapping(self.here, s.Name(self.here, p.name.name), init, [generator])
             t = s.MapType(self.here, p.type, t)
         yield s.VarDecl(d.span, "durable" if d.durable else "var", d.name, t, init, False)
-        yield from self.made
+        yield from self.generated
 
     def _check_conditions(self, d: s.StepsDecl) -> None:
         """Reports conditions between steps that use a step's local names."""
@@ -231,12 +231,12 @@ class Steps:
 
     def _unused_name(self, name: str) -> str:
         """`name`, with a numeric suffix if it is taken."""
-        found = name
+        candidate = name
         n = 1
-        while found in self.taken or any(found == m.name for m in self.members):
+        while candidate in self.taken or any(candidate == m.name for m in self.members):
             n += 1
-            found = f"{name}_{n}"
-        return found
+            candidate = f"{name}_{n}"
+        return candidate
 
     def _end(self) -> str:
         """The label of the final state, created on first use."""
@@ -266,9 +266,9 @@ class Steps:
 
     def _add_label(self, nodes: list[s.Stage], steps: list[s.ActionDecl | s.Handler]) -> None:
         names = [_ident(x) for x in steps]
-        found = self._unused_name("_or_".join(dict.fromkeys(n.name for n in names)) or END)
-        self.members.append(s.Ident(names[0].span if names else self.here, found))
-        self.labels |= {id(x): found for x in (*nodes, *steps)}
+        label = self._unused_name("_or_".join(dict.fromkeys(n.name for n in names)) or END)
+        self.members.append(s.Ident(names[0].span if names else self.here, label))
+        self.labels |= {id(x): label for x in (*nodes, *steps)}
 
     def _first_steps(self, x: s.StepEither) -> Iterator[s.ActionDecl | s.Handler]:
         """The steps with which the alternatives begin."""
@@ -286,18 +286,20 @@ class Steps:
     # ── order ──
 
     def _enter(self, stages: list[s.Stage], i: int, after: LazyTarget) -> Target:
-        """The jump target on entering stage i.  `after` gives the target past the last stage."""
+        """The jump target on entering stage i. `after` gives the target past the last stage."""
         if i == len(stages):
             return after()
         x = stages[i]
         match x:
             case s.StepIf():
-                found = self._enter(x.orelse or [], 0, lambda: self._enter(stages, i + 1, after))
+                target = self._enter(x.orelse or [], 0, lambda: self._enter(stages, i + 1, after))
                 for cond, body in reversed(x.arms):
-                    found = Branch(
-                        cond, self._enter(body, 0, lambda: self._enter(stages, i + 1, after)), found
+                    target = Branch(
+                        cond,
+                        self._enter(body, 0, lambda: self._enter(stages, i + 1, after)),
+                        target,
                     )
-                return found
+                return target
             case s.Pass():
                 return self._enter(stages, i + 1, after)
             case s.StepJump():
@@ -355,12 +357,14 @@ class Steps:
             last: s.Stmt = s.Assign(at, self._counter(at), ":=", s.Name(at, following))
         else:  # a separate definition keeps the step's locals out of the conditions' scope
             name = s.Ident(at, f"after {_ident(x).name} in line {x.span.line}")
-            self.made.append(s.ProcedureDecl(at, name, params or None, [self._jump(following, at)]))
+            self.generated.append(
+                s.ProcedureDecl(at, name, params or None, [self._jump(following, at)])
+            )
             last = s.Run(at, s.Call(at, name, [s.Name(at, p.name.name) for p in params]))
         discards = [b for b in x.body[:1] if isinstance(b, s.Discard)]
         body = [*discards, s.Require(at, now), *x.body[len(discards) :], last]
         if isinstance(x, s.ActionDecl):
-            self.made.append(
+            self.generated.append(
                 replace(
                     x, params=[*params, *(x.params or [])], body=body, fair=x.fair or self.d.fair
                 )
@@ -370,14 +374,14 @@ class Steps:
                 text = "a global step cannot receive a message"
                 hint = "declare the steps inside a `process`"
                 self.report.error("E417", text, x.message.span, "`action`", hint)
-            self.made.append(replace(x, body=body, fair=x.fair or self.d.fair))
+            self.generated.append(replace(x, body=body, fair=x.fair or self.d.fair))
 
     def _counter(self, at: Span) -> s.Expr:
         """The program counter, indexed by the parameters of `steps`."""
-        found: s.Expr = s.Name(at, self.d.name.name)
+        counter: s.Expr = s.Name(at, self.d.name.name)
         for p in self.d.params or []:
-            found = s.Index(at, found, s.Name(at, p.name.name))
-        return found
+            counter = s.Index(at, counter, s.Name(at, p.name.name))
+        return counter
 
     def _jump(self, following: Target, at: Span) -> s.Stmt:
         if isinstance(following, str):

@@ -2,7 +2,7 @@
 of the iterations.
 
 If all iterations add, or all subtract, the sum is monotonic, so a final value in range was in range
-throughout.  Any other sum is computed before the loop, provided that its terms are known there.  It
+throughout. Any other sum is computed before the loop, provided that its terms are known there. It
 is a fault if any order would leave the range, just as a fault for one element is a fault of the
 whole loop.
 """
@@ -53,8 +53,8 @@ def accumulation_kind(w: ir.Assign) -> str | None:
 
 def added_term(e: ir.Expr) -> ir.Expr:
     """The e of `x + e`."""
-    found: ir.Expr = without_fit(e).args[1]
-    return found
+    term: ir.Expr = without_fit(e).args[1]
+    return term
 
 
 def _is_place(e: ir.Expr, var: str, path: tuple[ir.Expr | str, ...]) -> bool:
@@ -79,28 +79,24 @@ class Sums:
 
     def is_monotonic(self, loop: ir.ForAll, writes: list[ir.Assign]) -> bool:
         """Do all of `writes` add, or all subtract?"""
-        found = [self._change(w, loop) for w in writes]
-        return all(lo is not None and lo >= 0 for lo, _ in found) or all(
-            hi is not None and hi <= 0 for _, hi in found
+        changes = [self._change(w, loop) for w in writes]
+        return all(lo is not None and lo >= 0 for lo, _ in changes) or all(
+            hi is not None and hi <= 0 for _, hi in changes
         )
 
     # the sign of what is added
 
     def _change(self, w: ir.Assign, loop: ir.ForAll) -> Bounds:
         value = without_fit(w.value)
-        lo, hi = bounds(value.args[1], _local_bounds(loop))
-        return (
-            (lo, hi)
-            if value.op == "add"
-            else (None if hi is None else -hi, None if lo is None else -lo)
-        )
+        term = bounds(value.args[1], _local_bounds(loop))
+        return term if value.op == "add" else _minus(term)
 
     # the sum as a whole
 
-    def hoisted(self, loop: ir.ForAll, writes: list[ir.Assign]) -> list[ir.Stmt]:
+    def hoist(self, loop: ir.ForAll, writes: list[ir.Assign]) -> list[ir.Stmt]:
         """The statements to put before the loop: range checks for the intermediate values, then
         `x += sum(…)`, or `m := {k: m[k] + sum(… terms for k) …}` if the iterations add at different
-        keys.  Raises CannotHoist.
+        keys. Raises CannotHoist.
         """
         w = writes[0]
         inner = [
@@ -162,7 +158,7 @@ class Sums:
     def _range_checks(
         self, loop: ir.ForAll, writes: list[ir.Assign], old: ir.Expr, key: ir.Local | None
     ) -> list[ir.Stmt]:
-        """Range checks that cover every order of the iterations.  In the worst order all decreasing
+        """Range checks that cover every order of the iterations. In the worst order all decreasing
         (or increasing) iterations come first, followed by a prefix of one more iteration.
         """
         fitted = writes[0].value
@@ -193,7 +189,7 @@ class Sums:
             lets = [
                 ir.LetStmt(
                     self.names.fresh("_"),
-                    self._renamed(_refit(w.value, old, x), {loop.name: run}),
+                    self._rename_binders(_refit(w.value, old, x), {loop.name: run}),
                     span=w.span,
                 )
                 for w, x in zip(writes, steps, strict=True)
@@ -207,11 +203,11 @@ class Sums:
     def _net_change(
         self, loop: ir.ForAll, writes: list[ir.Assign], key: ir.Local | None
     ) -> ir.Expr:
-        """The net amount that one iteration adds by `writes`.  Raises CannotHoist."""
+        """The net amount that one iteration adds by `writes`. Raises CannotHoist."""
         return self._sum(loop.body, writes, key, frozenset()) or ZERO
 
     def _total(self, loop: ir.ForAll, each: ir.Expr) -> ir.Expr:
-        return self._renamed(ir.Fold(INT, "sum", loop.name, loop.domain, TRUE, each), {})
+        return self._rename_binders(ir.Fold(INT, "sum", loop.name, loop.domain, TRUE, each), {})
 
     def _sum(
         self,
@@ -227,7 +223,7 @@ class Sums:
         if not body:
             return None
         st = body[0]
-        found = None
+        term = None
         after = changed | {x.var for x in statements((st,)) if isinstance(x, ir.Assign)}
         if any(isinstance(x, ir.Send) for x in statements((st,))):
             after |= {NETWORK}
@@ -239,33 +235,33 @@ class Sums:
                 )
             case ir.Assign() if any(st is w for w in writes):
                 value = without_fit(st.value)
-                found = self._before_loop(value.args[1], changed)
-                found = found if value.op == "add" else ir.Apply(INT, "neg", (found,), span=st.span)
+                term = self._before_loop(value.args[1], changed)
+                term = term if value.op == "add" else ir.Apply(INT, "neg", (term,), span=st.span)
                 if key is not None:
                     at = self._before_loop(without_fit(st.path[-1]), changed)
-                    found = ir.If(
+                    term = ir.If(
                         INT,
                         ir.Apply(BOOL, "eq", (at, key), span=st.span),
-                        found,
+                        term,
                         ZERO,
                         span=st.span,
                     )
             case ir.IfStmt():
                 then, orelse = (self._sum(b, writes, key, changed) for b in (st.then, st.orelse))
                 if then is not None or orelse is not None:
-                    found = ir.If(
+                    term = ir.If(
                         INT,
                         self._before_loop(st.cond, changed),
                         then or ZERO,
                         orelse or ZERO,
                         span=st.span,
                     )
-        if found is None or rest is None:
-            return found or rest
-        return ir.Apply(INT, "add", (found, rest), span=st.span)
+        if term is None or rest is None:
+            return term or rest
+        return ir.Apply(INT, "add", (term, rest), span=st.span)
 
     def _before_loop(self, e: ir.Expr, changed: frozenset[str]) -> ir.Expr:
-        """`e`, if it has the same value before the loop.  Otherwise raises CannotHoist."""
+        """`e`, if it has the same value before the loop. Otherwise raises CannotHoist."""
         if self._reads(e) & changed or (NETWORK in changed and self._reads_network(e)):
             raise CannotHoist
         return e
@@ -277,7 +273,7 @@ class Sums:
             or any(map(self._reads_network, children(e)))
         )
 
-    def _renamed(self, e: ir.Expr, env: dict[str, str]) -> ir.Expr:
+    def _rename_binders(self, e: ir.Expr, env: dict[str, str]) -> ir.Expr:
         """A copy with fresh bound names, because the original stays in the same action."""
         if isinstance(e, ir.Local):
             return replace(e, name=env.get(e.name, e.name))
@@ -287,15 +283,17 @@ class Sums:
             else None
         )
         if name is None:
-            return _rebuilt(e, lambda x: self._renamed(x, env))
+            return _map_children(e, lambda x: self._rename_binders(x, env))
         new = self.names.fresh(ir.base_name(name))
-        return replace(_rebuilt(e, lambda x: self._renamed(x, {**env, name: new})), name=new)  # type: ignore[call-arg]
+        return replace(
+            _map_children(e, lambda x: self._rename_binders(x, {**env, name: new})), name=new
+        )  # type: ignore[call-arg]
 
 
 ZERO = ir.Const(INT, 0)
 
 
-def _rebuilt(e: ir.Expr, go: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
+def _map_children(e: ir.Expr, go: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
     return replace(e, args=tuple(map(go, e.args))) if isinstance(e, ir.Call) else map_parts(e, go)
 
 
@@ -315,22 +313,22 @@ def _locals(e: ir.Expr) -> set[str]:
 
 def _local_bounds(loop: ir.ForAll) -> dict[str, Bounds]:
     """The bounds of the names in a loop."""
-    found: dict[str, Bounds] = {}
+    by_name: dict[str, Bounds] = {}
     for st in (loop, *statements(loop.body)):
         if isinstance(st, ir.LetStmt):
-            found[st.name] = bounds(st.value, found)
+            by_name[st.name] = bounds(st.value, by_name)
         elif isinstance(st, ir.ForAll):
-            found[st.name] = _elements(st.domain, found)
-    return found
+            by_name[st.name] = _elements(st.domain, by_name)
+    return by_name
 
 
-def _elements(domain: ir.Expr, known: dict[str, Bounds]) -> Bounds:
+def _elements(domain: ir.Expr, local_bounds: dict[str, Bounds]) -> Bounds:
     match domain:
         case ir.Apply(op="range", args=(a, b)):
-            hi = bounds(b, known)[1]
-            return bounds(a, known)[0], None if hi is None else hi - 1
+            hi = bounds(b, local_bounds)[1]
+            return bounds(a, local_bounds)[0], None if hi is None else hi - 1
         case ir.Apply(op="span", args=(a, b)):
-            return bounds(a, known)[0], bounds(b, known)[1]
+            return bounds(a, local_bounds)[0], bounds(b, local_bounds)[1]
         case ir.Apply(op="indices"):
             return 0, None
     return of_type(getattr(domain.type, "elem", INT))
@@ -345,38 +343,38 @@ def of_type(t: Type) -> Bounds:
     return lo, hi
 
 
-def bounds(e: Tree, known: dict[str, Bounds]) -> Bounds:
+def bounds(e: Tree, local_bounds: dict[str, Bounds]) -> Bounds:
     """The lower and upper bound of an expression; None where unknown."""
     match e:
         case ir.Const(value=int(v)):
             return v, v
-        case ir.Local() if e.name in known:
-            return known[e.name]
+        case ir.Local() if e.name in local_bounds:
+            return local_bounds[e.name]
         case ir.Size():
             return 1, None
         case ir.Fit():
-            return _intersection(bounds(e.value, known), of_type(e.type))
+            return _intersection(bounds(e.value, local_bounds), of_type(e.type))
         case ir.If():
-            return _hull(bounds(e.then, known), bounds(e.orelse, known))
+            return _hull(bounds(e.then, local_bounds), bounds(e.orelse, local_bounds))
         case ir.Fold(kind="sum"):
-            lo, hi = bounds(e.body, known)
+            lo, hi = bounds(e.body, local_bounds)
             return (
                 0 if lo is not None and lo >= 0 else None,
                 0 if hi is not None and hi <= 0 else None,
             )
         case ir.Let():
-            return bounds(e.body, {**known, e.name: bounds(e.value, known)})
+            return bounds(e.body, {**local_bounds, e.name: bounds(e.value, local_bounds)})
         case ir.Apply(op="len" | "count"):
             return 0, None
         case ir.Apply(op="neg", args=(a,)):
-            return _minus(bounds(a, known))
+            return _minus(bounds(a, local_bounds))
         case ir.Apply(op="add", args=(a, b)):
-            return _plus(bounds(a, known), bounds(b, known))
+            return _plus(bounds(a, local_bounds), bounds(b, local_bounds))
         case ir.Apply(op="sub", args=(a, b)):
-            return _plus(bounds(a, known), _minus(bounds(b, known)))
+            return _plus(bounds(a, local_bounds), _minus(bounds(b, local_bounds)))
         case ir.Apply(op="mul", args=(a, b)):
-            (p, _) = bounds(a, known)
-            (q, _) = bounds(b, known)
+            (p, _) = bounds(a, local_bounds)
+            (q, _) = bounds(b, local_bounds)
             return (
                 (0, None) if p is not None and q is not None and p >= 0 and q >= 0 else (None, None)
             )
@@ -388,9 +386,9 @@ def _minus(a: Bounds) -> Bounds:
 
 
 def _plus(a: Bounds, b: Bounds) -> Bounds:
-    return None if a[0] is None or b[0] is None else a[0] + b[0], None if a[1] is None or b[
-        1
-    ] is None else a[1] + b[1]
+    lo = None if a[0] is None or b[0] is None else a[0] + b[0]
+    hi = None if a[1] is None or b[1] is None else a[1] + b[1]
+    return lo, hi
 
 
 def _hull(a: Bounds, b: Bounds) -> Bounds:

@@ -2,7 +2,7 @@
 parameters and sizes.
 
 In a stored type, the omitted bounds of `int`, `seq[T]` and `bag[T]` become `OpenSize` sizes, which
-grow on demand.  A type that is enumerated (`forall x: T`) must omit none.  Declared types are
+grow on demand. A type that is enumerated (`forall x: T`) must omit none. Declared types are
 resolved lazily, so their order does not matter; a recursive type is an error.
 """
 
@@ -33,20 +33,20 @@ class TypeReader:
         self.stored = True
 
     def read(self, t: s.TypeExpr, stored: bool = True) -> types.Type:
-        """The type; Unknown after an error.  stored: it is that of a variable, field or declared
+        """The type; Unknown after an error. stored: it is that of a variable, field or declared
         type, so omitted sizes become `OpenSize`.
         """
         before = self.stored
         self.stored = stored
-        found = self._read(t)
+        resolved = self._read(t)
         self.stored = before
-        return found
+        return resolved
 
     def enumerable(self, t: s.TypeExpr) -> types.Type:
-        """A type that is enumerated, as in `forall x: T`.  An omitted size is an error."""
-        found = self.read(t)
-        self._check_finite(found, t)
-        return found
+        """A type that is enumerated, as in `forall x: T`. An omitted size is an error."""
+        resolved = self.read(t)
+        self._check_finite(resolved, t)
+        return resolved
 
     def declared(self, name: str) -> types.Type | None:
         """The type of this name, or None."""
@@ -57,8 +57,8 @@ class TypeReader:
     def _declare(self, name: str) -> None:
         decl = self.decls[name]
         if name in self.busy:
-            way = [f"`{n}`" for n in self.busy[self.busy.index(name) + 1 :]]
-            through = f", through {', '.join(way)}" if way else ""
+            cycle = [f"`{n}`" for n in self.busy[self.busy.index(name) + 1 :]]
+            through = f", through {', '.join(cycle)}" if cycle else ""
             self.report.error(
                 "E213",
                 f"the type `{name}` contains itself{through}",
@@ -69,28 +69,30 @@ class TypeReader:
             self.names.types[name] = types.Unknown()
             return
         self.busy.append(name)
-        found: types.Type
+        resolved: types.Type
         if isinstance(decl, s.RecordDecl):
-            found = types.Record(name, tuple((f.name.name, self.read(f.type)) for f in decl.fields))
+            resolved = types.Record(
+                name, tuple((f.name.name, self.read(f.type)) for f in decl.fields)
+            )
         else:
-            found = self.read(decl.type)
-            if isinstance(found, types.Int) and found.name is None:
-                found = replace(found, name=name)
+            resolved = self.read(decl.type)
+            if isinstance(resolved, types.Int) and resolved.name is None:
+                resolved = replace(resolved, name=name)
         self.busy.pop()
-        self.names.types.setdefault(name, found)
+        self.names.types.setdefault(name, resolved)
 
     # ── each kind ──
 
     def _read(self, t: s.TypeExpr) -> types.Type:
         match t:
             case s.Named():
-                return self._named(t)
+                return self._read_named(t)
             case s.Either():
-                return self._either(t)
+                return self._read_union(t)
             case s.Range():
-                return self._range(t)
+                return self._read_range(t)
             case s.OptionType():
-                return self._option(t)
+                return self._read_option(t)
             case s.TupleType():
                 return types.Tuple(tuple(map(self._read, t.elems)))
             case s.Collection():
@@ -103,28 +105,28 @@ class TypeReader:
                 return types.MapOf(self.enumerable(t.key), self._read(t.val))
         raise AssertionError(t)
 
-    def _either(self, t: s.Either) -> types.Type:
+    def _read_union(self, t: s.Either) -> types.Type:
         """One of several records."""
-        found: dict[str, types.Record] = {}
+        records: dict[str, types.Record] = {}
         for v in t.variants:
-            one = self._read(v)
-            if not isinstance(one, types.Union | types.Record | types.Unknown):
+            variant = self._read(v)
+            if not isinstance(variant, types.Union | types.Record | types.Unknown):
                 hint = f"a record can hold it: `record Some{v.name}(it: {v.name})`"
                 self.report.error(
                     "E314",
-                    f"`{describe(one)}` is not a record",
+                    f"`{describe(variant)}` is not a record",
                     v.span,
                     "records before and after `or`",
                     hint,
                 )
-            found |= {r.name: r for r in variants(one)}
+            records |= {r.name: r for r in variants(variant)}
         return (
-            types.Union(tuple(found.values()))
-            if len(found) > 1
-            else next(iter(found.values()), types.Unknown())
+            types.Union(tuple(records.values()))
+            if len(records) > 1
+            else next(iter(records.values()), types.Unknown())
         )
 
-    def _range(self, t: s.Range) -> types.Type:
+    def _read_range(self, t: s.Range) -> types.Type:
         low = self.bound(t.low)
         high = self.bound(t.high)
         if isinstance(low, int) and isinstance(high, int) and low > high:
@@ -135,12 +137,12 @@ class TypeReader:
 
     def capacity(self, e: s.Expr) -> int | ir.Expr:
         """The capacity of a collection or network: at least 1."""
-        found = self.bound(e, "a capacity")
-        if isinstance(found, int) and found < 1:
+        capacity = self.bound(e, "a capacity")
+        if isinstance(capacity, int) and capacity < 1:
             self.report.error(
-                "E313", f"a capacity of {found} holds nothing", e.span, "a positive number"
+                "E313", f"a capacity of {capacity} holds nothing", e.span, "a positive number"
             )
-        return found
+        return capacity
 
     def _open(self, t: s.TypeExpr, which: str = "") -> OpenSize:
         """The size that a type leaves out.
@@ -151,7 +153,7 @@ class TypeReader:
             types.INT, f"{which}{self.names.source.name}:{t.span.line}:{t.span.column}", span=t.span
         )
 
-    def _named(self, t: s.Named) -> types.Type:
+    def _read_named(self, t: s.Named) -> types.Type:
         if t.name == "bool":
             return types.BOOL
         if t.name == "int":
@@ -161,13 +163,13 @@ class TypeReader:
                 else types.INT
             )
         self.names.use(t.name, t.span)
-        found = self.declared(t.name)
-        if found is None:
-            self._no_type(t)
+        resolved = self.declared(t.name)
+        if resolved is None:
+            self._report_not_a_type(t)
             return types.Unknown()
-        return found
+        return resolved
 
-    def _no_type(self, t: s.Named) -> None:
+    def _report_not_a_type(self, t: s.Named) -> None:
         symbol = self.names.symbols.get(t.name)
         expected = (
             "bool, a range like 0..3, a declared type, or T?, (T, U), set[T], map K -> V, seq[T, "
@@ -199,7 +201,7 @@ class TypeReader:
                 "E204", "type", t, [*self.names.types, *self.decls, "bool"], expected
             )
 
-    def _option(self, t: s.OptionType) -> types.Type:
+    def _read_option(self, t: s.OptionType) -> types.Type:
         elem = self._read(t.elem)
         if isinstance(elem, types.Option):
             self.report.error(
@@ -217,10 +219,10 @@ class TypeReader:
     def bound(self, e: s.Expr, what: str = "the size of a type") -> int | ir.Expr:
         """A bound or a capacity: a number, or an expression over parameters and sizes."""
         self.what = what
-        found = self._bound(e)
-        if isinstance(found, ir.Const):
-            return int(found.value)
-        return found
+        value = self._bound(e)
+        if isinstance(value, ir.Const):
+            return int(value.value)
+        return value
 
     def _bound(self, e: s.Expr) -> ir.Expr:
         match e:
@@ -240,20 +242,18 @@ class TypeReader:
                 return ir.Size(types.INT, x.name, span=e.span)
             case s.Call(_, name, [a, b]) if name.name in ("min", "max"):
                 return self._operation(name.name + "2", e, a, b)
-        return self._no_bound(e)
+        return self._report_bad_bound(e)
 
     def _operation(self, op: str, e: s.Expr, *parts: s.Expr) -> ir.Expr:
         """An operation, folded if all operands are constants."""
         args = tuple(map(self._bound, parts))
         node = ir.Apply(types.INT, op, args, span=e.span)
-        if all(isinstance(a, ir.Const) for a in args) and not (
-            op in ("div", "mod") and args[1].value == 0
-        ):  # type: ignore[attr-defined]
-            values = [a.value for a in args if isinstance(a, ir.Const)]
+        values = [a.value for a in args if isinstance(a, ir.Const)]
+        if len(values) == len(args) and not (op in ("div", "mod") and values[1] == 0):
             return ir.Const(types.INT, TABLE[op].meaning(node, *values), span=e.span)
         return node
 
-    def _no_bound(self, e: s.Expr) -> ir.Expr:
+    def _report_bad_bound(self, e: s.Expr) -> ir.Expr:
         expected = "numbers, int parameters, len(SORT), min, max, and + - * // % of them"
         match e:
             case s.Name() if e.name in self.names.params:
@@ -279,7 +279,7 @@ class TypeReader:
 
     # ── enumerable types ──
 
-    def _check_finite(self, found: types.Type, t: s.TypeExpr) -> None:
+    def _check_finite(self, resolved: types.Type, t: s.TypeExpr) -> None:
         """Reports the parts of a type expression that cannot be enumerated."""
         match t:
             case s.Named(name="int"):
@@ -300,7 +300,7 @@ class TypeReader:
                     f"`{kind}[T, n]`",
                     hint,
                 )
-            case s.Named() if has_open(found):
+            case s.Named() if has_open(resolved):
                 hint = (
                     "its declaration leaves a size out: `int` is `0..n` with a limit, "
                     "`seq[T]` is `seq[T, n]`"
@@ -313,7 +313,7 @@ class TypeReader:
                     hint,
                 )
             case _:
-                for part, inner in zip(type_parts(t), types.children(found), strict=False):
+                for part, inner in zip(type_parts(t), types.children(resolved), strict=False):
                     self._check_finite(inner, part)
 
 

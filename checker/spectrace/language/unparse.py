@@ -3,7 +3,7 @@ long lines may break.
 
 The author's brackets between boolean operators (`(a and b) or c`) are kept for readability.
 Quantifiers, `with` and
-`… if … else …` extend as far to the right as they can.  `open_` says which of them need no brackets
+`… if … else …` extend as far to the right as they can. `open_` says which of them need no brackets
 at a place: ANYTHING (all), NO_WITH (all but `with`, as a comma follows), or NOTHING (none, as an
 operator follows).
 """
@@ -30,7 +30,7 @@ BOOLEAN = {"and", "or", "implies"}
 def expr(e: s.Expr, level: int = TERNARY, open_: int = ANYTHING) -> list[Doc]:
     """The document of an expression in a context of precedence `level`."""
     if needs_brackets(e, level, open_):
-        return parenthesised(e)
+        return parenthesise(e)
     return RULES[type(e)](e, open_)
 
 
@@ -91,7 +91,7 @@ def brackets(
     ]
 
 
-def parenthesised(e: s.Expr) -> list[Doc]:
+def parenthesise(e: s.Expr) -> list[Doc]:
     """An expression in brackets."""
     inner = s.Name(inner_span(e), "")  # a dummy node with the span inside the brackets
     return brackets("(", [expr(e)], ")", e.span, [inner])
@@ -126,7 +126,7 @@ def _binary(e: s.Binary, open_: int) -> list[Doc]:
     docs: list[Doc] = []
     for i, x in enumerate(operands):
         last = i == len(operands) - 1
-        beside = {o.op for o in operators[max(i - 1, 0) : i + 1]}
+        beside = {operator.op for operator in operators[max(i - 1, 0) : i + 1]}
         inner = _operand(x, beside, level, open_ if last else NOTHING)
         docs += (
             inner
@@ -140,15 +140,15 @@ def _operand(x: s.Expr, ops: set[str], level: int, open_: int) -> list[Doc]:
     if isinstance(x, s.Binary):
         kept = x.inside and {x.op, *ops} <= BOOLEAN
         if kept or (x.op == "&" and ops & {"+", "-"}):  # Python groups `a & b - c` differently
-            return parenthesised(x)
+            return parenthesise(x)
     return expr(x, level + 1, open_)
 
 
 def keeps_left_brackets(e: s.Binary) -> bool:
-    """Does the left operand keep brackets?  In `(a | b) - c` always, as Python groups differently;
+    """Does the left operand keep brackets? In `(a | b) - c` always, as Python groups differently;
     in `(a | b) + c` if the source had them.
     """
-    among = {o.op for o in chain(e.left, s.PRECEDENCE["|"])[1]}  # type: ignore[arg-type]
+    among = {operator.op for operator in chain(e.left, s.PRECEDENCE["|"])[1]}  # type: ignore[arg-type]
     return "|" in among and (e.op == "-" or (e.op == "+" and bool(e.left.inside)))
 
 
@@ -195,7 +195,7 @@ def _ternary(e: s.Ternary, open_: int) -> list[Doc]:
     return [Group([*docs, *expr(last, TERNARY, open_)], is_split([*arms, last]))]
 
 
-def _quantified(e: s.Quantified, open_: int) -> list[Doc]:
+def _quantifier_docs(e: s.Quantified, open_: int) -> list[Doc]:
     inner = Nest([Break(), *expr(e.body, TERNARY, open_)])
     return [*quantifier(e.kind, e, e.binders), Group([inner], is_split([e.binders[-1], e.body]))]
 
@@ -310,7 +310,7 @@ RULES: dict[type[s.Expr], Callable[[Any, int], list[Doc]]] = {
     s.Unary: _unary,
     s.Binary: _binary,
     s.Ternary: _ternary,
-    s.Quantified: _quantified,
+    s.Quantified: _quantifier_docs,
     s.With: _with,
     s.Member: lambda e, _: [*expr(e.base, POSTFIX), word(f".{e.name.name}", e.name)],
     s.Index: lambda e, _: [
@@ -346,15 +346,12 @@ def flat(docs: Sequence[Doc]) -> str:
     """A document on one line."""
     out = ""
     for d in docs:
-        out += (
-            d.text
-            if isinstance(d, Text)
-            else d.flat
-            if isinstance(d, Break)
-            else flat(d.docs)
-            if isinstance(d, Group | Nest)
-            else ""
-        )
+        if isinstance(d, Text):
+            out += d.text
+        elif isinstance(d, Break):
+            out += d.flat
+        elif isinstance(d, Group | Nest):
+            out += flat(d.docs)
     return out
 
 

@@ -16,13 +16,10 @@ NOWHERE = Span(1, 1, 1, 1)  # the span of a declaration in another file
 
 @dataclass(frozen=True)
 class ExternalDecl:
-    """A declaration in an abstract spec or imported module.  `spec`: as written after `refines` or
-    `import`.  `name`: its name there, `R.f` for a field of a record, or empty for the spec
-    itself.
-    """
+    """A declaration in an abstract spec or imported module."""
 
-    spec: str
-    name: str
+    spec: str  # as written after `refines` or `import`
+    name: str  # its name there: `R.f` for a field of a record, empty for the spec itself
 
 
 @dataclass
@@ -35,29 +32,30 @@ class Bound:
 
 @dataclass
 class Uses:
-    """`found`: span of a name → span of its declaration.  `bound`: bound names by the span of their
-    binder.  `types`: types of expressions by span, without enclosing brackets.  `fields`: (record,
-    field) → span of the declaration.
-    """
+    """What the names and expressions of one spec refer to."""
 
-    found: dict[Span, Span | ExternalDecl] = field(default_factory=dict)
+    # the declaration of each name, by the name's span
+    references: dict[Span, Span | ExternalDecl] = field(default_factory=dict)
+    # bound names, by the span of their binder
     bound: dict[Span, Bound] = field(default_factory=dict)
+    # the types of expressions, by their span without enclosing brackets
     types: dict[Span, Type] = field(default_factory=dict)
+    # the declaration of each record field, by (record, field)
     fields: dict[tuple[str, str], Span] = field(default_factory=dict)
 
     def refer(self, at: Span, to: Span | ExternalDecl) -> None:
         """Records that the name at `at` refers to the declaration `to`."""
-        self.found[at] = to
+        self.references[at] = to
 
     def refer_to_field(self, at: Span, record: Record, name: str) -> None:
-        self.found[at] = self.fields.get((record.name, name)) or ExternalDecl(
+        self.references[at] = self.fields.get((record.name, name)) or ExternalDecl(
             "", f"{record.name}.{name}"
         )
 
     def mark_external(self, spec: str, source: Source) -> None:
         """Marks the references to another file that name no spec yet as references to `spec`."""
-        for at, to in self.found.items():
+        for at, to in self.references.items():
             if to == NOWHERE:
-                self.found[at] = ExternalDecl(spec, source.snippet(at))
+                self.references[at] = ExternalDecl(spec, source.snippet(at))
             elif isinstance(to, ExternalDecl) and not to.spec:
-                self.found[at] = ExternalDecl(spec, to.name)
+                self.references[at] = ExternalDecl(spec, to.name)

@@ -96,7 +96,7 @@ def value_of_type(t: types.Type) -> str:
 
 
 def fits(a: types.Type, b: types.Type) -> bool:
-    """Is type a assignable to b?  Unknown is compatible with everything."""
+    """Is type a assignable to b? Unknown is compatible with everything."""
     if a is b:
         return True
     match a, b:

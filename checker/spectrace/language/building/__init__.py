@@ -1,7 +1,7 @@
 """Builds the syntax tree: one method per grammar rule or `->` alias, called by the parser as it
 reduces.
 
-`c` is everything the rule matched, tokens included.  Errors that the grammar cannot express
+`c` is everything the rule matched, tokens included. Errors that the grammar cannot express
 (reserved words, chained comparisons) are collected in `problems`.
 """
 
@@ -10,4 +10,4 @@ from spectrace.language.building.expressions import ExpressionRules
 
 
 class Builder(Declarations, ExpressionRules):
-    """The parser's callbacks.  The caller reads `problems` after the parse."""
+    """The parser's callbacks. The caller reads `problems` after the parse."""

@@ -123,8 +123,8 @@ class Declarations(Children):
         return nodes(c)
 
     def step_if(self, c: list[Any]) -> s.StepIf:
-        found = self.branch(c)
-        return s.StepIf(found.span, found.arms, found.orelse, found.else_at)  # type: ignore[arg-type]
+        branch = self.branch(c)
+        return s.StepIf(branch.span, branch.arms, branch.orelse, branch.else_at)  # type: ignore[arg-type]
 
     def step_while(self, c: list[Any]) -> s.StepWhile:
         return s.StepWhile(span_over(c[:2]), c[1], c[2])
@@ -174,13 +174,13 @@ class Declarations(Children):
             span_over(c[: 4 if alias else 2]),
             spec,
             self.ident(alias) if alias else None,
-            _mapped(c),
+            _mapping_lines(c),
         )
 
     def refines(self, c: list[Any]) -> s.Decl:
         t = c[1]
         spec = s.DocLine(span_of(t), t[1:-1]) if t.type == "STRING" else self.ident(t)
-        return s.RefinesDecl(span_over(c[:2]), spec, _mapped(c))
+        return s.RefinesDecl(span_over(c[:2]), spec, _mapping_lines(c))
 
     def temporal(self, c: list[Any]) -> tuple[list[s.Binder], str, s.Expr, s.Expr | None]:
         if c[0] == "forall" and isinstance(c[-1], tuple):
@@ -280,7 +280,7 @@ class Declarations(Children):
         return self.event_of("loss" if c[2] == "loses" else "duplication", c)
 
     def event_of(self, kind: str, c: list[Any]) -> s.Event:
-        """A step of a scenario.  Its children are identified by type, not by position."""
+        """A step of a scenario. Its children are identified by type, not by position."""
         args, generator, _ = next((x for x in c if isinstance(x, tuple)), (None, None, None))
         if generator:
             self.generator_outside_call(generator)
@@ -356,7 +356,7 @@ class Declarations(Children):
         return s.Send(Span(*start_of(c[0]), *end_of(c[-2])), self.ident(c[1]), args, after(c, "to"))
 
 
-def _mapped(c: list[Any]) -> list[s.Mapped]:
+def _mapping_lines(c: list[Any]) -> list[s.Mapped]:
     """The lines below an import or a refinement."""
     return [s.Mapped(x.span, x.name, x.value) for x in nodes(c)]
 

@@ -199,8 +199,10 @@ class ExpressionRules(Children):
     def mapping(self, c: list[Any]) -> s.Expr:
         if isinstance(c[-2], s.Generator):
             return s.Mapping(span_over(c), c[1], c[3], c[4:-1])
-        found = nodes(c)  # only in scenarios
-        return s.Listing(span_over(c), list(zip(found[::2], found[1::2], strict=True)))
+        keys_and_values = nodes(c)  # only in scenarios
+        return s.Listing(
+            span_over(c), list(zip(keys_and_values[::2], keys_and_values[1::2], strict=True))
+        )
 
     def enabled(self, c: list[Any]) -> s.Expr:
         action: Any = self.call(c[1:]) if len(c) > 2 else self.name(c[1:])
@@ -225,9 +227,9 @@ class ExpressionRules(Children):
 
 def precedence_warnings(items: list[Any]) -> list[tuple[str, Span, str]]:
     """A warning for the first pair of set operators that Python groups differently, if there is
-    one.  In Python, `-` and `+` bind tighter than `&`, and `|` binds loosest.
+    one. In Python, `-` and `+` bind tighter than `&`, and `|` binds loosest.
     """
-    found = []
+    conflicts = []
     seen: dict[str, Token] = {}  # operators since the last one of lower precedence
     for i, x in enumerate(items):
         if not isinstance(x, Token) or i == 0 or isinstance(items[i - 1], Token):
@@ -235,11 +237,11 @@ def precedence_warnings(items: list[Any]) -> list[tuple[str, Span, str]]:
         if x not in ("|", "&", "+", "-", "*", "//", "%"):
             seen = {}
         elif x == "-" and "|" in seen:
-            found.append((seen["|"], x, "(a | b) - c", "a | (b - c)"))
+            conflicts.append((seen["|"], x, "(a | b) - c", "a | (b - c)"))
         elif x == "+" and "&" in seen:
-            found.append((seen["&"], x, "(a & b) + c", "a & (b + c)"))
+            conflicts.append((seen["&"], x, "(a & b) + c", "a & (b + c)"))
         elif x == "&" and (before := seen.get("-") or seen.get("+")):
-            found.append((before, x, f"a {before} (b & c)", f"(a {before} b) & c"))
+            conflicts.append((before, x, f"a {before} (b & c)", f"(a {before} b) & c"))
         seen = {"|": x} if x == "|" else {**seen, str(x): x}
     return [
         (
@@ -247,7 +249,7 @@ def precedence_warnings(items: list[Any]) -> list[tuple[str, Span, str]]:
             span_over([a, b]),
             "add brackets, as `spectrace fmt` does",
         )
-        for a, b, here, there in found[:1]
+        for a, b, here, there in conflicts[:1]
     ]
 
 
@@ -297,13 +299,13 @@ class _PrecedenceClimber:
             right = self.expression(level if op[0] == "implies" else level + 1)
             span = Span(*start_of(left), *end_of(right))
             if chained := op[0] in s.COMPARISONS and compared is not None:
-                self.chained(at)
+                self.report_chain(at)
             one = s.Binary(span, op[0], compared if chained and compared else left, right, at)
             left = s.Binary(span, "and", left, one, at) if chained else one
             compared = right if op[0] in s.COMPARISONS else None
         return left
 
-    def chained(self, at: Span) -> None:
+    def report_chain(self, at: Span) -> None:
         """`a < b < c` is an error; for the rest of the checks it is `a < b and b < c`."""
         if not any(
             code == "E108" and span.line == at.line for code, _, span, _, _ in self.builder.problems

@@ -1,7 +1,7 @@
 """The syntax tree, before names and types are resolved.
 
-One class per construct, in the order of the grammar.  Equality ignores spans, so the formatter can
-be tested by parsing its output.  Brackets are not in the tree: the parser and the formatter both go
+One class per construct, in the order of the grammar. Equality ignores spans, so the formatter can
+be tested by parsing its output. Brackets are not in the tree: the parser and the formatter both go
 by PRECEDENCE.
 """
 

@@ -25,7 +25,7 @@ class Node:
 
 
 class Listed(list[T]):
-    """A bracketed list, with the span of its brackets.  Compares like a plain list."""
+    """A bracketed list, with the span of its brackets. Compares like a plain list."""
 
     __slots__ = ("span",)
 

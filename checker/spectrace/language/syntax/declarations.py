@@ -113,7 +113,7 @@ class AssumeDecl(Decl):
 
 @dataclass(slots=True)
 class VarDecl(Decl):
-    """kind: "var", "durable", "ghost", or "param" for a parameter whose type is a sort.  choice:
+    """kind: "var", "durable", "ghost", or "param" for a parameter whose type is a sort. choice:
     the initial value is chosen from a set (`in` instead of `=`), perhaps under the condition
     `where`.
     """
@@ -178,7 +178,7 @@ class Restart(Decl):
 
 @dataclass(slots=True)
 class StepsDecl(Decl):
-    """Steps in order.  `name`: the program counter, the variable that says which step is next."""
+    """Steps in order. `name`: the program counter, the variable that says which step is next."""
 
     name: Ident
     params: list[Field] | None
@@ -247,7 +247,7 @@ class PropertyDecl(Decl):
 
 @dataclass(slots=True)
 class LivenessDecl(Decl):
-    """A property for each value of the binders.  kind: "eventually", "eventually always" or "always
+    """A property for each value of the binders. kind: "eventually", "eventually always" or "always
     eventually", which apply to `first`; or "leads_to" or "leads_to always", which lead from `first`
     to `then`.
     """

@@ -8,7 +8,7 @@ from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.source import Span
 from spectrace.language.syntax.base import NOWHERE, Ident, Node, words
 
-# Loosest first.  Comparisons do not chain; `implies` associates to the right, all others to the
+# Loosest first. Comparisons do not chain; `implies` associates to the right, all others to the
 # left.
 PRECEDENCE: dict[str, int] = {
     op: level
@@ -136,11 +136,11 @@ class Member(Expr):
 
 def chain(e: Expr) -> list[str]:
     """The names in `a.b.c`; empty for any other expression."""
-    found: list[str] = []
+    names: list[str] = []
     while isinstance(e, Member):
-        found.insert(0, e.name.name)
+        names.insert(0, e.name.name)
         e = e.base
-    return [e.name, *found] if isinstance(e, Name) else []
+    return [e.name, *names] if isinstance(e, Name) else []
 
 
 @dataclass(slots=True)

@@ -28,7 +28,7 @@ class FaultItem(Item):
 
 @dataclass(slots=True)
 class ResetItem(Item):
-    """Overrides how a variable is treated.  kind: "volatile" | "durable" | "hide" """
+    """Overrides how a variable is treated. kind: "volatile" | "durable" | "hide" """
 
     kind: str
     process: Ident | None
@@ -42,14 +42,14 @@ class BoundItem(Item):
 
 @dataclass(slots=True)
 class ViewItem(Item):
-    """The expressions that distinguish states.  The item extends to the end of its line."""
+    """The expressions that distinguish states. The item extends to the end of its line."""
 
     exprs: list[Expr]
 
 
 @dataclass(slots=True)
 class CountItem(Item):
-    """An expected count, such as `states 288`.  `witness`: the other tool that computed it."""
+    """An expected count, such as `states 288`. `witness`: the other tool that computed it."""
 
     what: Ident
     number: int

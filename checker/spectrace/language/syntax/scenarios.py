@@ -23,8 +23,8 @@ class Event(Node):
     """A line of a scenario: a step as a trace prints it, `...` or `expect`.
 
     kind: "anything" (`...`), "expect" (`cond`), or what happens: "action", "handler", "crash",
-    "stop", "byzantine", "loss" or "duplication".  name: of the action or message.  args: None
-    without brackets.  forged: a Byzantine process sends it.
+    "stop", "byzantine", "loss" or "duplication". name: of the action or message. args: None
+    without brackets. forged: a Byzantine process sends it.
     """
 
     kind: str

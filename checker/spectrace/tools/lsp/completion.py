@@ -1,6 +1,6 @@
 """Completion (visible names, fields, keywords) and signature help.
 
-The cursor's line often does not parse, so it is analysed by its tokens.  Everything else comes from
+The cursor's line often does not parse, so it is analysed by its tokens. Everything else comes from
 the front end.
 """
 
@@ -89,7 +89,7 @@ BINDERS = re.compile(
 class Item:
     """A completion.
 
-    kind: such as "variable", "keyword", "function" or "field".  detail: its type or parameters.
+    kind: such as "variable", "keyword", "function" or "field". detail: its type or parameters.
     """
 
     label: str
@@ -158,7 +158,7 @@ def _context_at(document: Document, place: Place) -> CursorContext:
 
 
 def complete(document: Document, place: Place) -> list[Item]:
-    """The completions at a position.  The editor filters them by the typed prefix."""
+    """The completions at a position. The editor filters them by the typed prefix."""
     if document.reading is None:
         return []
     document, at = cursor_context(document, place)
@@ -168,15 +168,15 @@ def complete(document: Document, place: Place) -> list[Item]:
     names = document.reading.names
     base = _before_dot(at.before)
     if base is not None:
-        return [*_imported(document, at, base), *_members(document, at, base)]
+        return [*_module_members(document, at, base), *_members(document, at, base)]
     words = re.findall(r"[\w.]+|[^\w\s]+", re.sub(r"\w+$", "", at.before))
     first, last = (words[0], words[-1]) if words else ("", "")
     if not words:
-        found = list(_line_keywords(names, at))
+        keywords = list(_line_keywords(names, at))
         return (
-            [*found, *_procedures(document, at), *_values(document, at)]
+            [*keywords, *_procedures(document, at), *_values(document, at)]
             if at.block in STATEMENT_BLOCK_HEADS
-            else found
+            else keywords
         )
     if last in ("send", "sent") or (last == "on" and first != "instance"):
         return [_message(names, name) for name in names.messages]
@@ -215,7 +215,7 @@ def _wants_type(first: str, last: str, before: str) -> bool:
 
 def _line_keywords(names: Names, at: CursorContext) -> Iterator[Item]:
     """The keywords that can begin this line."""
-    known = {
+    by_block = {
         "": s.DECLARATIONS,
         "process": s.MEMBERS,
         "instance": INSTANCE_KEYWORDS,
@@ -223,8 +223,8 @@ def _line_keywords(names: Names, at: CursorContext) -> Iterator[Item]:
         "refines": (),
         "import": (),
     }
-    known |= dict.fromkeys(("steps", "while", "either", "or"), STEPS_KEYWORDS)
-    for text in dict.fromkeys(known.get(at.block, s.STATEMENTS)):
+    by_block |= dict.fromkeys(("steps", "while", "either", "or"), STEPS_KEYWORDS)
+    for text in dict.fromkeys(by_block.get(at.block, s.STATEMENTS)):
         yield Item(text, "keyword", documentation=word(text))
     if at.block == "instance":
         yield from _globals(names, ("sort", "param"))
@@ -291,10 +291,10 @@ def _procedures(document: Document, at: CursorContext) -> Iterator[Item]:
             )
 
 
-def _imported(document: Document, at: CursorContext, base: str) -> Iterator[Item]:
+def _module_members(document: Document, at: CursorContext, base: str) -> Iterator[Item]:
     """The completions after `module.`: the names that the module declares."""
-    found = [*_procedures(document, at), *(_values(document, at) if document.reading else [])]
-    for item in found:
+    items = [*_procedures(document, at), *(_values(document, at) if document.reading else [])]
+    for item in items:
         if item.label.startswith(f"{base}."):
             yield replace(item, label=item.label.removeprefix(f"{base}."))
 
@@ -339,25 +339,25 @@ def local_names(document: Document, at: CursorContext) -> dict[str, Type]:
     """Parameters, names of `let`, `choose` and `for`, and what the line binds before the cursor."""
     assert document.reading is not None
     indent = len(at.before) - len(at.before.lstrip())
-    found: dict[str, Type] = {}
+    local_types: dict[str, Type] = {}
     for span, bound in document.reading.names.uses.bound.items():
         if at.start <= span.line < at.line:
             line = document.source.line(span.line)
             line_indent = len(line) - len(line.lstrip())
             if line_indent <= indent and (bound.what != "the bound name"):
-                found[document.source.snippet(span)] = bound.type
+                local_types[document.source.snippet(span)] = bound.type
         elif span.line == at.line and span.column <= len(at.before):
-            found[document.source.snippet(span)] = bound.type
+            local_types[document.source.snippet(span)] = bound.type
     for binder in BINDERS.finditer(at.before):
         names = document.reading.names
         t: Type = names.types.get(binder[2] or "", Unknown())
         if binder[2] in names.quorums:
             t = Set(names.types.get(names.quorums[binder[2]].sort.name, Unknown()))
         elif binder[3]:
-            t = element(_type_of(document, at, binder[3].strip(), found))
+            t = element(_type_of(document, at, binder[3].strip(), local_types))
         for name in re.split(r"\s*,\s*", binder[1]):
-            found.setdefault(name, t)
-    return found
+            local_types.setdefault(name, t)
+    return local_types
 
 
 def _type_of(document: Document, at: CursorContext, text: str, bound: dict[str, Type]) -> Type:
@@ -383,10 +383,10 @@ def _type_of(document: Document, at: CursorContext, text: str, bound: dict[str, 
 
 def _before_dot(before: str) -> str | None:
     """The expression before the dot that was typed last, as in `the(vote[p]).ba`."""
-    found = re.search(r"(?<!\.)\.\w*$", before)
-    if not found:
+    dot = re.search(r"(?<!\.)\.\w*$", before)
+    if not dot:
         return None
-    end = at = found.start()
+    end = at = dot.start()
     depth = 0
     while at > 0:
         char = before[at - 1]
@@ -423,7 +423,7 @@ def _members(document: Document, at: CursorContext, base: str) -> Iterator[Item]
 
 @dataclass(frozen=True)
 class Signature:
-    """A call's signature.  active: the index of the parameter at the cursor."""
+    """A call's signature. active: the index of the parameter at the cursor."""
 
     name: str
     params: list[str]

@@ -34,7 +34,7 @@ class Declared:
 
 
 class Document:
-    """One text.  `reading` is None if it is nested too deeply to be read."""
+    """One text. `reading` is None if it is nested too deeply to be read."""
 
     def __init__(
         self,
@@ -74,7 +74,7 @@ class Document:
 
     @cached_property
     def declared(self) -> list[Declared]:
-        return [found for d in self.decls for found in declarations(d)]
+        return [declaration for d in self.decls for declaration in declarations(d)]
 
     @cached_property
     def by_span(self) -> dict[Span, Declared]:
@@ -90,12 +90,12 @@ class Document:
     @cached_property
     def names(self) -> dict[int, list[Span]]:
         """The spans of all resolved names, by line."""
-        found: dict[int, list[Span]] = defaultdict(list)
+        by_line: dict[int, list[Span]] = defaultdict(list)
         if self.reading:
             uses = self.reading.names.uses
-            for span in dict.fromkeys([*uses.found, *uses.bound, *self.by_span]):
-                found[span.line].append(span)
-        return found
+            for span in dict.fromkeys([*uses.references, *uses.bound, *self.by_span]):
+                by_line[span.line].append(span)
+        return by_line
 
     def name_at(self, place: Place) -> Span | None:
         """The name at an editor position, or right before it."""
@@ -107,9 +107,9 @@ class Document:
 
     def declaration_of(self, name: Span) -> Span | ExternalDecl:
         """The span of this name's declaration, or an ExternalDecl if that is in another file."""
-        found = self.reading.names.uses.found if self.reading else {}
+        references = self.reading.names.uses.references if self.reading else {}
         seen = {name}
-        while isinstance(to := found.get(name), Span) and to not in seen:
+        while isinstance(to := references.get(name), Span) and to not in seen:
             seen.add(to)
             name = to
         return to if isinstance(to, ExternalDecl) else name
@@ -149,8 +149,8 @@ class Document:
         )
 
     def local_declaration_of(self, name: Span) -> Span | None:
-        found = self.declaration_of(name)
-        return found if isinstance(found, Span) else None
+        declaration = self.declaration_of(name)
+        return declaration if isinstance(declaration, Span) else None
 
     # ── text ──
 
@@ -158,7 +158,7 @@ class Document:
         """This line and the following ones that are indented deeper or close its brackets."""
         lines = self.source.lines
         indent = _indent(lines[line - 1])
-        found = [lines[line - 1]]
+        block_lines = [lines[line - 1]]
         for text in lines[line:]:
             if (
                 text.strip()
@@ -166,19 +166,19 @@ class Document:
                 and not text.strip().startswith((")", "]", "}"))
             ):
                 break
-            found.append(text)
-        return found
+            block_lines.append(text)
+        return block_lines
 
     def comment(self, line: int) -> str:
         """The comment lines right above a line, and the comment at its end."""
         lines = self.source.lines
-        found = list[str]()
+        comments = list[str]()
         above = line - 2
         while above >= 0 and lines[above].strip().startswith("#"):
-            found.insert(0, lines[above].strip())
+            comments.insert(0, lines[above].strip())
             above -= 1
-        behind = re.match(r'(?:"[^"]*"|[^"#])*(#.*)', lines[line - 1])
-        return "\n".join(x.lstrip("# ") for x in [*found, *([behind[1]] if behind else [])])
+        trailing = re.match(r'(?:"[^"]*"|[^"#])*(#.*)', lines[line - 1])
+        return "\n".join(x.lstrip("# ") for x in [*comments, *([trailing[1]] if trailing else [])])
 
 
 def _indent(line: str) -> int:

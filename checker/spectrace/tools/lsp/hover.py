@@ -11,7 +11,7 @@ from spectrace.base.source import Span
 from spectrace.core.typed.operators import TABLE, OperatorRow
 from spectrace.core.typed.types import Type
 from spectrace.language import syntax as s
-from spectrace.language.infer import COMPARE, overloaded
+from spectrace.language.infer import COMPARE, resolve_overload
 from spectrace.language.wording import describe
 from spectrace.tools.lsp.document import Document, nodes
 from spectrace.tools.lsp.positions import Place
@@ -31,13 +31,13 @@ def hover(specs: Specs, document: Document, place: Place) -> tuple[str, Span] | 
         return _name(specs, document, name), name
     line, column = document.places.parsed(place)
     text = document.source.line(line)
-    found = next((m for m in SYMBOLS.finditer(text) if m.start() < column <= m.end() + 1), None)
-    if found is None or "#" in re.sub(r'"[^"]*"', "", text[: found.start()]):
+    symbol = next((m for m in SYMBOLS.finditer(text) if m.start() < column <= m.end() + 1), None)
+    if symbol is None or "#" in re.sub(r'"[^"]*"', "", text[: symbol.start()]):
         return None
-    at = Span(line, found.start() + 1, line, found.end() + 1)
-    row = _operator(document, at, found[0])
-    said = row.reference if row else word(found[0])
-    return (said, at) if said else None
+    at = Span(line, symbol.start() + 1, line, symbol.end() + 1)
+    row = _operator(document, at, symbol[0])
+    description = row.reference if row else word(symbol[0])
+    return (description, at) if description else None
 
 
 def _name(specs: Specs, document: Document, name: Span) -> str:
@@ -60,8 +60,10 @@ def _name(specs: Specs, document: Document, name: Span) -> str:
         lines = [*block[:MAX_LINES], *(["    …"] if len(block) > MAX_LINES else [])]
         shown = dedent("\n".join(lines)).rstrip()
         parts += [f"```spectrace\n{shown}\n```"]
-        parts += [f"`{text}`: `{describe(t)}`"] if t is not None and describe(t) != text else []
-        parts += [f"declared in {there.path}"] if there is not document else []
+        if t is not None and describe(t) != text:
+            parts.append(f"`{text}`: `{describe(t)}`")
+        if there is not document:
+            parts.append(f"declared in {there.path}")
         parts += [there.comment(declared.line)]
     return "\n\n".join(filter(None, parts))
 
@@ -95,7 +97,7 @@ def _operator(document: Document, at: Span, text: str) -> OperatorRow | None:
             left = types.get(node.left.place)
             right = types.get(node.right.place)
             if left is not None and right is not None and node.op not in ("and", "or", "implies"):
-                return TABLE[overloaded(node.op, left, right)]
+                return TABLE[resolve_overload(node.op, left, right)]
     return None
 
 

@@ -1,7 +1,7 @@
 """Converts between editor positions and parser positions.
 
 An editor counts lines from 0, and characters in code units: in UTF-16, the default, an emoji is
-two.  The parser reads a text in which pasted characters are replaced (language/pasted.py) and tabs
+two. The parser reads a text in which pasted characters are replaced (language/pasted.py) and tabs
 are expanded.
 """
 
@@ -35,20 +35,20 @@ class Shift:
 
     def old(self, offset: int) -> int:
         """The offset in the old text for one in the new text."""
-        return _moved(offset, self.after, self.before)
+        return _map_offset(offset, self.after, self.before)
 
     def new(self, offset: int) -> int:
         """The offset in the new text for one in the old text."""
-        return _moved(offset, self.before, self.after)
+        return _map_offset(offset, self.before, self.after)
 
 
-def _moved(offset: int, here: list[int], there: list[int]) -> int:
+def _map_offset(offset: int, here: list[int], there: list[int]) -> int:
     i = bisect_right(here, offset) - 1
     moved = there[i] + offset - here[i]
     return min(moved, there[i + 1]) if i + 1 < len(there) else moved
 
 
-def replaced(text: str, changes: Iterable[tuple[int, int, str]]) -> tuple[str, Shift]:
+def apply_replacements(text: str, changes: Iterable[tuple[int, int, str]]) -> tuple[str, Shift]:
     """Applies the ordered replacements (start, end, new).
 
     Returns the new text and the mapping of offsets.
@@ -70,18 +70,18 @@ def replaced(text: str, changes: Iterable[tuple[int, int, str]]) -> tuple[str, S
 def _tabs(text: str) -> Iterator[tuple[int, int, str]]:
     """The replacements that `expandtabs` would make."""
     start = grown = 0
-    for found in re.finditer(r"[\t\n]", text):
-        if found.group() == "\n":
-            start = found.end()
+    for match in re.finditer(r"[\t\n]", text):
+        if match.group() == "\n":
+            start = match.end()
             grown = 0
         else:
-            width = TAB_WIDTH - (found.start() - start + grown) % TAB_WIDTH
+            width = TAB_WIDTH - (match.start() - start + grown) % TAB_WIDTH
             grown += width - 1
-            yield found.start(), found.end(), " " * width
+            yield match.start(), match.end(), " " * width
 
 
 class PositionConverter:
-    """Converts positions in one text.  `read`: the text as the parser sees it."""
+    """Converts positions in one text. `read`: the text as the parser sees it."""
 
     def __init__(self, text: str, encoding: str = "utf-16") -> None:
         self.text = text
@@ -96,7 +96,7 @@ class PositionConverter:
         self.lines = [0, *(m.end() for m in re.finditer("\n", self.read))]
 
     def _replace(self, changes: Iterable[tuple[int, int, str]]) -> None:
-        self.read, shift = replaced(self.read, changes)
+        self.read, shift = apply_replacements(self.read, changes)
         self.shifts.append(shift)
 
     def offset(self, line: int, column: int) -> int:

@@ -1,6 +1,6 @@
 """Renames a declaration and its references.
 
-The edited texts are loaded again.  If any name then resolves differently, or there is a new error,
+The edited texts are loaded again. If any name then resolves differently, or there is a new error,
 the rename is refused.
 """
 
@@ -27,12 +27,12 @@ class TextChange:
 
 
 def renamable(specs: Specs, document: Document, name: Span) -> tuple[Document, Span]:
-    """The declaration that would be renamed.  Raises UsageError."""
+    """The declaration that would be renamed. Raises UsageError."""
     text = document.source.snippet(name)
-    found = specs.origin(document, name)
-    if found is None or not re.fullmatch(r"[A-Za-z_]\w*", text) or text == "restart":
+    origin = specs.origin(document, name)
+    if origin is None or not re.fullmatch(r"[A-Za-z_]\w*", text) or text == "restart":
         raise UsageError(f"`{text}` cannot be renamed here")
-    there, declared = found
+    there, declared = origin
     if there.source.snippet(declared) != text or (
         _is_protocol(there, declared) and document is not there
     ):
@@ -44,7 +44,7 @@ def renamable(specs: Specs, document: Document, name: Span) -> tuple[Document, S
         and root.resolve() in Path(there.path).resolve().parents
     ):
         raise UsageError(f"`{text}` is declared in {there.path}, which is shipped with spectrace")
-    return found
+    return origin
 
 
 def rename(specs: Specs, document: Document, name: Span, new: str) -> dict[str, list[TextChange]]:
@@ -69,7 +69,7 @@ def rename(specs: Specs, document: Document, name: Span, new: str) -> dict[str, 
     }
     for path, line in _added_mappings(specs, there, declared, old, new):
         edits.setdefault(path, []).append(line)
-    _verify(specs, {path: found for path, found in edits.items() if found}, new)
+    _verify(specs, {path: changes for path, changes in edits.items() if changes}, new)
     return edits
 
 
@@ -83,7 +83,7 @@ def _added_mappings(
     """The mapping lines to add below `refines` where the rename breaks an implicit mapping by equal
     names.
     """
-    found = [
+    additions = [
         (there.path, _line_below(there, d.span.line, f"{old} = {new}"))
         for d, name in implicit_mappings(there)
         if name == old and there.global_place(name) == declared
@@ -92,8 +92,8 @@ def _added_mappings(
         imported_as = specs.abstract(other).get(Path(there.path).resolve())
         for d, name in implicit_mappings(other):
             if (d.written, name) == (imported_as, old) and there.global_place(name) == declared:
-                found.append((other.path, _line_below(other, d.span.line, f"{new} = {old}")))
-    return found
+                additions.append((other.path, _line_below(other, d.span.line, f"{new} = {old}")))
+    return additions
 
 
 def _line_below(document: Document, line: int, text: str) -> TextChange:
@@ -101,7 +101,7 @@ def _line_below(document: Document, line: int, text: str) -> TextChange:
     return TextChange(Span(line, end, line, end), f"\n    {text}")
 
 
-def applied(text: str, edits: list[TextChange]) -> str:
+def apply_edits(text: str, edits: list[TextChange]) -> str:
     """The text after edits that do not overlap."""
     lines = text.split("\n")
     for edit in sorted(edits, key=lambda e: (e.span.line, e.span.column), reverse=True):
@@ -112,7 +112,7 @@ def applied(text: str, edits: list[TextChange]) -> str:
     return "\n".join(lines)
 
 
-def _moved(span: Span, edits: list[TextChange]) -> Span:
+def _span_after_edits(span: Span, edits: list[TextChange]) -> Span:
     """Where a name stands after the edits."""
     down = sum(e.text.count("\n") for e in edits if e.span.line < span.line)
     before = [
@@ -134,23 +134,26 @@ def _verify(specs: Specs, edits: dict[str, list[TextChange]], new: str) -> None:
     trial = Specs(specs.encoding)
     trial.folders = specs.folders
     trial.texts = specs.texts | {
-        path: applied(specs.document(path).places.read, found) for path, found in edits.items()
+        path: apply_edits(specs.document(path).places.read, changes)
+        for path, changes in edits.items()
     }
     for path in edits:
         before = specs.document(path)
         after = trial.document(path)
-        known = {d.message for d in before.problems}
-        wrong = [d for d in after.problems if d.severity == "error" and d.message not in known]
-        if wrong and len(_errors(after)) > len(_errors(before)):
-            raise UsageError(f"`{new}` cannot be the name: {wrong[0].message}")
+        old_messages = {d.message for d in before.problems}
+        new_errors = [
+            d for d in after.problems if d.severity == "error" and d.message not in old_messages
+        ]
+        if new_errors and len(_errors(after)) > len(_errors(before)):
+            raise UsageError(f"`{new}` cannot be the name: {new_errors[0].message}")
         for row in before.names.values():
             for span in row:
                 was = specs.origin(before, span)
-                now = trial.origin(after, _moved(span, edits[path]))
+                now = trial.origin(after, _span_after_edits(span, edits[path]))
                 if was and (
                     now is None
                     or (now[0].path, now[1])
-                    != (was[0].path, _moved(was[1], edits.get(was[0].path, [])))
+                    != (was[0].path, _span_after_edits(was[1], edits.get(was[0].path, [])))
                 ):
                     raise UsageError(
                         f"`{new}` cannot be the name: it stands for something else in line "

@@ -68,7 +68,7 @@ COMPLETION_KINDS = {
 
 
 class SpecServer(LanguageServer):
-    """The server for one editor.  seconds: the time limit of a check."""
+    """The server for one editor. seconds: the time limit of a check."""
 
     def __init__(self, seconds: float) -> None:
         # An import statement would break the contract that the checker does not import impl.
@@ -111,7 +111,7 @@ class SpecServer(LanguageServer):
         except UsageError as why:  # drop its hint, which is for the command line
             raise JsonRpcInvalidParams(why.text) from None
 
-    def changed(self, uri: str, text: str) -> None:
+    def update_text(self, uri: str, text: str) -> None:
         """Stores a new text, and publishes its diagnostics once typing pauses."""
         path = self.path(uri)
         self.uris[path] = uri
@@ -141,14 +141,14 @@ class SpecServer(LanguageServer):
         ]
         for name in (path, *others):
             if name in self.specs.texts:
-                found = diagnostics(self, self.specs.document(name))
+                published = diagnostics(self, self.specs.document(name))
                 # the editor has gone; the server stops when stdin closes
                 with suppress(BrokenPipeError):
                     self.text_document_publish_diagnostics(
-                        lsp.PublishDiagnosticsParams(uri=self.uri(name), diagnostics=found)
+                        lsp.PublishDiagnosticsParams(uri=self.uri(name), diagnostics=published)
                     )
 
-    def closed(self, uri: str) -> None:
+    def close_document(self, uri: str) -> None:
         path = self.path(uri)
         self.verdicts.stop(path)
         self.specs.close(path)
@@ -182,13 +182,13 @@ def span_range(document: Document, span: Span) -> lsp.Range:
 
 
 def diagnostics(server: SpecServer, document: Document) -> list[lsp.Diagnostic]:
-    """The errors and warnings of a text.  Those in another file are shown at the first `refines`
+    """The errors and warnings of a text. Those in another file are shown at the first `refines`
     line, or else at the start of the text.
     """
-    found = []
+    converted = []
     for d in document.problems:
         if d.source.name == document.path:
-            found.append(_diagnostic(document, d, d.span))
+            converted.append(_diagnostic(document, d, d.span))
         else:
             at = next(
                 (x.spec.span for x in document.decls if isinstance(x, s.RefinesDecl)),
@@ -199,16 +199,16 @@ def diagnostics(server: SpecServer, document: Document) -> list[lsp.Diagnostic]:
             )
             shown = _diagnostic(document, d, at)
             shown.related_information = [lsp.DiagnosticRelatedInformation(there, d.message)]
-            found.append(shown)
-    return found
+            converted.append(shown)
+    return converted
 
 
 def _diagnostic(document: Document, d: Diagnostic, span: Span) -> lsp.Diagnostic:
-    lines = [
-        d.message,
-        *([f"expected: {d.expected}"] if d.expected else []),
-        *([f"hint: {d.hint}"] if d.hint else []),
-    ]
+    lines = [d.message]
+    if d.expected:
+        lines.append(f"expected: {d.expected}")
+    if d.hint:
+        lines.append(f"hint: {d.hint}")
     severity = (
         lsp.DiagnosticSeverity.Warning if d.severity == "warning" else lsp.DiagnosticSeverity.Error
     )
@@ -223,10 +223,12 @@ def _diagnostic(document: Document, d: Diagnostic, span: Span) -> lsp.Diagnostic
     )
 
 
-def symbols(document: Document, found: Iterable[Declared], end: int) -> list[lsp.DocumentSymbol]:
-    """The outline.  end: the last line of the enclosing declaration."""
-    rows = list(found)
-    out = []
+def symbols(
+    document: Document, declarations: Iterable[Declared], end: int
+) -> list[lsp.DocumentSymbol]:
+    """The outline. end: the last line of the enclosing declaration."""
+    rows = list(declarations)
+    outline = []
     for i, d in enumerate(rows):
         later = next(
             (x.node.span.line for x in rows[i + 1 :] if x.node.span.line > d.node.span.line),
@@ -242,15 +244,15 @@ def symbols(document: Document, found: Iterable[Declared], end: int) -> list[lsp
             document, whole if d.node.span.line <= d.name.span.line <= last else d.name.span
         )
         label = f"on {d.name.name}" if d.kind == "on" else d.name.name
-        out.append(
+        outline.append(
             lsp.DocumentSymbol(
                 label, kind, around, at, d.kind, children=symbols(document, d.parts, last)
             )
         )
-    return out
+    return outline
 
 
-def formatted(document: Document) -> list[lsp.TextEdit]:
+def format_edits(document: Document) -> list[lsp.TextEdit]:
     """The edits that `spectrace fmt` would make; none if the text does not parse."""
     try:
         new = format_text(Source(document.path, document.text))
@@ -278,7 +280,7 @@ def formatted(document: Document) -> list[lsp.TextEdit]:
 
 
 def serve(seconds: float) -> int:
-    """Answers an editor on stdin and stdout until it ends.  Returns the exit code."""
+    """Answers an editor on stdin and stdout until it ends. Returns the exit code."""
     server = SpecServer(seconds)
     register(server)
     logging.getLogger("pygls.protocol.json_rpc").addFilter(is_worth_logging)
@@ -309,12 +311,12 @@ def register(server: SpecServer) -> None:
 
     @feature(lsp.TEXT_DOCUMENT_DID_OPEN)
     def did_open(params: lsp.DidOpenTextDocumentParams) -> None:
-        server.changed(params.text_document.uri, params.text_document.text)
+        server.update_text(params.text_document.uri, params.text_document.text)
 
     @feature(lsp.TEXT_DOCUMENT_DID_CHANGE)
     def did_change(params: lsp.DidChangeTextDocumentParams) -> None:
         if params.content_changes:
-            server.changed(params.text_document.uri, params.content_changes[-1].text)
+            server.update_text(params.text_document.uri, params.content_changes[-1].text)
 
     @feature(lsp.TEXT_DOCUMENT_DID_SAVE)
     def did_save(params: lsp.DidSaveTextDocumentParams) -> None:
@@ -322,7 +324,7 @@ def register(server: SpecServer) -> None:
 
     @feature(lsp.TEXT_DOCUMENT_DID_CLOSE)
     def did_close(params: lsp.DidCloseTextDocumentParams) -> None:
-        server.closed(params.text_document.uri)
+        server.close_document(params.text_document.uri)
 
     @feature(lsp.SHUTDOWN)
     def shutdown(*_: Any) -> None:
@@ -337,32 +339,32 @@ def register(server: SpecServer) -> None:
     @feature(lsp.TEXT_DOCUMENT_HOVER)
     def on_hover(params: lsp.HoverParams) -> lsp.Hover | None:
         document = server.document(params.text_document.uri)
-        found = hover.hover(specs, document, place(params.position))
-        if found is None:
+        result = hover.hover(specs, document, place(params.position))
+        if result is None:
             return None
         return lsp.Hover(
-            lsp.MarkupContent(lsp.MarkupKind.Markdown, found[0]), span_range(document, found[1])
+            lsp.MarkupContent(lsp.MarkupKind.Markdown, result[0]), span_range(document, result[1])
         )
 
     @feature(lsp.TEXT_DOCUMENT_DEFINITION)
     def definition(params: lsp.DefinitionParams) -> lsp.Location | None:
         document = server.document(params.text_document.uri)
         name = document.name_at(place(params.position))
-        found = specs.origin(document, name) if name else None
-        return lsp.Location(server.uri(found[0].path), span_range(*found)) if found else None
+        origin = specs.origin(document, name) if name else None
+        return lsp.Location(server.uri(origin[0].path), span_range(*origin)) if origin else None
 
     @feature(lsp.TEXT_DOCUMENT_REFERENCES)
     def references(params: lsp.ReferenceParams) -> list[lsp.Location]:
         document = server.document(params.text_document.uri)
         name = document.name_at(place(params.position))
-        found = specs.origin(document, name) if name else None
-        if found is None:
+        origin = specs.origin(document, name) if name else None
+        if origin is None:
             return []
         return [
             lsp.Location(server.uri(path), span_range(specs.document(path), span))
-            for path, spans in specs.references(*found).items()
+            for path, spans in specs.references(*origin).items()
             for span in spans
-            if params.context.include_declaration or (path, span) != (found[0].path, found[1])
+            if params.context.include_declaration or (path, span) != (origin[0].path, origin[1])
         ]
 
     @feature(lsp.TEXT_DOCUMENT_DOCUMENT_HIGHLIGHT)
@@ -378,7 +380,7 @@ def register(server: SpecServer) -> None:
         name = document.name_at(place(params.position))
         if name is None:
             return None
-        with mistakes_as_responses():
+        with usage_errors_as_responses():
             renaming.renamable(specs, document, name)
         return span_range(document, name)
 
@@ -388,13 +390,13 @@ def register(server: SpecServer) -> None:
         name = document.name_at(place(params.position))
         if name is None:
             return None
-        with mistakes_as_responses():
+        with usage_errors_as_responses():
             edits = renaming.rename(specs, document, name, params.new_name)
         changes = {
             server.uri(path): [
-                lsp.TextEdit(span_range(specs.document(path), e.span), e.text) for e in found
+                lsp.TextEdit(span_range(specs.document(path), e.span), e.text) for e in file_edits
             ]
-            for path, found in edits.items()
+            for path, file_edits in edits.items()
         }
         return lsp.WorkspaceEdit(changes)
 
@@ -430,7 +432,7 @@ def register(server: SpecServer) -> None:
 
     @feature(lsp.TEXT_DOCUMENT_FORMATTING)
     def formatting(params: lsp.DocumentFormattingParams) -> list[lsp.TextEdit]:
-        return formatted(server.document(params.text_document.uri))
+        return format_edits(server.document(params.text_document.uri))
 
     @feature(lsp.TEXT_DOCUMENT_DOCUMENT_SYMBOL)
     def document_symbol(params: lsp.DocumentSymbolParams) -> list[lsp.DocumentSymbol]:
@@ -440,7 +442,7 @@ def register(server: SpecServer) -> None:
     @feature(lsp.TEXT_DOCUMENT_COMPLETION, lsp.CompletionOptions(trigger_characters=["."]))
     def on_completion(params: lsp.CompletionParams) -> list[lsp.CompletionItem]:
         document = server.document(params.text_document.uri)
-        found = {
+        items = {
             item.label: item
             for item in reversed(completion.complete(document, place(params.position)))
         }
@@ -449,29 +451,29 @@ def register(server: SpecServer) -> None:
                 item.label,
                 kind=COMPLETION_KINDS.get(item.kind, lsp.CompletionItemKind.Class),
                 detail=item.detail or None,
-                sort_text=f"{place_in_list:04}",
+                sort_text=f"{rank:04}",
                 documentation=lsp.MarkupContent(lsp.MarkupKind.Markdown, item.documentation)
                 if item.documentation
                 else None,
             )
-            for place_in_list, item in enumerate(reversed(found.values()))
+            for rank, item in enumerate(reversed(items.values()))
         ]
 
     @feature(
         lsp.TEXT_DOCUMENT_SIGNATURE_HELP, lsp.SignatureHelpOptions(trigger_characters=["(", ","])
     )
     def signature_help(params: lsp.SignatureHelpParams) -> lsp.SignatureHelp | None:
-        found = completion.signature(
+        signature = completion.signature(
             server.document(params.text_document.uri), place(params.position)
         )
-        if found is None:
+        if signature is None:
             return None
-        parameters = [lsp.ParameterInformation(p) for p in found.params]
-        label = f"{found.name}({', '.join(found.params)})"
+        parameters = [lsp.ParameterInformation(p) for p in signature.params]
+        label = f"{signature.name}({', '.join(signature.params)})"
         return lsp.SignatureHelp(
             [
                 lsp.SignatureInformation(
-                    label, found.documentation or None, parameters, found.active
+                    label, signature.documentation or None, parameters, signature.active
                 )
             ],
             0,
@@ -492,11 +494,11 @@ def register(server: SpecServer) -> None:
     @server.command("spectrace.show")
     async def show(uri: str, instance: str) -> str | None:
         """Writes the page of a counterexample and opens it."""
-        found = await server.verdicts.ask((server.path(uri), instance), page=True)
-        if "page" not in found:
+        result = await server.verdicts.ask((server.path(uri), instance), page=True)
+        if "page" not in result:
             return None
         file = Path(tempfile.mkdtemp(prefix="spectrace-")) / f"{instance}.html"
-        file.write_text(found["page"], encoding="utf-8")
+        file.write_text(result["page"], encoding="utf-8")
         server.window_show_document(
             lsp.ShowDocumentParams(from_fs_path(str(file)) or "", external=True)
         )
@@ -504,8 +506,8 @@ def register(server: SpecServer) -> None:
 
 
 @contextmanager
-def mistakes_as_responses() -> Iterator[None]:
-    """Turns a Mistake into an LSP error response."""
+def usage_errors_as_responses() -> Iterator[None]:
+    """Turns a UsageError into an LSP error response."""
     try:
         yield
     except UsageError as why:
@@ -515,24 +517,24 @@ def mistakes_as_responses() -> Iterator[None]:
 def lenses(server: SpecServer, uri: str) -> list[lsp.CodeLens]:
     """The code lenses above each instance: its verdict and the available commands."""
     document = server.document(uri)
-    found = []
+    code_lenses = []
     for d in document.decls:
         if isinstance(d, s.InstanceDecl):
             at = span_range(document, d.name.span)
             key = (document.path, d.name.name)
-            known = server.verdicts.title(key)
+            last_verdict = server.verdicts.title(key)
             commands = [("check", "spectrace.check")]
             if key in server.verdicts.running:
                 commands = [("checking … (stop)", "spectrace.stop")]
-            elif known:
-                commands = [(known[0], "spectrace.check")]
-                if known[1] and server.verdicts.known[key].found["found"] not in (
+            elif last_verdict:
+                commands = [(last_verdict[0], "spectrace.check")]
+                if last_verdict[1] and server.verdicts.known[key].result["found"] not in (
                     "holds",
                     "unknown",
                 ):
                     commands.append(("show the counterexample", "spectrace.show"))
-            found += [
+            code_lenses += [
                 lsp.CodeLens(at, lsp.Command(title, name, arguments=[uri, d.name.name]))
                 for title, name in commands
             ]
-    return found
+    return code_lenses

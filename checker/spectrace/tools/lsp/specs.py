@@ -56,35 +56,35 @@ class Specs:
         self.models = {key: model for key, model in self.models.items() if not model.refinements}
 
     def text(self, path: str) -> str:
-        """The text of a file.  Raises UsageError."""
+        """The text of a file. Raises UsageError."""
         return self.texts[path] if path in self.texts else spec_files.read(path).text
 
     def document(self, path: str) -> Document:
-        """The analysed document of a file, cached.  Raises UsageError."""
+        """The analysed document of a file, cached. Raises UsageError."""
         text = self.text(path)
-        known = self.documents.get(path)
-        if known is None or known.text != text:
-            known = self.documents[path] = Document(
+        cached = self.documents.get(path)
+        if cached is None or cached.text != text:
+            cached = self.documents[path] = Document(
                 path, text, self.encoding, self.load, self.module
             )
-        return known
+        return cached
 
     def load(self, path: Path, above: tuple[Path, ...]) -> Model:
         """The model of an abstract spec.
 
-        above: the chain of specs that refine it.  Raises UsageError or SpecErrors.
+        above: the chain of specs that refine it. Raises UsageError or SpecErrors.
         """
         name = str(path.resolve())
         text = self.text(name)
         if (name, text) not in self.models:
-            found = read_text(Source(name, text), above, self.load, module=self.module)
-            if found.errors:
-                raise SpecErrors(found.errors)
-            self.models[name, text] = found.model
+            reading = read_text(Source(name, text), above, self.load, module=self.module)
+            if reading.errors:
+                raise SpecErrors(reading.errors)
+            self.models[name, text] = reading.model
         return self.models[name, text]
 
     def module(self, path: Path) -> Source:
-        """The text of an imported module.  Raises UsageError."""
+        """The text of an imported module. Raises UsageError."""
         return Source(str(path), self.text(str(path.resolve())))
 
     # ── refinements ──
@@ -94,8 +94,8 @@ class Specs:
         return dict(self._dependencies(document.path, document.text))
 
     def _dependencies(self, path: str, text: str) -> Iterator[tuple[Path, str]]:
-        for found in REFINES.finditer(text):
-            written = found[1] or found[2]
+        for match in REFINES.finditer(text):
+            written = match[1] or match[2]
             if file := spec_files.find_abstract_spec(path, written):
                 yield file.resolve(), written
 
@@ -104,7 +104,7 @@ class Specs:
         the workspace folders.
         """
         wanted = Path(path).resolve()
-        found = list[Document]()
+        documents = list[Document]()
         for name in self._nearby(path):
             try:
                 text = self.text(name)
@@ -113,8 +113,8 @@ class Specs:
             if ("refines" in text or "import" in text) and any(
                 file == wanted for file, _ in self._dependencies(name, text)
             ):
-                found.append(self.document(name))
-        return found
+                documents.append(self.document(name))
+        return documents
 
     def _nearby(self, path: str) -> list[str]:
         """The open files, and the specs below the folder of `path` and the workspace folders."""
@@ -135,29 +135,29 @@ class Specs:
         """The declaration that a name stands for, perhaps in a spec that the document refines or
         imports.
         """
-        found = document.declaration_of(name)
+        declaration = document.declaration_of(name)
         for _ in range(MAX_SEARCHED):
-            if isinstance(found, Span):
-                return document, found
-            file = spec_files.find_abstract_spec(document.path, found.spec)
+            if isinstance(declaration, Span):
+                return document, declaration
+            file = spec_files.find_abstract_spec(document.path, declaration.spec)
             if file is None:
                 return None
             document = self.document(str(file.resolve()))
-            place = document.global_place(found.name)
+            place = document.global_place(declaration.name)
             if place is None:
-                return (document, Span(1, 1, 1, 1)) if not found.name else None
-            found = document.declaration_of(place)
+                return (document, Span(1, 1, 1, 1)) if not declaration.name else None
+            declaration = document.declaration_of(place)
         return None
 
     def references(self, document: Document, declared: Span) -> dict[str, list[Span]]:
         """All references to a declaration of the document, by file."""
-        found = {document.path: document.uses(declared)}
+        by_file = {document.path: document.uses(declared)}
         for other in self.refining(document.path):
             if other.path != document.path and (
                 there := self._references_in(other, document, declared)
             ):
-                found[other.path] = there
-        return found
+                by_file[other.path] = there
+        return by_file
 
     def _references_in(self, other: Document, document: Document, declared: Span) -> list[Span]:
         """The references to the declaration in `other`, which refines or imports the document."""
@@ -178,7 +178,7 @@ class Specs:
 def specs_below(folder: str) -> Iterator[Path]:
     """The specs below a folder, breadth first.
 
-    Skips hidden folders and those in library.SKIPPED_FOLDERS.
+    Skips hidden folders and those in spec_files.SKIPPED_FOLDERS.
     """
     todo = [Path(folder)]
     for seen, here in enumerate(todo):
@@ -203,9 +203,9 @@ def implicit_mappings(document: Document) -> Iterator[tuple[s.RefinesDecl, str]]
         {r.name: r for r in document.reading.model.refinements} if document.reading else {}
     )
     for d in document.decls:
-        if isinstance(d, s.RefinesDecl) and (found := refinements.get(d.name.name)):
+        if isinstance(d, s.RefinesDecl) and (refinement := refinements.get(d.name.name)):
             lines = {x.name.name for x in d.items}
-            variables = (n for n, v in found.spec.vars.items() if not v.ghost)
-            for name in (*found.spec.sorts, *found.spec.params, *variables):
+            variables = (n for n, v in refinement.spec.vars.items() if not v.ghost)
+            for name in (*refinement.spec.sorts, *refinement.spec.params, *variables):
                 if name not in lines and document.global_place(name):
                     yield d, name

@@ -5,21 +5,15 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import json
-import os
-import sys
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
 from spectrace.base.errors import UsageError
+from spectrace.base.python_process import python_command
 from spectrace.tools.lsp.specs import Specs
 
-WORKER = """
-import os, sys
-sys.path[:] = sys.argv[1].split(os.pathsep)
-from spectrace.tools.lsp.worker import main
-main()
-"""
+WORKER = "from spectrace.tools.lsp.worker import main; main()"
 Key = tuple[str, str]  # the path of a spec, and an instance
 
 
@@ -30,26 +24,26 @@ class InstanceVerdict:
     """
 
     texts: tuple[str, ...]
-    found: dict[str, Any]
+    result: dict[str, Any]
 
     def title(self, current: bool) -> str:
         """The verdict in a few words: `holds, 1,234 states, 0.2 s`.
 
         current: the texts are unchanged since the check.
         """
-        found = self.found
-        sizes = [f"{found[what]:,} {what}" for what in ("states", "orbits") if found.get(what)]
-        parts = [found["found"] or "no verdict", *sizes[:1], f"{found.get('seconds', 0):.1f} s"]
-        if found["status"] == "FAIL" and found.get("expected") not in ("", None, found["found"]):
-            parts.insert(1, f"expected {found['expected']}")
-        elif found["status"] != "ok" and found.get("problems"):
-            parts.insert(1, found["problems"][0].splitlines()[0])
+        result = self.result
+        sizes = [f"{result[what]:,} {what}" for what in ("states", "orbits") if result.get(what)]
+        parts = [result["found"] or "no verdict", *sizes[:1], f"{result.get('seconds', 0):.1f} s"]
+        if result["status"] == "FAIL" and result.get("expected") not in ("", None, result["found"]):
+            parts.insert(1, f"expected {result['expected']}")
+        elif result["status"] != "ok" and result.get("problems"):
+            parts.insert(1, result["problems"][0].splitlines()[0])
         text = ", ".join(parts)
         return text if current else f"before the last changes: {text}"
 
 
 class Verdicts:
-    """Checks instances of open specs, one at a time.  seconds: the time limit of a check.  changed:
+    """Checks instances of open specs, one at a time. seconds: the time limit of a check. changed:
     called when there is something new to show.
     """
 
@@ -65,15 +59,15 @@ class Verdicts:
         """The texts that a verdict depends on: the spec, and transitively what it refines or
         imports.
         """
-        found = dict[str, str]()
+        by_path = dict[str, str]()
         todo = [path]
         while todo:
             name = todo.pop()
             with contextlib.suppress(UsageError):
-                if name not in found:
-                    found[name] = self.specs.text(name)
+                if name not in by_path:
+                    by_path[name] = self.specs.text(name)
                     todo += map(str, self.specs.abstract(self.specs.document(name)))
-        return tuple(found.values())
+        return tuple(by_path.values())
 
     def title(self, key: Key) -> tuple[str, bool] | None:
         """The title of an instance's last verdict, and whether that is up to date."""
@@ -108,8 +102,8 @@ class Verdicts:
         texts = self.texts(key[0])
         try:
             async with self.one_at_a_time:
-                found = await self.ask(key)
-            self.known[key] = InstanceVerdict(texts, found)
+                result = await self.ask(key)
+            self.known[key] = InstanceVerdict(texts, result)
         finally:
             if self.running.get(key) is asyncio.current_task():
                 del self.running[key]
@@ -129,22 +123,18 @@ class Verdicts:
             "page": page,
         }
         process = await asyncio.create_subprocess_exec(
-            sys.executable,
-            "-P",
-            "-c",
-            WORKER,
-            os.pathsep.join(sys.path),
+            *python_command(WORKER),
             stdin=asyncio.subprocess.PIPE,
             stdout=asyncio.subprocess.PIPE,
             stderr=asyncio.subprocess.DEVNULL,
         )
         try:
-            answer, _ = await process.communicate(json.dumps(request).encode())
+            output, _ = await process.communicate(json.dumps(request).encode())
         finally:
             if process.returncode is None:
                 process.kill()
         try:
-            found: dict[str, Any] = json.loads(answer)
-            return found
+            result: dict[str, Any] = json.loads(output)
+            return result
         except ValueError:
             return {"status": "unknown", "found": "the check ended without a verdict"}

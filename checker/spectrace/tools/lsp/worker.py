@@ -21,12 +21,12 @@ MAX_MEMORY = 2 << 30
 @with_deep_stack
 def main() -> None:
     """Answers one request."""
-    answers = os.dup(1)
-    nothing = os.open(os.devnull, os.O_WRONLY)
-    os.dup2(nothing, 1)  # keeps stray prints out of the answer
-    found = json.dumps(answer(json.load(sys.stdin))).encode()
-    while found:
-        found = found[os.write(answers, found) :]
+    output = os.dup(1)
+    devnull = os.open(os.devnull, os.O_WRONLY)
+    os.dup2(devnull, 1)  # keeps stray prints out of the answer
+    response = json.dumps(answer(json.load(sys.stdin))).encode()
+    while response:
+        response = response[os.write(output, response) :]
 
 
 def answer(request: dict[str, Any]) -> dict[str, Any]:
