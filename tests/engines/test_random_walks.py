@@ -14,6 +14,7 @@ from models import specs
 import spectrace
 from spectrace.base.errors import BindError
 from spectrace.core.semantics.interpreter import successors
+from spectrace.core.typed.ir import ErrorKind
 from spectrace.engines.native.jit import compiled
 from spectrace.engines.python.explore import ReferenceSearch, state_key
 from spectrace.engines.results import Limits, Verdict
@@ -235,3 +236,10 @@ def test_a_fault_outside_actions_and_invariants(rest: str) -> None:
         native.message,
         native.place,
     )
+
+
+@pytest.mark.parametrize("engine", ["native", "python"])
+def test_an_evaluation_error_has_its_kind(engine: str) -> None:
+    instance = instance_of("var x: 0..1 = 0\naction Count\n    x := x + 1\ninstance main:\n")
+    result = spectrace.simulate(instance, traces=1, depth=5, seed=1, engine=engine).result
+    assert result.error_kind is ErrorKind.UNDEFINED

@@ -181,19 +181,19 @@ def find_cover(instance: Instance, most: int = 100_000) -> Cover:
     """
     explorer = _Explorer(instance, most)
     whole = explorer.run()
-    found = sorted(
+    traces = sorted(
         (explorer.behaviour(*x) for x in explorer.found.values()), key=lambda b: -len(b.moves)
     )
     seen: set[Any] = set()
     kept = []
-    for b in found:
-        ways = [
+    for b in traces:
+        prefixes = [
             (_key(b.initial), *((m.action.name, m.choices, m.received) for m in b.moves[:n]))
             for n in range(1, len(b.moves) + 1)
         ]
-        if ways[-1] not in seen:
+        if prefixes[-1] not in seen:
             kept.append(b)
-        seen.update(ways)
+        seen.update(prefixes)
     return Cover(kept, set(explorer.found), len(explorer.parents), explorer.transitions, whole)
 
 

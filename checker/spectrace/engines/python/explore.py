@@ -1,8 +1,8 @@
-"""The reference for `check`: breadth-first exploration with `meaning`.
+"""The reference for `check`: breadth-first search with the reference interpreter.
 
-It is slow and simple.  Tests compare the native engine with it: states, transitions, verdicts and
-lengths of counterexamples.  After a violation the search still finishes the level, so the numbers
-do not depend on the order of states.
+It is slow and simple. Tests compare the native engine with it: states, transitions, verdicts and
+lengths of counterexamples. After a violation the search still finishes the level, so the numbers do
+not depend on the order of states.
 """
 
 from __future__ import annotations
@@ -64,15 +64,19 @@ class ReferenceSearch:
         self.findings: list[Finding] = []
         self.witnesses: dict[str, tuple[int, Key]] = {}
         self.fired: Counter[str] = Counter()
-        self.transitions = self.cut = self.excluded = self.depth = 0
+        self.transitions = 0
+        self.cut = 0  # steps that leave the bound
+        self.excluded = 0  # initial states outside the bound
+        self.depth = 0
         self.exhausted = False
         self.asked = {index: p for p, index in instance.asked()}
         self.step_properties = [p for p in instance.properties if p.kind == "step"]
         self.reachable = [p for p in instance.properties if p.kind == "reachable"]
 
     def key(self, state: State) -> Key:
-        """The key that identifies a state.  All states with an undefined view share one key; the
-        first of them reports the fault.
+        """The key that identifies a state.
+
+        All states with an undefined view share one key; the first of them reports the error.
         """
         if not self.view_parts:
             return state_key(state)
@@ -85,29 +89,26 @@ class ReferenceSearch:
             return frozenset()
 
     def run(self) -> Result:
-        """Explores level by level until there are no new states, a property fails, or a limit is
-        reached.
-        """
+        """Explores until there are no new states, a property fails, or a limit is reached."""
         started = time.perf_counter()
         seconds = self.limits.time_limit
+        deadline = None if seconds is None else started + seconds
         stopped: str | None = None
         try:
-            with enforce_limits(
-                None if seconds is None else started + seconds, memory_limit(self.limits.max_memory)
-            ):
-                stopped = self._levels()
+            with enforce_limits(deadline, memory_limit(self.limits.max_memory)):
+                stopped = self._explore_levels()
         except TimeLimitExceeded:
             stopped = "time"
         except MemoryLimitExceeded:
             stopped = "memory"
         except KeyboardInterrupt:
             stopped = "interrupt"
-        return self._result(
-            "event" if self.findings else stopped, self.exhausted, time.perf_counter() - started
-        )
+        if self.findings:
+            stopped = "event"
+        return self._build_result(stopped, self.exhausted, time.perf_counter() - started)
 
-    def _levels(self) -> str | None:
-        """Explores all levels.  Returns the limit that was reached, if any."""
+    def _explore_levels(self) -> str | None:
+        """Explores all levels. Returns the limit that was reached, if any."""
         frontier: list[State] = []
         for s in initial_states(self.instance):
             inside = is_within_bound(self.instance, s)
@@ -119,14 +120,14 @@ class ReferenceSearch:
         while frontier and not self.findings:
             if self.limits.max_depth is not None and self.depth >= self.limits.max_depth:
                 return "depth"
-            following: list[State] = []
+            next_level: list[State] = []
             for state in frontier:
-                following += self._expand(state)
+                next_level += self._expand(state)
                 if self._has_max_states():
-                    self.depth += bool(following)
+                    self.depth += bool(next_level)
                     return "states"
-            self.depth += bool(following)
-            frontier = following
+            self.depth += bool(next_level)
+            frontier = next_level
         self.exhausted = not frontier
         return None
 
@@ -134,7 +135,7 @@ class ReferenceSearch:
         return self.limits.max_states is not None and len(self.states) >= self.limits.max_states
 
     def _is_terminal(self, state: State) -> bool:
-        """The value of `terminal`, true if it faults: `_visit` reports the fault."""
+        """The value of `terminal`; true if it is undefined, because `_visit` reports that error."""
         try:
             return bool(evaluate(self.instance.terminal, {}, EvaluationScope(self.instance, state)))
         except EvaluationError:
@@ -143,21 +144,16 @@ class ReferenceSearch:
     def _expand(self, state: State) -> list[State]:
         """The new successors of a state."""
         new: list[State] = []
-        stuck = True
+        has_no_step = True
         source = self.key(state)
         for action in self.instance.actions:
             for outcome in successors(self.instance, action, state):
-                stuck = False
+                has_no_step = False
                 if outcome.state is None:
-                    assert outcome.fault
-                    self._add_finding(
-                        "fault",
-                        0,
-                        self.depth,
-                        (state, action, outcome),
-                        outcome.fault.text,
-                        outcome.fault,
-                    )
+                    error = outcome.fault
+                    assert error
+                    step = state, action, outcome
+                    self._add_finding("fault", 0, self.depth, step, error.text, error)
                     continue
                 self.transitions += 1
                 self.fired[action.name] += 1
@@ -168,7 +164,7 @@ class ReferenceSearch:
                     continue
                 if self._visit(outcome.state, source, (action, outcome), self.depth + 1):
                     new.append(outcome.state)
-        if stuck and self.deadlock and not self._is_terminal(state):
+        if has_no_step and self.deadlock and not self._is_terminal(state):
             self._add_finding("deadlock", 0, self.depth, state)
         return new
 
@@ -179,39 +175,34 @@ class ReferenceSearch:
         step: tuple[Transition, ActionOutcome] | None,
         depth: int,
     ) -> bool:
-        """Adds a state and checks its properties, if it is new.  Returns whether it is."""
-        k = self.key(state)
-        if k in self.states:
+        """Adds a state and checks its properties, if it is new. Returns whether it is."""
+        key = self.key(state)
+        if key in self.states:
             return False
-        self.states[k] = (parent, step and as_step(*step), state)
-        world = EvaluationScope(self.instance, state)
+        self.states[key] = (parent, step and as_step(*step), state)
+        scope = EvaluationScope(self.instance, state)
         for index, p in self.asked.items():
             try:
-                holds = evaluate(p.expr, {}, world)
-            except EvaluationError as fault:
-                self._add_finding("fault", index, depth, state, f"{p.name}: {fault.text}", fault)
+                holds = evaluate(p.expr, {}, scope)
+            except EvaluationError as error:
+                self._add_finding("fault", index, depth, state, f"{p.name}: {error.text}", error)
                 continue
             if p.kind in ("invariant", "lemma") and not holds:
                 self._add_finding("invariant", index, depth, state)
             if p.kind == "reachable" and holds:
-                self.witnesses.setdefault(p.name, (depth, k))
+                self.witnesses.setdefault(p.name, (depth, key))
         return True
 
     def _check_step(self, state: State, action: Transition, outcome: ActionOutcome) -> None:
-        world = EvaluationScope(self.instance, state, outcome.state)
+        scope = EvaluationScope(self.instance, state, outcome.state)
         for i, p in enumerate(self.step_properties):
             try:
-                if not evaluate(p.expr, {}, world):
+                if not evaluate(p.expr, {}, scope):
                     self._add_finding("step", i, self.depth + 1, (state, action, outcome))
-            except EvaluationError as fault:
-                self._add_finding(
-                    "fault",
-                    STEP_RANK + i,
-                    self.depth,
-                    (state, action, outcome),
-                    f"{p.name}: {fault.text}",
-                    fault,
-                )
+            except EvaluationError as error:
+                text = f"{p.name}: {error.text}"
+                step = state, action, outcome
+                self._add_finding("fault", STEP_RANK + i, self.depth, step, text, error)
 
     def _add_finding(
         self,
@@ -220,18 +211,16 @@ class ReferenceSearch:
         steps: int,
         state: Any,
         text: str = "",
-        fault: EvaluationError | None = None,
+        error: EvaluationError | None = None,
     ) -> None:
-        place = self.instance.model.place(fault.node) if fault else None
-        self.findings.append(
-            Finding(
-                steps, Finding.RANKS[kind], index, state, text, place, fault.kind if fault else None
-            )
-        )
+        location = self.instance.model.place(error.node) if error else None
+        error_kind = error.kind if error else None
+        rank = Finding.RANKS[kind]
+        self.findings.append(Finding(steps, rank, index, state, text, location, error_kind))
 
     # the result
 
-    def _result(self, stopped: str | None, exhaustive: bool, seconds: float) -> Result:
+    def _build_result(self, stopped: str | None, exhaustive: bool, seconds: float) -> Result:
         result = Result(
             Verdict.HOLDS,
             engine="python",
@@ -247,36 +236,40 @@ class ReferenceSearch:
         result.transitions = self.transitions
         result.cut = self.cut
         result.fired = {a.name: self.fired[a.name] for a in self.instance.actions}
-        result.witnesses = {n: d for n, (d, _) in self.witnesses.items()}
-        result.witness_traces = {n: self.trace(k) for n, (_, k) in self.witnesses.items()}
+        result.witnesses = {name: depth for name, (depth, _) in self.witnesses.items()}
+        result.witness_traces = {name: self.trace(key) for name, (_, key) in self.witnesses.items()}
         result.seconds = {"compile": 0.0, "explore": seconds, "total": seconds}
         if self.findings:
-            return self._report(result, min(self.findings, key=lambda f: f.key))
+            return self._report(result, min(self.findings, key=lambda finding: finding.key))
         return result.concluded(p.name for p in self.reachable)
 
-    def _report(self, result: Result, f: Finding) -> Result:
-        if f.rank == Finding.RANKS["deadlock"]:
-            return result.with_(verdict=Verdict.DEADLOCK, trace=self.trace(self.key(f.state)))
-        if f.rank == Finding.RANKS["invariant"]:
+    def _report(self, result: Result, finding: Finding) -> Result:
+        if finding.rank == Finding.RANKS["deadlock"]:
+            return result.with_(verdict=Verdict.DEADLOCK, trace=self.trace(self.key(finding.state)))
+        if finding.rank == Finding.RANKS["invariant"]:
             return result.with_(
                 verdict=Verdict.VIOLATED,
-                property=self.asked[f.index].name,
-                trace=self.trace(self.key(f.state)),
+                property=self.asked[finding.index].name,
+                trace=self.trace(self.key(finding.state)),
             )
-        before = f.state if isinstance(f.state, dict) else f.state[0]
+        before = finding.state if isinstance(finding.state, dict) else finding.state[0]
         trace = self.trace(self.key(before))
-        if f.rank == Finding.RANKS["step"]:
-            _, action, outcome = f.state
+        if finding.rank == Finding.RANKS["step"]:
+            _, action, outcome = finding.state
             trace = Trace(trace.initial, (*trace.steps, as_step(action, outcome)))
             return result.with_(
-                verdict=Verdict.VIOLATED, property=self.step_properties[f.index].name, trace=trace
+                verdict=Verdict.VIOLATED,
+                property=self.step_properties[finding.index].name,
+                trace=trace,
             )
-        return result.with_error(LocatedError(f.text, f.place, f.error_kind), trace)
+        return result.with_error(
+            LocatedError(finding.text, finding.place, finding.error_kind), trace
+        )
 
-    def trace(self, k: Key) -> Trace:
-        """A shortest behaviour that leads to a state."""
+    def trace(self, key: Key) -> Trace:
+        """A shortest trace that leads to a state."""
         steps: list[Step] = []
-        parent, step, state = self.states[k]
+        parent, step, state = self.states[key]
         while parent is not None:
             assert step is not None
             steps.append(step)

@@ -1,8 +1,9 @@
-"""Checks temporal properties with the reference semantics."""
+"""Checks temporal properties with the reference interpreter."""
 
 from __future__ import annotations
 
 import time
+from functools import partial
 
 from spectrace.base.deadline import (
     MemoryLimitExceeded,
@@ -27,17 +28,17 @@ from spectrace.engines.liveness import (
     replay_lasso,
     report_liveness_violation,
 )
-from spectrace.engines.replay import replay_trace as replayed
-from spectrace.engines.results import Limits, Result
+from spectrace.engines.replay import replay_trace
+from spectrace.engines.results import Limits, Result, Trace
 
 
 def check_liveness(instance: Instance, result: Result, limits: Limits | None = None) -> Result:
     """The result of an exploration, updated by the check of the temporal properties."""
-    left = remaining_limits(result, limits)
-    end = None if left.time_limit is None else time.perf_counter() + left.time_limit
+    remaining = remaining_limits(result, limits)
+    deadline = None if remaining.time_limit is None else time.perf_counter() + remaining.time_limit
     try:
-        with enforce_limits(end, memory_limit(left.max_memory)):
-            return _judge(instance, result)
+        with enforce_limits(deadline, memory_limit(remaining.max_memory)):
+            return _check_properties(instance, result)
     except TimeLimitExceeded:
         return mark_unfinished(result, "time")
     except MemoryLimitExceeded:
@@ -46,61 +47,68 @@ def check_liveness(instance: Instance, result: Result, limits: Limits | None = N
         return mark_unfinished(result, "interrupt")
 
 
-def _judge(instance: Instance, result: Result) -> Result:
+def _check_properties(instance: Instance, result: Result) -> Result:
     graph = liveness.build_graph(instance)
-    for t in instance.temporal:
-        if t.kind == "recoverable":
-            lost = set(liveness.find_unrecoverable_states(instance, graph, t))
-            if lost:
-                way = next(
-                    shortest_paths(
-                        graph.initial,
-                        lambda n: [x for x, _, _ in graph.steps[n] if x is not None],
-                        lost.__contains__,
-                    )
-                )
-                return report_liveness_violation(
-                    result, t, replayed(instance, [graph.states[n] for n in way])
-                )
-            continue
-        found = [
-            x
-            for env in liveness.quantifier_cases(t)
-            if (x := find_counterexample(instance, graph, t, env))
-        ]
-        if found:
-            shortest = min(found, key=lambda x: len(x.stem) + len(x.cycle))
-            return report_liveness_violation(
-                result, t, replay_lasso(instance, shortest, graph.states.__getitem__)
-            )
+    for prop in instance.temporal:
+        if prop.kind == "recoverable":
+            trace = _find_unrecoverable_trace(instance, graph, prop)
+        else:
+            trace = _find_shortest_counterexample(instance, graph, prop)
+        if trace is not None:
+            return report_liveness_violation(result, prop, trace)
     return conclude_liveness(result)
 
 
+def _list_targets(graph: liveness.ReferenceGraph, node: int) -> list[int]:
+    return [target for target, _, _ in graph.steps[node] if target is not None]
+
+
+def _find_unrecoverable_trace(
+    instance: Instance, graph: liveness.ReferenceGraph, prop: Temporal
+) -> Trace | None:
+    """A shortest trace to a state from which the condition cannot be reached."""
+    unrecoverable = set(liveness.find_unrecoverable_states(instance, graph, prop))
+    if not unrecoverable:
+        return None
+    paths = shortest_paths(graph.initial, partial(_list_targets, graph), unrecoverable.__contains__)
+    return replay_trace(instance, [graph.states[node] for node in next(paths)])
+
+
+def _find_shortest_counterexample(
+    instance: Instance, graph: liveness.ReferenceGraph, prop: Temporal
+) -> Trace | None:
+    cases = liveness.quantifier_cases(prop)
+    lassos = list(filter(None, (find_counterexample(instance, graph, prop, env) for env in cases)))
+    if not lassos:
+        return None
+    shortest = min(lassos, key=lambda lasso: len(lasso.stem) + len(lasso.cycle))
+    return replay_lasso(instance, shortest, graph.states.__getitem__)
+
+
 def find_counterexample(
-    instance: Instance, graph: liveness.ReferenceGraph, t: Temporal, env: liveness.Env
+    instance: Instance, graph: liveness.ReferenceGraph, prop: Temporal, env: liveness.Env
 ) -> Lasso | None:
     """A counterexample for one combination of values of the outer `forall`."""
-    found = liveness.find_violation(instance, graph, t, env)
-    if found is None:
+    violation = liveness.find_violation(instance, graph, prop, env)
+    if violation is None:
         return None
-    begins, stays, visits, parts = found
+    begins, stays, visits, components = violation
 
-    def steps(n: int) -> list[tuple[int | None, frozenset[liveness.FairnessCondition]]]:
-        return [(target, conditions) for target, conditions, _ in graph.steps[n]]
+    def list_steps(node: int) -> list[tuple[int | None, frozenset[liveness.FairnessCondition]]]:
+        return [(target, conditions) for target, conditions, _ in graph.steps[node]]
 
-    def cycle(start: int) -> CycleSearch:
-        part = next(p for p in parts if start in p)
-        return CycleSearch(start, part.__contains__, visits.__contains__, steps)
+    def search_cycle(start: int) -> CycleSearch:
+        component = next(nodes for nodes in components if start in nodes)
+        return CycleSearch(start, component.__contains__, visits.__contains__, list_steps)
 
-    def targets(n: int) -> list[int]:
-        return [target for target, _ in steps(n) if target is not None]
-
-    ends = set[int]().union(*parts)
-    early_ends = ends if liveness.SHAPES[t.kind].may_begin_in_cycle else set()
-    early_stems = shortest_paths(graph.initial, targets, early_ends.__contains__)
+    ends = set[int]().union(*components)
+    early_ends = ends if liveness.SHAPES[prop.kind].may_begin_in_cycle else set()
+    early_stems = shortest_paths(
+        graph.initial, partial(_list_targets, graph), early_ends.__contains__
+    )
     return find_shortest_lasso(
-        find_stems(graph.initial, begins, stays, ends, steps),
-        cycle,
+        find_stems(graph.initial, begins, stays, ends, list_steps),
+        search_cycle,
         early_stems,
         begins.__contains__,
     )

@@ -138,8 +138,6 @@ class LocalAction:
             named = [(ir.base_name(get_chosen_name(self.sites, i)), value) for i, value in choices]
             yield self._make_outcome(result, tuple(named))
 
-    ways = outcomes  # OLD
-
     def _make_outcome(
         self, result: Any, choices: tuple[tuple[str, Value], ...]
     ) -> LocalStep | BlockedStep:

@@ -1,4 +1,4 @@
-"""Checks refinements with the reference semantics."""
+"""Checks refinements with the reference interpreter."""
 
 from __future__ import annotations
 
@@ -26,15 +26,13 @@ from spectrace.engines.results import Limits, Result
 
 
 def check_refinement(instance: Instance, result: Result, limits: Limits | None = None) -> Result:
-    """The result of an exploration, updated by the check that the abstract specs allow every
-    step.
-    """
+    """Updates the result of a search: do the abstract specs allow every step?"""
 
     def check() -> Result:
-        for r in refinements_to_check(instance, result):
-            states = find_violation(instance, r)
+        for refinement in refinements_to_check(instance, result):
+            states = find_violation(instance, refinement)
             if states and comes_first(trace := replay.replay_trace(instance, states), result):
-                return report_refinement_violation(result, r, trace)
+                return report_refinement_violation(result, refinement, trace)
         return result
 
     return _within_limits(instance, result, limits, check)
@@ -43,20 +41,15 @@ def check_refinement(instance: Instance, result: Result, limits: Limits | None =
 def check_abstract_fairness(
     instance: Instance, result: Result, limits: Limits | None = None
 ) -> Result:
-    """The result of an exploration, updated by the check of the abstract specs' fairness
-    conditions.
-    """
+    """Updates the result of a search: do the abstract specs' fairness conditions hold?"""
 
     def check() -> Result:
-        for r in instance.refinements:
-            if found := find_fairness_violation(instance, r):
-                return report_refinement_violation(
-                    result,
-                    r,
-                    liveness.replay_lasso(
-                        instance, find_unfair_lasso(found), found.whole.states.__getitem__
-                    ),
-                )
+        for refinement in instance.refinements:
+            violation = find_fairness_violation(instance, refinement)
+            if violation:
+                lasso = find_unfair_lasso(violation)
+                trace = liveness.replay_lasso(instance, lasso, violation.whole.states.__getitem__)
+                return report_refinement_violation(result, refinement, trace)
         return conclude_liveness(result)
 
     return _within_limits(instance, result, limits, check)
@@ -65,32 +58,32 @@ def check_abstract_fairness(
 def _within_limits(
     instance: Instance, result: Result, limits: Limits | None, check: Callable[[], Result]
 ) -> Result:
-    left = remaining_limits(result, limits)
-    end = None if left.time_limit is None else time.perf_counter() + left.time_limit
+    remaining = remaining_limits(result, limits)
+    deadline = None if remaining.time_limit is None else time.perf_counter() + remaining.time_limit
 
-    def within() -> Result:
-        with enforce_limits(end, memory_limit(left.max_memory)):
+    def check_within_limits() -> Result:
+        with enforce_limits(deadline, memory_limit(remaining.max_memory)):
             return check()
 
-    return run_refinement_check(instance.refinements, result, within)
+    return run_refinement_check(instance.refinements, result, check_within_limits)
 
 
-def find_unfair_lasso(found: FairnessViolation) -> Lasso:
+def find_unfair_lasso(violation: FairnessViolation) -> Lasso:
     """A short fair behaviour that breaks the condition."""
 
-    def steps(n: int) -> list[tuple[int | None, frozenset[FairnessCondition]]]:
-        return [(target, conditions) for target, conditions, _ in found.graph.steps[n]]
+    def steps(node: int) -> list[tuple[int | None, frozenset[FairnessCondition]]]:
+        return [(target, conditions) for target, conditions, _ in violation.graph.steps[node]]
 
-    def cycle(start: int) -> CycleSearch:
-        part = next(p for p in found.parts if start in p)
-        return CycleSearch(start, part.__contains__, found.visits.__contains__, steps)
+    def search_cycle(start: int) -> CycleSearch:
+        component = next(nodes for nodes in violation.parts if start in nodes)
+        return CycleSearch(start, component.__contains__, violation.visits.__contains__, steps)
 
-    ends = set[int]().union(*found.parts)
+    ends = set[int]().union(*violation.parts)
     stems = shortest_paths(
-        found.whole.initial,
-        lambda n: [t for t, _, _ in found.whole.steps[n] if t is not None],
+        violation.whole.initial,
+        lambda node: [target for target, _, _ in violation.whole.steps[node] if target is not None],
         ends.__contains__,
     )
-    shortest = find_shortest_lasso(stems, cycle)
+    shortest = find_shortest_lasso(stems, search_cycle)
     assert shortest
     return shortest

@@ -1,9 +1,8 @@
-"""Random walks with `meaning`, for instances that are too large to explore, and to generate
-behaviours.
+"""Random walks with the reference interpreter, for instances that are too large to explore.
 
-A walk checks all properties on its way.  It can find violations but never prove that there are
-none.  First an action is chosen among those that can change something, by weight, then one of its
-steps.  The same seed gives the same walks.
+A walk checks all properties on its way. It can find violations, but never prove that there are
+none. First an action is chosen, by weight, among those that can change the state; then one of its
+steps. The same seed gives the same walks.
 """
 
 from __future__ import annotations
@@ -28,9 +27,17 @@ from spectrace.engines.python.explore import as_step
 from spectrace.engines.results import Result, Step, Trace, Verdict
 
 Move = tuple[Transition, ActionOutcome]
-# the most initial states that are listed; if there are more, each walk builds one from random
-# choices
-MAX_LISTED = 10_000
+MAX_LISTED = 10_000  # with more initial states, each walk builds one from random choices
+
+
+def _list_initial_states(instance: Instance) -> list[State] | None:
+    """The initial states within the bound; None if there are too many to list them."""
+    states = list(islice(initial_states(instance), MAX_LISTED + 1))
+    if len(states) <= MAX_LISTED:
+        return [state for state in states if is_within_bound(instance, state)]
+    if any(is_within_bound(instance, state) for state in initial_states(instance)):
+        return None
+    return []  # drawing states at random would never find one
 
 
 class ReferenceWalker:
@@ -47,16 +54,7 @@ class ReferenceWalker:
         self.deadlock = deadlock
         self.weights = weights or {}
         self.random = random.Random(seed)
-        listed = list(islice(initial_states(instance), MAX_LISTED + 1))
-        self.initial = (
-            [s for s in listed if is_within_bound(self.instance, s)]
-            if len(listed) <= MAX_LISTED
-            else None
-        )
-        if self.initial is None and not any(
-            is_within_bound(self.instance, s) for s in initial_states(instance)
-        ):
-            self.initial = []  # drawing states at random would never find one
+        self.initial = _list_initial_states(instance)
         self.asked = [p for p, _ in instance.asked()]
         self.fired = {a.name: 0 for a in instance.actions}
         self._taken = dict(self.fired)  # without stuttering steps
@@ -64,21 +62,20 @@ class ReferenceWalker:
 
     def walk(self, depth: int) -> tuple[Trace, Result | None]:
         """A walk of at most `depth` steps, and the violation at its end, if any."""
-        state = (
-            self.random.choice(self.initial)
-            if self.initial
-            else next(self._random_initial_states())
-        )
-        start = state
+        if self.initial:
+            start = self.random.choice(self.initial)
+        else:
+            start = next(self._random_initial_states())
+        state = start
         steps = list[Step]()
-        found = self._check_state(state, 0)
-        while not found and len(steps) < depth:
-            moves = self._moves(state)
+        violation = self._check_state(state, 0)
+        while not violation and len(steps) < depth:
+            moves = self._list_moves(state)
             if isinstance(moves, Result):
-                found = moves
+                violation = moves
                 break
             if untaken := self._check_untaken(state, moves):
-                step, found = untaken
+                step, violation = untaken
                 steps.append(step)
                 break
             moves = [move for move in moves if self._may_take(state, move)]
@@ -89,12 +86,11 @@ class ReferenceWalker:
             self._taken[action.name] += 1
             self.fired[action.name] = self._taken[action.name]
             steps.append(as_step(action, outcome))
-            found = self._check_step(state, outcome.state) or self._check_state(
-                outcome.state, len(steps)
-            )
+            violation = self._check_step(state, outcome.state)
             state = outcome.state
+            violation = violation or self._check_state(state, len(steps))
         trace = Trace(start, tuple(steps))
-        return trace, found.with_(trace=remove_cycles(trace)) if found else None
+        return trace, violation.with_(trace=remove_cycles(trace)) if violation else None
 
     def _choose_move(self, moves: list[Move]) -> Move:
         weights = {a.name: self.weights.get(a.name, 1.0) for a, _ in moves}
@@ -103,35 +99,34 @@ class ReferenceWalker:
 
     def some_initial(self, number: int) -> list[State]:
         """Up to `number` initial states: the first ones if all are listed, else random ones."""
-        return (
-            self.initial[:number]
-            if self.initial is not None
-            else list(islice(self._random_initial_states(), number))
-        )
+        if self.initial is not None:
+            return self.initial[:number]
+        return list(islice(self._random_initial_states(), number))
 
     def _random_initial_states(self) -> Iterator[State]:
         """Generates random initial states within the bound."""
 
-        def pick(v: Var, me: Value, found: list[Value]) -> list[Value]:
-            return [self.random.choice(found)] if found else []
+        def pick(v: Var, me: Value, options: list[Value]) -> list[Value]:
+            return [self.random.choice(options)] if options else []
 
         while True:
             yield from (
                 s for s in initial_states(self.instance, pick) if is_within_bound(self.instance, s)
             )
 
-    def _moves(self, state: State) -> list[Move] | Result:
-        """All steps from a state.
-
-        A Result instead if any step faults, or if there is a deadlock.
-        """
-        moves = [(a, o) for a in self.instance.actions for o in successors(self.instance, a, state)]
-        for a in {a.name for a, o in moves if o.state == state}:
+    def _list_moves(self, state: State) -> list[Move] | Result:
+        """All steps from a state; a Result instead for an evaluation error or a deadlock."""
+        moves = [
+            (a, outcome)
+            for a in self.instance.actions
+            for outcome in successors(self.instance, a, state)
+        ]
+        for a in {a.name for a, outcome in moves if outcome.state == state}:
             # a stuttering step counts as fired, but is never chosen
             self.fired[a] = self.fired[a] or 1
-        fault = next((o.fault for _, o in moves if o.fault), None)
-        if fault:
-            return self._fault_result(fault)
+        error = next((outcome.fault for _, outcome in moves if outcome.fault), None)
+        if error:
+            return self._report_error(error)
         if (
             not moves
             and self.deadlock
@@ -161,35 +156,35 @@ class ReferenceWalker:
         return None
 
     def _check_state(self, state: State, steps: int) -> Result | None:
-        """The violation in a state, if any.  Also records witnesses of reachable properties."""
-        world = EvaluationScope(self.instance, state)
+        """The violation in a state, if any. Also records witnesses of reachable properties."""
+        scope = EvaluationScope(self.instance, state)
         for p in self.asked:
             try:
-                true = bool(evaluate(p.expr, {}, world))
-            except EvaluationError as fault:
-                return self._fault_result(fault, f"{p.name}: ")
-            if p.kind == "reachable" and true:
+                holds = bool(evaluate(p.expr, {}, scope))
+            except EvaluationError as error:
+                return self._report_error(error, f"{p.name}: ")
+            if p.kind == "reachable" and holds:
                 self.witnesses[p.name] = min(steps, self.witnesses.get(p.name, steps))
-            elif p.kind in ("invariant", "lemma") and not true:
+            elif p.kind in ("invariant", "lemma") and not holds:
                 return Result(Verdict.VIOLATED, p.name)
         return None
 
     def _check_step(self, before: State, after: State) -> Result | None:
-        world = EvaluationScope(self.instance, before, after)
+        scope = EvaluationScope(self.instance, before, after)
         for p in self.instance.properties:
             try:
-                if p.kind == "step" and not evaluate(p.expr, {}, world):
+                if p.kind == "step" and not evaluate(p.expr, {}, scope):
                     return Result(Verdict.VIOLATED, p.name)
-            except EvaluationError as fault:
-                return self._fault_result(fault, f"{p.name}: ")
+            except EvaluationError as error:
+                return self._report_error(error, f"{p.name}: ")
         return None
 
-    def _fault_result(self, fault: EvaluationError, where: str = "") -> Result:
+    def _report_error(self, error: EvaluationError, prefix: str = "") -> Result:
         return Result(
             Verdict.SPEC_FAULT,
-            message=where + fault.text,
-            place=self.instance.model.place(fault.node),
-            error_kind=fault.kind,
+            message=prefix + error.text,
+            place=self.instance.model.place(error.node),
+            error_kind=error.kind,
         )
 
 
@@ -204,23 +199,22 @@ def remove_cycles(trace: Trace) -> Trace:
 
 
 def run_walks(walker: ReferenceWalker, number: int, depth: int, result: Result) -> list[Trace]:
-    """Runs `number` walks, stopping at the first violation.  `result` is updated after each walk,
-    so it is valid if interrupted.
+    """Runs `number` walks, and stops at the first violation.
+
+    `result` is updated after each walk, so it is valid after an interrupt.
     """
-    found: list[Trace] = []
+    traces: list[Trace] = []
     result.fired = walker.fired
     result.witnesses = walker.witnesses
-    while walker.initial != [] and len(found) < number and result.verdict is Verdict.UNKNOWN:
-        trace, wrong = walker.walk(depth)
-        found.append(trace)
-        result.transitions, result.depth = (
-            result.transitions + len(trace),
-            max(result.depth, len(trace)),
-        )
-        if wrong:
-            for name in ("verdict", "property", "message", "place", "trace"):
-                setattr(result, name, getattr(wrong, name))
-    return found
+    while walker.initial != [] and len(traces) < number and result.verdict is Verdict.UNKNOWN:
+        trace, violation = walker.walk(depth)
+        traces.append(trace)
+        result.transitions += len(trace)
+        result.depth = max(result.depth, len(trace))
+        if violation:
+            for name in ("verdict", "property", "message", "place", "error_kind", "trace"):
+                setattr(result, name, getattr(violation, name))
+    return traces
 
 
 __all__ = ["ReferenceWalker", "run_walks"]

@@ -392,7 +392,7 @@ class ActionEmitter:
             inputs = self._step_inputs
             fn.branch(True if inputs is None else self._has_changed(inputs), check, after)
             fn.label(check)
-            fn.emit_void(f"call void @judge(ptr %src, ptr {successor}, ptr %event)")
+            fn.emit_void(f"call void @check_step(ptr %src, ptr {successor}, ptr %event)")
             fn.label(after)
             return
         gen.row = "%src"

@@ -44,7 +44,7 @@ from spectrace.engines.native.codegen.symmetry import (
     has_exact_keys,
 )
 from spectrace.engines.native.codegen.unaffected import find_affected
-from spectrace.engines.native.jit.compiled import IMPROVED, MachineCode, Recipe
+from spectrace.engines.native.jit.compiled import REPLACEABLE_FUNCTIONS, MachineCode, Recipe
 from spectrace.engines.native.jit.machine import has_fast_bmi2
 from spectrace.engines.native.jit.objects import hash_module, load_module
 from spectrace.engines.native.kernels.event_fields import CUT, EVENT_WORDS, NO_DEADLOCK
@@ -92,23 +92,6 @@ class ProgramCompiler:
         self.sites = {site: i for i, site in enumerate(dict.fromkeys(_find_sites(program)))}
         self.redundant_filters = find_redundant_filters(program)
         self._start_module(shortcuts)
-
-    # BEGIN OLD
-    settled = property(None, lambda self, x: setattr(self, "redundant_filters", x))
-
-    def _judge(self) -> None:
-        self.add_step_check()
-
-    def _action(self, name: str, *_: object) -> None:
-        self.add_action(int(name[3:]))
-
-    def _expand(self, *_: object) -> None:
-        self.add_expand()
-
-    def _text(self) -> str:
-        return self.render()
-
-    # END OLD
 
     def _start_module(self, shortcuts: Shortcuts) -> None:
         self.module = ModuleBuilder(has_fast_bmi2(), shortcuts, self.unoptimised)
@@ -162,8 +145,7 @@ class ProgramCompiler:
         """Adds the function for the step properties, if they are too large to be inlined."""
         if estimate_step_property_cost(self.program.steps, self.costs) <= STEP_BUDGET:
             return
-        gen = self._make_emitter(self._add_function("judge", CHECK_STEP, "void", "internal"))
-        gen.fn.alloca()  # UNUSED
+        gen = self._make_emitter(self._add_function("check_step", CHECK_STEP, "void", "internal"))
         gen.next_row = "%row"
         emit_step_checks(gen, self.sites, self.program.steps)
         gen.fn.ret("void")
@@ -381,7 +363,7 @@ def generate_ir(
         layout=compiler.layout,
         sites=list(compiler.sites),
         sorts=tuple(compiler.sorts.values()),
-        functions=("initial", *IMPROVED, *extra),
+        functions=("initial", *REPLACEABLE_FUNCTIONS, *extra),
         modules=tuple(map(hash_module, modules)),
         lines=sum(text.count("\n") for text in modules),
         unoptimised=unoptimised,

@@ -220,9 +220,7 @@ def get_variant(gen: Emitter, union: Val, name: str) -> Val:
     return _get_at(gen, union, slot.word, slot.shift, t.variants[t.index(name)])
 
 
-def each_variant(
-    gen: Emitter, union: Val, names: Iterable[str], labels: tuple[str, str] = ("here", "other")
-) -> Iterator[tuple[str, Val]]:
+def each_variant(gen: Emitter, union: Val, names: Iterable[str]) -> Iterator[tuple[str, Val]]:
     """Emits a case distinction, and yields each name with the union's value as that record.
 
     The code that the caller emits in its loop runs only for that variant.
@@ -230,7 +228,7 @@ def each_variant(
     fn = gen.fn
     done = fn.fresh("done")
     for name in names:
-        here, other = fn.fresh_labels(*labels)
+        here, other = fn.fresh_labels("here", "other")
         fn.branch(is_variant(gen, union, name), here, other)
         fn.label(here)
         yield name, get_variant(gen, union, name)

@@ -212,13 +212,3 @@ def _convert_set(gen: Emitter, collection: Val, t: types.Type) -> Val:
     with each_element(gen, collection) as (element, _):
         insert_element(gen, result, convert(gen, element, elem))
     return load_if_small(gen, result)
-
-
-# BEGIN OLD
-class Conversions(Emitter):
-    fits = fits_type
-    store = store
-    convert = convert
-
-
-# END OLD

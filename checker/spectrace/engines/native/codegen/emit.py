@@ -109,10 +109,6 @@ class FunctionBuilder:
         self.body.append(f"  {name} = {instruction}")
         return name
 
-    # BEGIN OLD
-    new = emit
-    # END OLD
-
     def emit_void(self, instruction: str) -> None:
         """Appends an instruction without a result."""
         assert self._in_block, instruction

@@ -59,7 +59,6 @@ from spectrace.engines.native.codegen.packed import (
     load_if_small,
     make_constant,
     snapshot,
-    store,
     store_temporary,
 )
 from spectrace.engines.native.codegen.ranks import from_rank
@@ -96,9 +95,6 @@ class ExpressionEmitter(Emitter):
         self._operators = NativeOperators(Emitter(fn, module))
 
     # BEGIN OLD
-    store = store
-    constant = make_constant
-    convert = convert
     write = store_temporary
     cur = property(None, lambda self, row: setattr(self, "row", row))
     after = property(None, lambda self, row: setattr(self, "next_row", row))
@@ -276,7 +272,6 @@ class ExpressionEmitter(Emitter):
         fn = self.fn
         bits = register_bits(e.type)
         total = fn.alloca(bits // WORD)
-        fn.variable(0)  # UNUSED
         fn.store(0, total, bits=bits)
 
         def add(inner: Env, _: str) -> None:

@@ -33,9 +33,7 @@ from spectrace.engines.native.codegen.operands import element_type
 LANES = 64
 MAX_LINES = 300  # the most lines of code for one quantifier
 MAX_NODES = 1000  # the most nodes visited for one quantifier
-DRAFT_SPLITS = (
-    1  # the nesting depth of case splits in unoptimised code, which must be quick to write
-)
+DRAFT_SPLITS = 1  # the nesting depth of case splits in unoptimised code, to generate it quickly
 MAX_VALUES = 16  # the most values of a part of the state for a case split
 
 UNDEFINED: Value = object()

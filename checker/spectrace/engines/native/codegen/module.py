@@ -36,11 +36,6 @@ class ModuleBuilder:
     filter_bytes: int = 0  # bytes of the memo that are allocated to filters
 
     # BEGIN OLD
-    extracts: bool = False
-
-    def __post_init__(self) -> None:
-        self.use_bmi2 |= self.extracts
-
     def text(self) -> list[str]:
         return [self.render().split("@llvm.umin.i64(i64, i64)", 1)[1]]
 

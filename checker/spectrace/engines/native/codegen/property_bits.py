@@ -1,9 +1,9 @@
 """Assigns the properties of a program to the bits of one word, which is all that the kernels
 report.
 
-If there are too many, the last invariants share a bit, and so do the last step properties.  The
+If there are too many, the last invariants share a bit, and so do the last step properties. The
 last
-`reachable` properties get none.  ../shared_bits.py tells them apart after the search.
+`reachable` properties get none. ../shared_bits.py tells them apart after the search.
 """
 
 from __future__ import annotations
@@ -56,9 +56,9 @@ def merge_properties(program: Program) -> Program:
     if not has_shared_bits(program):
         return program
     predicates = [
-        _any_predicate([program.predicates[i] for i in bit]) for bit in predicate_bits(program)
+        _merge_predicates([program.predicates[i] for i in bit]) for bit in predicate_bits(program)
     ]
-    steps = [_all_steps([program.steps[i] for i in bit]) for bit in step_bits(program)]
+    steps = [_merge_steps([program.steps[i] for i in bit]) for bit in step_bits(program)]
     return replace(program, predicates=tuple(predicates), steps=tuple(steps))
 
 
@@ -68,18 +68,20 @@ def _share_last(indices: Sequence[int], bits: int) -> list[Sequence[int]]:
     return [*own, shared] if shared else own
 
 
-def _any_predicate(predicates: list[StateCheck]) -> StateCheck:
-    return replace(predicates[0], expr=_balanced(either, [p.expr for p in predicates]))
+def _merge_predicates(predicates: list[StateCheck]) -> StateCheck:
+    return replace(predicates[0], expr=_combine_as_tree(either, [p.expr for p in predicates]))
 
 
-def _all_steps(steps: list[StepCheck]) -> StepCheck:
+def _merge_steps(steps: list[StepCheck]) -> StepCheck:
     checks = tuple(check for step in steps for check in step.checks)
-    return StepCheck(steps[0].name, checks, _balanced(both, [step.expr for step in steps]))
+    return StepCheck(steps[0].name, checks, _combine_as_tree(both, [step.expr for step in steps]))
 
 
-def _balanced(combine: Callable[[Expr, Expr], Expr], conditions: list[Expr]) -> Expr:
+def _combine_as_tree(combine: Callable[[Expr, Expr], Expr], conditions: list[Expr]) -> Expr:
     """The conditions combined as a tree, since a long chain would be nested too deeply."""
     if len(conditions) == 1:
         return conditions[0]
     half = len(conditions) // 2
-    return combine(_balanced(combine, conditions[:half]), _balanced(combine, conditions[half:]))
+    return combine(
+        _combine_as_tree(combine, conditions[:half]), _combine_as_tree(combine, conditions[half:])
+    )

@@ -190,9 +190,7 @@ class _RoleHasher:
                 for i in range(len(part_types(t))):
                     self.add_roles(get_part(gen, value, i), context, present, _derive_salt(salt, i))
             case types.Union(records):
-                for name, record in each_variant(
-                    gen, value, [r.name for r in records], ("yes", "no")
-                ):
+                for name, record in each_variant(gen, value, [r.name for r in records]):
                     self.add_roles(record, context, present, _derive_salt(salt, t.index(name)))
             case types.MapOf():
                 with fn.loop(types.card(t.key)) as (position, _, _):
@@ -232,9 +230,7 @@ class _RoleHasher:
         total = fn.variable(0)
         match t:
             case types.Union(records):
-                for name, record in each_variant(
-                    gen, value, [r.name for r in records], ("yes", "no")
-                ):
+                for name, record in each_variant(gen, value, [r.name for r in records]):
                     tag = t.index(name)
                     payload = self._hash(record, _derive_salt(salt, 2 + tag))
                     fn.store(self._combine(salt, tag + 1, payload), total)

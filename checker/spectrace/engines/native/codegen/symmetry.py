@@ -103,7 +103,7 @@ def _rename(gen: Emitter, identities: Identities, value: Val) -> Val:
     result = allocate(gen, t)
     match t:
         case types.Union(records):
-            for _, record in each_variant(gen, value, [r.name for r in records], ("yes", "no")):
+            for _, record in each_variant(gen, value, [r.name for r in records]):
                 store_temporary(gen, result, make_variant(gen, t, rename(record)))
         case types.MapOf():
             with fn.loop(types.card(t.key)) as (i, _, _):

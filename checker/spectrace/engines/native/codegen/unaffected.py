@@ -1,6 +1,6 @@
 """Finds step properties that an action cannot violate, because it writes only certain variables.
 
-For example, `len(log) <= len(log')` holds for every action that leaves `log` alone.  This is
+For example, `len(log) <= len(log')` holds for every action that leaves `log` alone. This is
 decided by rewriting: variables that are not written lose their primes, and often the property then
 simplifies to `true`.
 """
@@ -41,7 +41,7 @@ def is_unaffected(step: StepCheck, written: set[str]) -> bool:
     """
     work = 0
 
-    def simpler(e: Expr) -> Expr:
+    def simplify(e: Expr) -> Expr:
         nonlocal work
         work += 1
         match e:
@@ -49,33 +49,35 @@ def is_unaffected(step: StepCheck, written: set[str]) -> bool:
                 return replace(e, primed=False)
             # programs are total, so an unused value can be dropped
             case Let(name=name, value=value, body=body):
-                return e if work > MAX_NODES else rewrite(subst(body, {name: value}), simpler)
+                return e if work > MAX_NODES else rewrite(subst(body, {name: value}), simplify)
             case Apply(op="not", args=(Const(value=x),)):
                 return FALSE if x else TRUE
-            case Apply(op="slice", args=(whole, Const(value=0), Apply(op="len", args=(of,)))) if (
-                whole == of
-            ):
+            case Apply(
+                op="slice", args=(whole, Const(value=0), Apply(op="len", args=(sequence,)))
+            ) if whole == sequence:
                 return whole
             case Apply(op=op, args=(a, b)) if op in REFLEXIVE and a == b:
                 return REFLEXIVE[op]
             case If(cond=Const(value=x)):
                 return e.then if x else e.orelse
             case If(then=then) if then == e.cond:
-                return simpler(replace(e, then=TRUE))
-            case If(then=If(cond=again, then=x)) if again == e.cond:
-                return simpler(replace(e, then=x))
+                return simplify(replace(e, then=TRUE))
+            case If(then=If(cond=inner_cond, then=x)) if inner_cond == e.cond:
+                return simplify(replace(e, then=x))
             case If() if e.then == e.orelse:
                 return e.then
             case Quant(kind="forall", body=Const(value=True)):
                 return TRUE
             case Quant(
-                kind="forall", domain=all_, body=Apply(op="in_set", args=(Local(name=name), among))
+                kind="forall",
+                domain=domain,
+                body=Apply(op="in_set", args=(Local(name=name), collection)),
             ):
-                return TRUE if name == e.name and among == all_ else e
+                return TRUE if name == e.name and collection == domain else e
         return e
 
     return all(
-        rewrite(e, simpler) == TRUE for e in (step.expr, *(check.cond for check in step.checks))
+        rewrite(e, simplify) == TRUE for e in (step.expr, *(check.cond for check in step.checks))
     )
 
 

@@ -132,7 +132,7 @@ def _insert_sorted(gen: Emitter, collection: Val, element: Val) -> None:
         fn.branch(fn.is_nonzero(count_occurrences(gen, collection, element)), end, add)
         fn.label(add)
     length = get_length(gen, collection)
-    not_full = fn.fresh("room")
+    not_full = fn.fresh("not_full")
     fn.branch(fn.icmp("ult", length, max_length(collection.type)), not_full, end)
 
     fn.label(not_full)

@@ -1,5 +1,6 @@
-"""Runs LLVM in a subprocess for long modules: a process can be killed at a time limit, a call into
-LLVM cannot.
+"""Runs LLVM in a subprocess for long modules.
+
+A process can be killed at a time limit, but a call into LLVM cannot.
 """
 
 from __future__ import annotations
@@ -8,30 +9,23 @@ import signal
 import subprocess
 import sys
 
+from spectrace.base.python_process import python_command
 from spectrace.engines.native.jit.machine import compile_ir
 
 SUBPROCESS_LINES = 15_000  # lines of IR from which a module is optimised in a subprocess
-DRAFT_FACTOR = 10  # the threshold is this many times higher for unoptimised drafts
+UNOPTIMISED_FACTOR = 10  # the threshold is this many times higher for unoptimised code
 CHILD_SCRIPT = """
 import sys
-sys.path[:] = sys.argv[2:]
 from spectrace.engines.native.jit.child_process import work
 work(sys.argv[1] == "thorough")
 """
 
 
 def compile_in_subprocess(ir: str, thorough: bool) -> bytes:
-    """Object code for a module.  thorough: optimise it."""
-    if ir.count("\n") < SUBPROCESS_LINES * (1 if thorough else DRAFT_FACTOR):
+    """Object code for a module, optimised if `thorough`. Short modules are compiled in place."""
+    if ir.count("\n") < SUBPROCESS_LINES * (1 if thorough else UNOPTIMISED_FACTOR):
         return compile_ir(ir, thorough)
-    command = [
-        sys.executable,
-        "-P",
-        "-c",
-        CHILD_SCRIPT,
-        "thorough" if thorough else "quick",
-        *sys.path,
-    ]
+    command = python_command(CHILD_SCRIPT, "thorough" if thorough else "quick")
     try:
         done = subprocess.run(command, input=ir.encode(), capture_output=True, check=True)
     except subprocess.CalledProcessError as failure:

@@ -14,73 +14,70 @@ from spectrace.core.lower.packing import StateLayout
 from spectrace.core.lower.program import ErrorSite
 from spectrace.engines.native.jit.objects import load_cached_module, load_module
 
-MAX_PREDICATES = 62
-# version of the hashes in codegen/signatures.py; saved states are canonical only under their own
-# version
+MAX_PREDICATES = 62  # the kernels report predicates as the bits of one word
+
+# The version of the hashes in ../codegen/signatures.py. Saved states are canonical only under the
+# version that they were saved with.
 CANONICAL_VERSION = 2
-# The functions whose drafts are replaced by optimised code during a search.
-IMPROVED = (
-    "expand",
-    "successors",
-    "check",
-    "screen",
-    "suspects",
-    "touched",
-    "refine",
-    "permute",
-    "key",
+
+# The functions that are replaced by optimised code during a search.
+REPLACEABLE_FUNCTIONS = (
+    *("expand", "successors"),
+    *("check", "screen", "suspects", "touched"),
+    *("refine", "permute", "key"),
 )
-SECONDS_PER_LINE = 50e-6  # approximate time that LLVM takes to optimise a line of IR
-OPTIMISATION_GAIN = 0.4  # fraction of the search time that optimisation saves
-UNROLL_FACTOR = 1.5  # length of the IR written for optimisation, relative to a draft
+
+SECONDS_PER_LINE = 50e-6  # the approximate time that LLVM takes to optimise a line of IR
+OPTIMISATION_GAIN = 0.4  # the fraction of the search time that optimisation saves
+UNROLL_FACTOR = 1.5  # how much longer the IR is if it is generated for optimisation
+
+IrGenerator = Callable[[], list[str]]  # generates the modules of a program for optimisation
 
 
 @dataclass
 class MachineCode:
-    """Machine code of one program.  Addresses are valid as long as this object lives."""
+    """The machine code of one program. Its addresses are valid as long as this object lives."""
 
     layout: StateLayout
-    addresses: dict[str, int]
-    sites: list[ErrorSite]
-    sorts: tuple[int, ...]
-    engines: list[Any]
-    halts: tuple[int, ...] = ()  # addresses of cells that make the functions return at once
-    # seconds of search after which optimising the drafts pays off
-    break_even_seconds: float = math.inf
-    write: Callable[[], list[str]] = list  # generates the modules as LLVM IR for optimisation
-    modules: tuple[str, ...] = ()  # their names in the cache
+    addresses: dict[str, int]  # of the functions, by name; 0 if one is absent
+    sites: list[ErrorSite]  # the locations of evaluation errors, by their numbers in the code
+    sorts: tuple[int, ...]  # the sizes of the symmetric sorts
+    engines: list[Any]  # LLVM's execution engines, which own the code
+    halts: tuple[int, ...] = ()  # the addresses of flags that make the functions return at once
+    break_even_seconds: float = math.inf  # `optimise` pays off if the search takes longer
+    generate_ir: IrGenerator = list
+    modules: tuple[str, ...] = ()  # the names of the modules in the cache
 
     def optimise(self) -> None:
-        """Optimises the drafts."""
-        engines = [
-            load_module(ir, name=name)[0]
-            for ir, name in zip(self.write(), self.modules, strict=True)
-        ]
+        """Replaces the functions by optimised ones."""
+        named = zip(self.generate_ir(), self.modules, strict=True)
+        engines = [load_module(ir, name=name)[0] for ir, name in named]
         self.engines += engines
         self.break_even_seconds = math.inf
-        self.addresses.update(
-            {n: max(e.get_function_address(n) for e in engines) for n in IMPROVED}
-        )
-        self.halts += _halts(engines)
+        self.addresses.update(_find_functions(engines, REPLACEABLE_FUNCTIONS))
+        self.halts += _find_halt_flags(engines)
 
 
-def _halts(engines: Iterable[Any]) -> tuple[int, ...]:
-    return tuple(filter(None, (e.get_global_value_address("halt") for e in engines)))
+def _find_functions(engines: list[Any], names: Iterable[str]) -> dict[str, int]:
+    """The address of each function. The engines that lack it give 0."""
+    return {name: max(engine.get_function_address(name) for engine in engines) for name in names}
+
+
+def _find_halt_flags(engines: list[Any]) -> tuple[int, ...]:
+    return tuple(filter(None, (engine.get_global_value_address("halt") for engine in engines)))
 
 
 @dataclass
 class Recipe:
-    """A description of a program's machine code without the IR itself: enough to find it in the
-    cache.
-    """
+    """Describes the machine code of a program well enough to find it in the cache, without IR."""
 
     layout: StateLayout
     sites: list[ErrorSite]
     sorts: tuple[int, ...]
-    functions: tuple[str, ...]
-    modules: tuple[str, ...]  # their names in the cache
-    lines: int
-    unoptimised: bool
+    functions: tuple[str, ...]  # the names of the functions to look up
+    modules: tuple[str, ...]  # the names of the modules in the cache
+    lines: int  # the length of their IR
+    unoptimised: bool  # that IR was generated for an unoptimised build
 
     @property
     def optimisation_seconds(self) -> float:
@@ -88,44 +85,34 @@ class Recipe:
         return SECONDS_PER_LINE * self.lines * (UNROLL_FACTOR if self.unoptimised else 1)
 
     def skips_optimisation(self, seconds: float = 0.0) -> bool:
-        """Should drafts be used?
-
-        True if, in a run of this many seconds, optimisation would cost more than it saves.
-        """
+        """In a run of this many seconds, would optimisation cost more than it saves?"""
         return seconds * OPTIMISATION_GAIN < self.optimisation_seconds
 
-    def compiled(
-        self, loaded: list[tuple[Any, bool]], write: Callable[[], list[str]]
-    ) -> MachineCode:
+    def compiled(self, loaded: list[tuple[Any, bool]], generate_ir: IrGenerator) -> MachineCode:
+        """The machine code that consists of these results of `load_module`."""
         engines = [engine for engine, _ in loaded]
-        # other modules give 0
-        addresses = {n: max(e.get_function_address(n) for e in engines) for n in self.functions}
-        worthwhile = (
-            math.inf
-            if all(thorough for _, thorough in loaded)
-            else self.optimisation_seconds / OPTIMISATION_GAIN
-        )
-        halts = _halts(engines)
+        if all(is_optimised for _, is_optimised in loaded):
+            break_even_seconds = math.inf
+        else:
+            break_even_seconds = self.optimisation_seconds / OPTIMISATION_GAIN
         return MachineCode(
-            self.layout,
-            addresses,
-            self.sites,
-            self.sorts,
-            engines,
-            halts,
-            worthwhile,
-            write,
-            self.modules,
+            layout=self.layout,
+            addresses=_find_functions(engines, self.functions),
+            sites=self.sites,
+            sorts=self.sorts,
+            engines=engines,
+            halts=_find_halt_flags(engines),
+            break_even_seconds=break_even_seconds,
+            generate_ir=generate_ir,
+            modules=self.modules,
         )
 
-    def kept(self, write: Callable[[], list[str]]) -> MachineCode | None:
-        """The machine code, if it is in the cache.  write: see `MachineCode`."""
-        loaded = [
-            found
-            for name in self.modules
-            if (found := load_cached_module(name, self.skips_optimisation()))
-        ]
-        return self.compiled(loaded, write) if len(loaded) == len(self.modules) else None
-
-
-__all__ = ["CANONICAL_VERSION", "IMPROVED", "MAX_PREDICATES", "MachineCode", "Recipe"]
+    def kept(self, generate_ir: IrGenerator) -> MachineCode | None:
+        """The machine code, if it is in the cache."""
+        loaded = []
+        for name in self.modules:
+            cached = load_cached_module(name, self.skips_optimisation())
+            if cached is None:
+                return None
+            loaded.append(cached)
+        return self.compiled(loaded, generate_ir)

@@ -1,4 +1,4 @@
-"""LLVM for the processor of this machine: LLVM IR → object code → functions in memory."""
+"""LLVM for the processor of this machine: from IR to object code to functions in memory."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ SLOW_BMI2 = ("bdver4", "znver1", "znver2")
 
 @cache
 def _processor() -> tuple[str, str]:
-    """The processor's name and features.  Cached because the query is slow in a virtual machine."""
+    """The processor's name and features. Cached because the query is slow in a virtual machine."""
     return llvm.get_host_cpu_name(), llvm.get_host_cpu_features().flatten()
 
 

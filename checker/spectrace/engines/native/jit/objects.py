@@ -1,8 +1,8 @@
-"""LLVM IR → machine code in memory, cached between runs (base/cache.py) under a hash of the IR,
-compiler and processor.
+"""Loads LLVM IR as machine code, which is cached between runs.
 
-A module is first compiled without optimisation (a "draft"), which takes a tenth of the time and
-gives code that is half as fast.
+The key in the cache (base/cache.py) is a hash of the IR, the compiler and the processor. A module
+is first compiled without optimisation, which takes a tenth of the time and gives code that is half
+as fast.
 """
 
 from __future__ import annotations
@@ -17,18 +17,20 @@ from spectrace.engines.native.jit.machine import create_engine, machine_key
 
 
 def load_module(ir: str, unoptimised: bool = False, name: str | None = None) -> tuple[Any, bool]:
-    """An engine with the module's machine code, and whether that is optimised.  Keep the engine as
-    long as its addresses are used.
+    """An engine with the module's machine code, and whether that is optimised.
 
-    draft: do not optimise; optimised code is still used if it is cached.  name: the cache name, so
-    that optimised code can be stored under the name of its draft.
+    Keep the engine as long as its addresses are used.
+
+    unoptimised: do not optimise. Optimised code is still used if it is cached.
+    name: the name in the cache, so that optimised code can be stored under the name of its
+        unoptimised version.
     """
     name = name or hash_module(ir)
-    known = load_cached_module(name, unoptimised)
-    if known:
-        return known
+    cached = load_cached_module(name, unoptimised)
+    if cached:
+        return cached
     code = compile_in_subprocess(ir, not unoptimised)
-    cache.write(_key(name, not unoptimised), code)
+    cache.write(_make_key(name, not unoptimised), code)
     engine = create_engine(code)
     assert engine is not None
     return engine, not unoptimised
@@ -40,20 +42,22 @@ def hash_module(ir: str) -> str:
 
 
 def load_cached_module(name: str, unoptimised: bool) -> tuple[Any, bool] | None:
-    """What `load_module` gives for the module of this name, if it is cached."""
-    for thorough in (True, False) if unoptimised else (True,):
-        code = cache.read(_key(name, thorough))
+    """What `load_module` returns for the module of this name, if it is cached."""
+    for optimised in (True, False) if unoptimised else (True,):
+        code = cache.read(_make_key(name, optimised))
         engine = create_engine(code) if code else None
         if engine is not None:
-            return engine, thorough
+            return engine, optimised
     return None
 
 
-def _key(name: str, thorough: bool) -> str:
-    """Optimised code may be named after its draft, which other versions may optimise differently:
-    its key has the version.
+def _make_key(name: str, optimised: bool) -> str:
+    """The key in the cache.
+
+    Optimised code may be named after its unoptimised version, for which another release may
+    generate different optimised code. So its key includes the version of this package.
     """
-    return f"{machine_key()} {thorough and code_version()} {name}"
+    return f"{machine_key()} {optimised and code_version()} {name}"
 
 
 __all__ = ["hash_module", "load_cached_module", "load_module"]

@@ -32,30 +32,30 @@ class CachedProgram:
 
 def read(instance: Instance, settings: object) -> CachedProgram | None:
     """The cached data for an instance explored with these settings, if any."""
-    name = _name(instance, settings)
-    known = cache.read(name) if name else None
-    if not known:
+    key = _make_key(instance, settings)
+    data = cache.read(key) if key else None
+    if not data:
         return None
-    kept, names = pickle.loads(known)
-    advance_name_counter(at_least=names)  # new names must differ from those in the program
-    return _with_instance(instance, kept)
+    cached, name_count = pickle.loads(data)
+    advance_name_counter(at_least=name_count)  # new names must differ from those in the program
+    return _with_instance(instance, cached)
 
 
-def write(instance: Instance, settings: object, found: CachedProgram) -> None:
-    if name := _name(instance, settings):
+def write(instance: Instance, settings: object, cached: CachedProgram) -> None:
+    if key := _make_key(instance, settings):
         with suppress(RecursionError), limit_call_depth(2 * READ_DEPTH):
             # The instance is kept elsewhere.
-            entry = _with_instance(None, found), advance_name_counter()
-            cache.write(name, pickle.dumps(entry, pickle.HIGHEST_PROTOCOL))
+            entry = _with_instance(None, cached), advance_name_counter()
+            cache.write(key, pickle.dumps(entry, pickle.HIGHEST_PROTOCOL))
 
 
-def _with_instance(instance: Any, found: CachedProgram) -> CachedProgram:
-    return replace(found, program=replace(found.program, instance=instance))
+def _with_instance(instance: Any, cached: CachedProgram) -> CachedProgram:
+    return replace(cached, program=replace(cached.program, instance=instance))
 
 
-def _name(instance: Instance, settings: object) -> str | None:
-    name = get_cache_key(instance)
-    return name and f"exploration {code_version()} {machine_key()} {settings!r} {name}"
+def _make_key(instance: Instance, settings: object) -> str | None:
+    key = get_cache_key(instance)
+    return key and f"exploration {code_version()} {machine_key()} {settings!r} {key}"
 
 
 __all__ = ["CachedProgram", "read", "write"]
