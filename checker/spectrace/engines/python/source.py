@@ -127,7 +127,7 @@ class StatementWriter(ExpressionWriter):
                 length = self.expr(stop)
             case ir.Read() | ir.Apply(op="index"):
                 old = e
-                length = None
+                length = ""  # all of it
             case _:
                 return
         if isinstance(old.type, types.Seq):
