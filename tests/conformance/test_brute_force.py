@@ -114,18 +114,18 @@ class Case:
             assert self.answer.diagnosis.about == "property"
             assert self.brute_force(checks_properties=False).explains({line["n"]})
             return "property"
-        if said := re.search(r"no message .*with the id (\d+) is on its way", text):
+        if said := re.search(r"no message .*with the id (\d+) is in flight", text):
             assert any(
                 all(message_id != int(said[1]) for message_id, _ in point.ids) for point in points
             )
             return "unknown id"
-        if said := re.search(r"no message (\w).* is on its way here", text):
+        if said := re.search(r"no message (\w).* is in flight to this receiver", text):
             assert any(
                 not any(witness.fits(m, line) for m in messages_in_network(world, said[1]))
                 for world in worlds
             )
             return "no message"
-        if said := re.search(r": (\w).* is on its way, but not the first in its channel", text):
+        if said := re.search(r": (\w).* is in flight, but not the first in its channel", text):
             decl = witness.instance.messages[said[1]]
             queued = (
                 set(messages_in_network(world, said[1]))
@@ -139,7 +139,7 @@ class Case:
             assert other is not line and other["id"] == line["id"] == int(said[1])
             assert ("faults = [" in text) == ("duplication" not in self.setup.spec.features)
             return "received twice"
-        if re.search(r"but the log says|is not for|another receives it", text):
+        if re.search(r"but the log says|is not for|another process receives it", text):
             named = {
                 m for point in points for message_id, m in point.ids if message_id == line["id"]
             }
@@ -150,7 +150,7 @@ class Case:
             }
             assert any(not witness.fits(m, line) for m in named) or senders != {line.get("src")}
             return "other message"
-        if "is no longer on its way" in text:
+        if "is no longer in flight" in text:
             assert any(
                 not witness.copies(point, m)
                 for point in points
@@ -161,13 +161,13 @@ class Case:
         if said := re.search(r"the step sends (.*) in the spec, but (.*) in the log", text):
             assert said[1] != said[2] and (said[2] == "nothing") == (not line["sent"])
             return "sends"
-        if said := re.search(r"the id (\d+) is that of .* and cannot be that of", text):
+        if said := re.search(r"the id (\d+) belongs to .* so it cannot also belong to", text):
             assert (
                 sum(m["id"] == int(said[1]) for x in self.lines for m in x.get("sent", ())) > 1
                 or self.setup.unlogged
             )
             return "id twice"
-        if "was thrown away" in text:
+        if "was discarded by its receiver" in text:
             assert any(
                 m.values[0] < w.state["d"][me]
                 for p, w in zip(points, worlds, strict=True)

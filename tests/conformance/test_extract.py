@@ -97,14 +97,14 @@ def test_the_command(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     ("old", "new", "said"),
     [
         ("[[pair]]", "[[pears]]", "the file has no `pears`"),
-        (r"\S+) ", r"\S+ ", "is no regular expression"),
-        ('n = "number"', 'n = "number +"', "is no expression over fields"),
+        (r"\S+) ", r"\S+ ", "is not a valid regular expression"),
+        ('n = "number"', 'n = "number +"', "is not an expression over fields"),
         ("when =", "wenn =", "[[event]] has no `wenn`"),
         ('sent = "[node, to, n]"', "", "[[pair]] needs `sent`"),
         ('key = "peer", ', "", "`peers` of `learn` is"),
         ("line =", "lines =", "the file has no `lines`"),
         ("[meta]", "[meta", "not TOML"),
-        ("%H:%M:%S", "%H-%M", "a.log:3: `10:00:02` is no time"),
+        ("%H:%M:%S", "%H-%M", "a.log:3: `10:00:02` is not a time"),
         (r"^(?P<name>\w+)\.log", "^(?P<name>zk)", "a.log: its name does not match `file`"),
     ],
 )
@@ -221,7 +221,7 @@ def test_an_encoding_in_the_rules(tmp_path: Path) -> None:
         'encoding = "cp865"\n' + PLAIN,
     )
     assert [e["who"] for e in found] == ["Ørsted"]
-    with pytest.raises(UsageError, match=r"rules.toml:1: `klingon` is no encoding"):
+    with pytest.raises(UsageError, match=r"rules.toml:1: `klingon` is not an encoding"):
         extracted(tmp_path, {}, 'encoding = "klingon"\n' + PLAIN)
 
 

@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 
 import spectrace
+from spectrace.base.command_result import CommandResult
 from spectrace.base.errors import UsageError
-from spectrace.commands.validate import CommandResult
 from spectrace.conformance.api.validate import validate
 from spectrace.conformance.events.binding import parse_binding
 
@@ -166,7 +166,7 @@ def test_two_messages_in_flight_cannot_share_an_id(run: Any, network: str) -> No
     lines = [up("a", 1), tell("a", "b", 1, 7), up("a", 2)]
     other = [*lines, tell("a", "b", 2, 7), recv("b", "a", 2, 7)]
     answer = run(other, IDS, RULES, network=network)
-    assert line(answer) == 4 and "the id 7 is that of" in "\n".join(answer.lines(False))
+    assert line(answer) == 4 and "the id 7 belongs to" in "\n".join(answer.lines(False))
     again = [*lines, recv("b", "a", 1, 7), tell("a", "b", 2, 7), recv("b", "a", 2, 7)]
     assert run(again, IDS, RULES, network=network).exit == (14 if network == "set" else 0)
     assert (

@@ -371,7 +371,7 @@ def test_an_unknown_kind_of_event(write: Any, capsys: Any) -> None:
     assert run(["linearizable", write("\n".join(map(json.dumps, rows)))]) == 0
     rows[1]["type"] = "okay"
     assert run(["linearizable", write("\n".join(map(json.dumps, rows)))]) == 1
-    assert ":2: `okay` is no kind of event" in capsys.readouterr().err
+    assert ":2: `okay` is not a kind of event" in capsys.readouterr().err
 
 
 def test_discarded_edn_forms_are_skipped(write: Any) -> None:

@@ -74,10 +74,10 @@ READ_TXN = [["r", "a", None]]
         ([*in_turn(PUT), op("get", result=9, strat=7, end=8)], "time of the call"),
         (in_turn(op("txn", [["w", "a", 1]]), op("txn", READ_TXN, result=None)), "no field says"),
         (in_turn(op("txn", [["w", "a", 1]]), op("get", key="a")), "no field says"),
-        (events(("txn", READ_TXN, [["r", "b", None]])), "is no answer to"),
+        (events(("txn", READ_TXN, [["r", "b", None]])), "is not a response to"),
         (
             [*events(("put", 1, 1))[:1], {"process": "p", "type": "okay", "f": "put"}],
-            "no kind of event",
+            "not a kind of event",
         ),
         ([*events(("put", 1, 1))[:1], {"process": "p", "type": "ok", "f": "get"}], "but its call"),
     ],

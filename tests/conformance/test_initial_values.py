@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from spectrace.cli import run
-from spectrace.commands.linearizable import initials
+from spectrace.commands.linearizable import parse_initial_values
 from spectrace.conformance.api.linearizable import linearizable
 
 
@@ -52,7 +52,7 @@ def test_the_initial_value_of_a_register(
             *operation("read", None, 7, key="a"),
         ]
     )
-    assert linearizable(file, None, initial=initials(initial)).verdict == verdict
+    assert linearizable(file, None, initial=parse_initial_values(initial)).verdict == verdict
 
 
 def test_each_key_has_its_own_initial_value(write: Any) -> None:
@@ -64,14 +64,19 @@ def test_each_key_has_its_own_initial_value(write: Any) -> None:
         ]
     )
     assert (
-        linearizable(file, "register", initial=initials(("9", "1=3", '2="x y"'))).verdict
+        linearizable(
+            file, "register", initial=parse_initial_values(("9", "1=3", '2="x y"'))
+        ).verdict
         == "accept"
     )
     assert (
-        linearizable(file, "register", initial=initials(("9", "1=3", "2=x y"))).verdict == "accept"
+        linearizable(file, "register", initial=parse_initial_values(("9", "1=3", "2=x y"))).verdict
+        == "accept"
     )
     assert (
-        linearizable(file, "register", initial=initials(("9", "2=3", '1="x y"'))).verdict
+        linearizable(
+            file, "register", initial=parse_initial_values(("9", "2=3", '1="x y"'))
+        ).verdict
         == "reject"
     )
 
@@ -79,11 +84,14 @@ def test_each_key_has_its_own_initial_value(write: Any) -> None:
 def test_a_text_a_lock_and_a_store(write: Any) -> None:
     text = write([*operation("append", "b", "b"), *operation("get", None, "ab")])
     assert linearizable(text, "append_register").verdict == "reject"
-    assert linearizable(text, "append_register", initial=initials(("a",))).verdict == "accept"
+    assert (
+        linearizable(text, "append_register", initial=parse_initial_values(("a",))).verdict
+        == "accept"
+    )
     lock = write(operation("release", None, None))
     assert linearizable(lock, None).verdict == "reject"
     # process 0 holds the lock at first
-    assert linearizable(lock, None, initial=initials(("0",))).verdict == "accept"
+    assert linearizable(lock, None, initial=parse_initial_values(("0",))).verdict == "accept"
     reads = [["r", "x", None], ["w", "y", 5]]
     store = write(
         [
@@ -92,9 +100,9 @@ def test_a_text_a_lock_and_a_store(write: Any) -> None:
         ]
     )
     assert linearizable(store, None).verdict == "reject"
-    assert linearizable(store, None, initial=initials(("10",))).verdict == "accept"
-    assert linearizable(store, None, initial=initials(("x=10",))).verdict == "accept"
-    assert linearizable(store, None, initial=initials(("y=10",))).verdict == "reject"
+    assert linearizable(store, None, initial=parse_initial_values(("10",))).verdict == "accept"
+    assert linearizable(store, None, initial=parse_initial_values(("x=10",))).verdict == "accept"
+    assert linearizable(store, None, initial=parse_initial_values(("y=10",))).verdict == "reject"
     lists = write(
         operation(
             "txn",
@@ -102,8 +110,8 @@ def test_a_text_a_lock_and_a_store(write: Any) -> None:
             [["append", "x", 3], ["r", "x", [1, 2, 3]]],
         )
     )
-    assert linearizable(lists, None, initial=initials(("[1, 2]",))).verdict == "accept"
-    assert linearizable(lists, None, initial=initials(("[2]",))).verdict == "reject"
+    assert linearizable(lists, None, initial=parse_initial_values(("[1, 2]",))).verdict == "accept"
+    assert linearizable(lists, None, initial=parse_initial_values(("[2]",))).verdict == "reject"
 
 
 def test_a_rejection_suggests_an_initial_value(write: Any, capsys: Any) -> None:
@@ -141,7 +149,7 @@ def test_invalid_initial_values(write: Any, capsys: Any) -> None:
                 "--object",
                 "append_register",
                 "--initial",
-                "17",
+                "true",
             ]
         )
         == 1

@@ -18,11 +18,13 @@ from shipped import load
 from tried import tried
 
 from spectrace.cli import run
-from spectrace.commands import linearizable as command
+from spectrace.conformance.api import history_objects
+from spectrace.conformance.api import linearizable as api
 from spectrace.conformance.api.linearizable import linearizable
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.logs.lines import LogLine
 from spectrace.conformance.objects.histories import NEVER, ClientOperation
+from spectrace.conformance.objects.initial_values import InitialValues
 from spectrace.conformance.objects.linearize import LinearizationResult, Subhistory, steps
 from spectrace.conformance.objects.spec_object import SpecObject
 
@@ -168,8 +170,8 @@ def queues(draw: Any) -> list[ClientOperation]:
 
 @tried(40, 400, queues())
 def test_queues(ops: list[ClientOperation]) -> None:
-    obj = command._object("fifo_queue", ops, None, command.Initial())
-    (part,) = command._parts(obj, {"": ops}, command.Initial()).values()
+    obj = history_objects._load_object("fifo_queue", ops, None, InitialValues())
+    (part,) = history_objects.make_subhistories(obj, {"": ops}, InitialValues()).values()
     assert part.search(10**6).verdict == (
         "accept" if by_definition(ops, queue_effect, ()) else "reject"
     )
@@ -234,9 +236,9 @@ def test_states_are_not_merged_if_the_length_is_read(write: Any, tmp_path: Path)
 def test_a_brief_first_try_changes_no_verdict(parts: list[list[ClientOperation]]) -> None:
     every = {str(i): Subhistory(SpecObject(REGISTER, ops), ops) for i, ops in enumerate(parts)}
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(command, "FIRST_SEARCH_STATES", 1)
+        patch.setattr(api, "FIRST_SEARCH_STATES", 1)
         found = {k: LinearizationResult("inconclusive", 0) for k in every}
-        command._search(every, 10**6, found)
+        api._search(every, 10**6, found)
     good = all(by_definition(ops) for ops in parts)
     assert (
         {f.verdict for f in found.values()} == {"accept"}

@@ -70,7 +70,10 @@ def test_fields_in_lines(events: Any, rules: str, line: str) -> None:
 
 
 def test_parts_of_fields(events: Any) -> None:
-    line = '{"t":{"$date":"2026-12-23T08:33:01.774+00:00"},"c":"ELECTION","msg":"became leader","attr":{"term":7,"old-state":"x"}}'
+    line = (
+        '{"t":{"$date":"2026-12-23T08:33:01.774+00:00"},"c":"ELECTION","msg":"became leader",'
+        '"attr":{"term":7,"old-state":"x"}}'
+    )
     rules = """
     [[event]]
     match = { msg = 'leader', "attr.term" = '^7$', "attr.old-state" = 'x' }

@@ -27,13 +27,13 @@ LINE = '{"ev": "prepare", "rm": "a", "state": "prepared"}'
 LOGS = {
     "not json": ('{"ev": ', "log.ndjson:1: not JSON"),
     "not an object": (f"{LINE}\n[1]", "log.ndjson:2: not a JSON object"),
-    "nothing": ("\n", "no lines in it"),
+    "nothing": ("\n", "no lines to read"),
     "unknown identity": (LINE.replace('"a"', '"d"'), 'log.ndjson:1: `rm`: "d" is no RM'),
     "unknown member": (LINE.replace("prepared", "preparred"), "log.ndjson:1: `state`"),
     "wrong kind": (LINE.replace('"prepared"', "[1]"), "log.ndjson:1: `state`: [1] is no RMState"),
     "no rule": ('{"ev": "other"}', "no [[event]]"),
-    "too deep": (LINE + "\n" + "[" * 100_000, "log.ndjson:2: nested too deep"),
-    "utf-16": ("\udcff\udcfe{", "log.ndjson:1: no UTF-16"),
+    "too deep": (LINE + "\n" + "[" * 100_000, "log.ndjson:2: nested too deeply"),
+    "utf-16": ("\udcff\udcfe{", "log.ndjson: it begins as UTF-16, but later bytes are not"),
     "not utf-8": ("\udcff", "log.ndjson:1: not JSON"),
 }
 BINDINGS = {
@@ -59,10 +59,10 @@ BINDINGS = {
     ),
     "bad field": (
         GOOD.replace('"state"', '"state +"'),
-        "binding.toml:7: `state +` is no expression over fields",
+        "binding.toml:7: `state +` is not an expression over fields",
     ),
     "forbidden": (GOOD.replace('"state"', '"open(state)"'), "there is no function `open`"),
-    "unknown size": (GOOD.replace("RM = [", "RN = ["), "`RN` is no sort or parameter"),
+    "unknown size": (GOOD.replace("RM = [", "RN = ["), "`RN` is not a sort or parameter"),
     "no identity": (
         GOOD.replace('["a", "b", "c"]', "0"),
         "binding.toml:3: the sort RM needs at least 1 identity, not 0",

@@ -13,7 +13,8 @@ import pytest
 
 from spectrace.base.errors import UsageError
 from spectrace.cli import run
-from spectrace.conformance.api.mutate import Scores, mutate
+from spectrace.conformance.api.mutate import mutate
+from spectrace.conformance.api.mutation_scores import Scores
 from spectrace.conformance.api.validate import validate
 from spectrace.conformance.logs.lines import Log, LogLine
 from spectrace.conformance.mutation.mutants import Sampler, format_path, mutable_fields

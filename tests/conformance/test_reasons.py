@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.commands.validate import CommandResult
+from spectrace.base.command_result import CommandResult
 from spectrace.conformance.api.validate import validate
 from spectrace.conformance.events.binding import parse_binding
 
@@ -120,7 +120,9 @@ def test_receiving_a_discarded_message_changes_nothing(validated: Any, ids: str)
     assert "discard r < round or not good" in " ".join(answer.diagnosis.reasons) or ids
     # b has not sent it
     nobody = validated([*lines[:1], start("a", round=2), got("a", "b", "Yes", "y")], ids)
-    assert nobody.exit == 14 and "is on its way here" in " ".join(nobody.diagnosis.reasons)
+    assert nobody.exit == 14 and "is in flight to this receiver" in " ".join(
+        nobody.diagnosis.reasons
+    )
 
 
 @pytest.mark.parametrize("ids", ["", IDS])
@@ -165,4 +167,4 @@ def test_the_postponed_line_is_reported(validated: Any, at: int, lazy: str) -> N
     lines[at] = {**lines[at], "round": 7}
     answer = validated(lines, ORDER + lazy)
     assert answer.exit == 14 and answer.diagnosis.place.endswith(f":{at + 1}")
-    assert f"the {at + 1}. of votes" in answer.lines(False)[0]
+    assert f"votes does not allow event {at + 1} of" in answer.lines(False)[0]

@@ -142,7 +142,7 @@ def test_missing_or_unclear_fields_are_errors(write: Any, capsys: Any) -> None:
     for bad, said in [
         (
             row(0, "set", 1, True, 0, 1, status="committed?"),
-            "`status` is 'committed?', which is no outcome",
+            "`status` is 'committed?', which is not an outcome",
         ),
         (
             {k: v for k, v in row(0, "set", 1, True, 0, 1).items() if k != "arg"},
@@ -156,7 +156,7 @@ def test_missing_or_unclear_fields_are_errors(write: Any, capsys: Any) -> None:
             {"client": 0, "op": "get", "ts": 1, "duration": 2},
             "did the operation begin or end at `ts`",
         ),
-        ({"client": 0, "op": "get", "start": 1, "duration": 2}, "which unit has `duration`"),
+        ({"client": 0, "op": "get", "start": 1, "duration": 2}, "what is the unit of `duration`"),
     ]:
         assert run(["linearizable", write([bad])]) == 1
         assert said in capsys.readouterr().err

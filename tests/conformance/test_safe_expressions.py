@@ -173,7 +173,10 @@ class RandomExpressions:
 
     def expr(self, depth: int) -> ast.expr:
         r = self.r
-        sub = lambda: self.expr(depth - 1)
+
+        def sub() -> ast.expr:
+            return self.expr(depth - 1)
+
         if depth == 0:
             return r.choice(
                 [
@@ -268,7 +271,7 @@ COSTLY = [
 @pytest.mark.parametrize("text", COSTLY)
 def test_costly_expressions_are_stopped(text: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(functions, "MAX_ITEMS", 1_000_000)
-    with pytest.raises(UsageError, match=r"takes too much for this line|is not possible"):
+    with pytest.raises(UsageError, match=r"is too costly on this line|is not possible"):
         FieldCompiler().read(text)(dict(LINE))
 
 

@@ -55,7 +55,7 @@ def test_a_fault_of_a_property_is_reported_with_its_place(property: str, fault: 
         assert f"I: the spec has a fault here: {fault} (p.spec:8)" in diagnosis["reasons"][0]
 
 
-def test_a_property_without_room_is_named_as_not_checked() -> None:
+def test_a_property_that_overflows_is_named_as_not_checked() -> None:
     file = spec(f"invariant I: R((1 - x) * {HUGE}).v >= 0")
     answer = spectrace.validate(file, "log", BINDING)
     assert answer.verdict == "accept" and "I was not checked in every state" in str(answer)
@@ -64,7 +64,7 @@ def test_a_property_without_room_is_named_as_not_checked() -> None:
     assert spectrace.validate(file, "record").data()["unchecked"] == ["I"]
 
 
-def test_a_step_without_room_is_inconclusive() -> None:
+def test_a_step_that_overflows_is_inconclusive() -> None:
     assert spectrace.validate(spec(value=f"x * {HUGE}"), "log", BINDING).verdict == "inconclusive"
 
 

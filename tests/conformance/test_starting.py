@@ -150,7 +150,7 @@ def test_a_binding_that_checks_nothing_gets_a_warning(tmp_path: Path, capsys: An
     log.write_text("".join(json.dumps(x) + "\n" for x in TWO_PHASE))
     binding.write_text("[sizes]\nRM = ['a']\n[[event]]\nwhen = 'true'\n")
     assert run(["validate", "two_phase_commit", str(log), "--binding", str(binding)]) == 0
-    assert "nothing was held against the spec" in capsys.readouterr().out
+    assert "nothing was checked against the spec" in capsys.readouterr().out
 
 
 def test_the_binding_for_an_event_log_works_unchanged(tmp_path: Path, capsys: Any) -> None:

@@ -79,7 +79,7 @@ def test_times_without_a_year_or_day_wrap_around() -> None:
 
 
 def test_an_unknown_zone() -> None:
-    with pytest.raises(UsageError, match="`Mars` is no time zone"):
+    with pytest.raises(UsageError, match="`Mars` is not a time zone"):
         TimeReader(zone="Mars")
 
 

@@ -220,7 +220,7 @@ def test_transactions_of_our_own_store(write: Any) -> None:
 
 @pytest.mark.parametrize("value", [[["r"]], [["x", 1, 2]], "x", [5], {"a": 1}])
 def test_an_invalid_transaction_is_reported_with_its_line(write: Any, value: Any) -> None:
-    with pytest.raises(UsageError, match=r"h.ndjson:1: `txn` of .* is no transaction"):
+    with pytest.raises(UsageError, match=r"h.ndjson:1: `txn` of .* is not a transaction"):
         linearizable(write([{"process": 0, "type": "invoke", "f": "txn", "value": value}]), None)
 
 

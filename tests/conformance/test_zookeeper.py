@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.commands.validate import CommandResult
+from spectrace.base.command_result import CommandResult
 from spectrace.conformance.api.validate import validate
 from spectrace.conformance.events.binding import load_binding
 from spectrace.conformance.events.extract import encode_events, extract_events, read_rules

@@ -1,7 +1,8 @@
 """Records a run of PySyncObj, as it is installed: some nodes in one process; leaders crash and
 restart, and are cut off.
 
-    python traces/recorders/record_pysyncobj.py OUT.ndjson [--seconds 2] [--nodes 3] [--crashes 1] [--cuts 0] [--clients] …
+    python traces/recorders/record_pysyncobj.py OUT.ndjson [--seconds 2] [--nodes 3]
+        [--crashes 1] [--cuts 0] [--clients] …
 
 The library is not changed: its nodes get our own transport (an extension point) and are of a
 subclass that records assignments; the journal is wrapped.  One line is one step of one node: a
@@ -152,9 +153,11 @@ class Member:
     def start(self, ev: str) -> None:
         c = self.cluster
         conf = SyncObjConf(
-            autoTick=False, journalFile=str(c.folder / f"{self.name}.journal"), appendEntriesPeriod=0.05,
+            autoTick=False, journalFile=str(c.folder / f"{self.name}.journal"),
+            appendEntriesPeriod=0.05,
             raftMinTimeout=0.2, raftMaxTimeout=0.4, leaderFallbackTimeout=1.0,
-            dynamicMembershipChange=False, commandsWaitLeader=True, appendEntriesUseBatch=c.batches, **self.compaction(),
+            dynamicMembershipChange=False, commandsWaitLeader=True,
+            appendEntriesUseBatch=c.batches, **self.compaction(),
             commandsQueueSize=c.queue,
         )  # fmt: skip
         self.log.incarnation += ev == "restart"

@@ -1,8 +1,8 @@
 """Records a run of ZooKeeper, as it is installed: some servers on loopback, writes and faults, and
 their TRACE logs.
 
-    python traces/recorders/record_zookeeper.py FOLDER [--servers 3] [--play "write 20; kill leader; write 20; start; write 5"]
-                                                       [--snap-count 10000]
+    python traces/recorders/record_zookeeper.py FOLDER [--servers 3] [--snap-count 10000]
+        [--play "write 20; kill leader; write 20; start; write 5"]
     spectrace extract traces/zookeeper/extract.toml FOLDER/*.log -o run.ndjson
 
 A play is a list of commands that run in order:
@@ -10,7 +10,8 @@ A play is a list of commands that run in order:
     write N, burst N     N writes: one after the other, or all at once from N clients
     background N         N writes while the play goes on
     kill WHO, pause WHO  SIGKILL or SIGSTOP; WHO is a server's number, `leader`, `follower` or `all`
-    start [N | others]   starts all servers that are not running, only server N, or all but the one killed last
+    start [N | others]   starts all servers that are not running, only server N,
+                         or all but the one killed last
     resume               continues all paused servers
     wait SECONDS
 

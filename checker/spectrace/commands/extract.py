@@ -11,12 +11,10 @@ from spectrace.conformance.api.extract import extract
 from spectrace.report.document import print_document
 from spectrace.report.output import is_stdout, print_lines
 
-# ── on the command line ──
-
 
 def command(
     rules: Annotated[
-        str, Argument(metavar="RULES", help="How lines look and what they are: a TOML file.")
+        str, Argument(metavar="RULES", help="A TOML file of rules that turn lines into events.")
     ],
     logs: Annotated[
         list[str], Argument(metavar="LOG...", help="Text logs (.gz too), one for each node.")
@@ -26,9 +24,8 @@ def command(
 ) -> int:
     """Make a log that `validate` can read from text logs, by regular expressions.
 
-    Without -o the events go to standard output, one JSON object a line.  The count for each rule,
-    and warnings, go to
-    standard error.
+    Without -o the events go to standard output, one JSON object per line. Warnings and the count
+    for each rule go to standard error.
     """
     is_stdout(output, json)  # rejects `-o -` with --json before the work starts
     extracted = extract(rules, logs, output=output)

@@ -3,51 +3,44 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import Annotated, Any
 
 import msgspec
 from typer import Argument, Option
 
 from spectrace.base.errors import UsageError
 from spectrace.commands import options
-from spectrace.conformance.api.linearizable import MAX_STATES, linearizable
+from spectrace.conformance.api.history_result import MAX_STATES
+from spectrace.conformance.api.linearizable import linearizable
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.objects.json_values import canonical
 from spectrace.language.settings import parse_duration
 from spectrace.report.output import is_stdout
 
-if TYPE_CHECKING:
-    pass
 
-
-def initials(texts: Iterable[str]) -> dict[object, object]:
-    """The values of --initial as the argument `initial`.  Each is VALUE or KEY=VALUE, in JSON or as
-    plain text.  Raises Mistake.
-    """
-    found: dict[object, object] = {}
+def parse_initial_values(texts: Iterable[str]) -> dict[object, object]:
+    """Parses the values of --initial: VALUE or KEY=VALUE, in JSON or as plain text."""
+    values: dict[object, object] = {}
     for text in texts:
-        if (value := _decoded(text)) is MISSING and "=" in text:
-            key, value = (_plain(x) for x in text.split("=", 1))
-            found.setdefault(key if isinstance(key, int | float | str) else str(key), value)
-        elif None in found:
+        if (value := _decode_json(text)) is MISSING and "=" in text:
+            key, value = (_parse_value(x) for x in text.split("=", 1))
+            values.setdefault(key if isinstance(key, int | float | str) else str(key), value)
+        elif None in values:
             raise UsageError("--initial: two values for every key", "KEY=VALUE is for one")
         else:
-            found[None] = _plain(text)
-    return found
+            values[None] = _parse_value(text)
+    return values
 
 
-def _decoded(text: str) -> Any:
+def _decode_json(text: str) -> Any:
     try:
         return canonical(msgspec.json.decode(text))
     except msgspec.DecodeError:
         return MISSING
 
 
-def _plain(text: str) -> Any:
-    return text if (value := _decoded(text)) is MISSING else value
-
-
-# ── on the command line ──
+def _parse_value(text: str) -> Any:
+    return text if (value := _decode_json(text)) is MISSING else value
 
 
 def command(
@@ -55,7 +48,7 @@ def command(
         str,
         Argument(
             metavar="HISTORY",
-            help="What clients asked and were answered (NDJSON, JSON, CSV or EDN), or `-`.",
+            help="Requests and responses of clients (NDJSON, JSON, CSV or EDN), or `-`.",
         ),
     ],
     more: Annotated[
@@ -70,8 +63,7 @@ def command(
             "--object",
             metavar="SPEC",
             help=(
-                "What the object does without concurrency (default: "
-                "a shipped object that has the operations)."
+                "Sequential spec of the object (default: a shipped object that has the operations)."
             ),
         ),
     ] = None,
@@ -86,18 +78,16 @@ def command(
         Option(
             "--initial",
             metavar="[KEY=]VALUE",
-            help="What there is at first, in JSON (default: nothing).",
+            help="Initial value, in JSON (default: nothing).",
         ),
     ] = None,
-    any_initial: Annotated[
-        bool, Option("--any-initial", help="Keys may hold anything at first.")
-    ] = False,
+    any_initial: Annotated[bool, Option("--any-initial", help="Allow any initial value.")] = False,
     uncertainty: Annotated[
         str,
         Option(
             "--uncertainty",
             metavar="TIME",
-            help="The clocks of two clients may differ by this much, as 5ms.",
+            help="Maximum clock skew between clients, such as 5ms.",
         ),
     ] = "0",
     html: options.Html = None,
@@ -117,7 +107,7 @@ def command(
         instance,
         whole=whole,
         max_states=max_states,
-        initial=initials(initial or ()) or None,
+        initial=parse_initial_values(initial or ()) or None,
         any_initial=any_initial,
         uncertainty=uncertainty,
         time_limit=seconds,

@@ -9,8 +9,6 @@ from typer import Argument, Option
 from spectrace.commands import options
 from spectrace.conformance.api.mutate import mutate
 
-# ── on the command line ──
-
 
 def command(
     spec: options.Spec,
@@ -24,39 +22,38 @@ def command(
             "--binding",
             "-b",
             metavar="FILE",
-            help="How lines and spec meet (default: binding.toml beside the trace).",
+            help="Maps lines to steps (default: binding.toml beside the trace).",
         ),
     ] = None,
     instance: options.Instance = None,
     kinds: Annotated[
-        str, Option("--kinds", metavar="LIST", help="Which changes.")
+        str, Option("--kinds", metavar="LIST", help="Kinds of mutants.")
     ] = "field,drop,duplicate,swap",
     limit: Annotated[
         int, Option("--limit", metavar="N", help="At most N of each kind.", min=1)
     ] = 400,
     seed: Annotated[
-        int, Option("--seed", metavar="S", help="The same seed, the same mutants.", min=0)
+        int, Option("--seed", metavar="S", help="Seed for choosing the mutants.", min=0)
     ] = 0,
     horizon: Annotated[
         int,
         Option(
             "--horizon",
             metavar="N",
-            help="Accepted: N events after the change are explained.",
+            help="Accept a mutant if N events after the change are accepted.",
             min=1,
         ),
     ] = 500,
     jobs: Annotated[
-        int, Option("--jobs", metavar="N", help="How many processes.", min=1, max=64)
+        int, Option("--jobs", metavar="N", help="Number of processes.", min=1, max=64)
     ] = 2,
     json: options.Json = False,
 ) -> int:
-    """Score a spec and a binding: how many small changes of an accepted log are noticed, and how
-    near.
+    """Score a spec and a binding by how many small changes of an accepted log they reject.
 
-    A field has another value, a line is missing or there twice, two neighbours are swapped.  Exit
-    codes: 0 done, 1 usage, or
-    a log that is not accepted.
+    A mutant changes a field, drops or duplicates a line, or swaps two adjacent lines.
+
+    Exit codes: 0 done, 1 usage error or a log that is not accepted.
     """
     wanted = [k.strip() for k in kinds.split(",")]
     return options.print_result(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sys
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 from typer import Argument, Option
 
@@ -12,12 +12,6 @@ from spectrace.base.errors import UsageError
 from spectrace.commands import linearizable, options
 from spectrace.conformance.api.validate import validate
 from spectrace.report.output import is_stdout
-
-if TYPE_CHECKING:
-    pass
-
-
-# ── on the command line ──
 
 
 def command(
@@ -31,7 +25,7 @@ def command(
             "--binding",
             "-b",
             metavar="FILE",
-            help="How lines and spec meet (default: binding.toml beside the trace).",
+            help="Maps lines to steps (default: binding.toml beside the trace).",
         ),
     ] = None,
     instance: options.Instance = None,
@@ -39,13 +33,11 @@ def command(
         bool, Option("--follow", "-f", help="Wait for more lines, until Ctrl-C or a rejection.")
     ] = False,
     coverage: Annotated[
-        bool, Option("--coverage", help="Also what was exercised and compared, and what never.")
+        bool, Option("--coverage", help="Also report what was exercised and compared.")
     ] = False,
     history: Annotated[
         bool,
-        Option(
-            "--history", help="TRACE is what clients saw of the object SPEC: is it linearizable?"
-        ),
+        Option("--history", help="Check that the history TRACE is linearizable against SPEC."),
     ] = False,
     max_memory: options.MaxMemory = None,
     time_limit: options.TimeLimit = None,
@@ -53,14 +45,14 @@ def command(
     brief: options.Brief = False,
     json: options.Json = False,
 ) -> int:
-    """Hold a log of an implementation against a spec; or, with --history, what its clients saw (as
-    `linearizable` does).
+    """Check an implementation's log against a spec.
 
-    Exit codes: 0 accepted, 1 usage, a log or binding that cannot be read, 14 rejected, 20
-    inconclusive: a bound was hit,
-    130 --follow was ended and all lines so far are explained.
+    With --history, check a history of clients instead, as `linearizable` does.
+
+    Exit codes: 0 accepted, 1 usage error or unreadable log or binding, 14 rejected,
+    20 inconclusive (a limit was reached), 130 --follow was interrupted and all lines so far are
+    accepted.
     """
-
     is_stdout(html, json)  # rejects `--html -` with --json before the work starts
     if history:
         if binding or follow or coverage or max_memory:

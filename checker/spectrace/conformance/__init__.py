@@ -1,14 +1,15 @@
-"""Does the recorded behaviour of an implementation belong to a spec?
+"""Checks an implementation's logs, records and histories against a spec.
 
 Each subpackage imports only those listed before it:
 
 logs        log files: encodings, layouts, lines
 events      lines as events in one order, as a binding or a file of rules describes them
-following   a spec that runs along with given steps, and its properties
+monitor     a spec that runs along with given steps, and its properties
 objects     histories of clients against a sequential object: linearizability
-explaining  logs against a spec, by a binding
+validation  logs against a spec, by a binding
 records     records of `spectrace run` against a spec, without a binding
 mutation    small changes of a log: how many are rejected
+api         the library functions and their results
 """
 
 from spectrace.conformance.logs.event_log import EventLog

@@ -1,1 +1,1 @@
-"""The library functions that check logs and histories, with their results."""
+"""The library functions `validate`, `linearizable`, `mutate` and `extract`, and their results."""

@@ -34,7 +34,7 @@ def extract(
             print(event["at"], event["ev"])
 
     rules: a TOML file that says how lines look and what they are.  logs: one for each node.
-    output: the file to write, which is compressed if its name ends in `.gz`.  Raises Mistake.
+    output: the file to write, which is compressed if its name ends in `.gz`. Raises UsageError.
     """
     from spectrace.conformance.events import extract as extraction
     from spectrace.conformance.events.extract_report import ExtractionReport

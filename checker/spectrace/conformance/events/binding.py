@@ -1,8 +1,8 @@
-"""The file format of bindings, which map the lines of a log to a spec.  `explaining/rules`
+"""The file format of bindings, which map the lines of a log to a spec. `explaining/rules`
 interprets them.
 
-`spectrace docs validate` explains them by examples.  Mistakes name the line of the binding where
-possible; unknown keys are mistakes.
+`spectrace docs validate` explains them by examples. UsageErrors name the line of the binding where
+possible; unknown keys are errors.
 """
 
 from __future__ import annotations
@@ -20,8 +20,8 @@ Texts = dict[str, Any]
 
 @dataclass
 class EventSection:
-    """One kind of event.  `do`: its steps (empty if the event only reports the state).  `set`: the
-    initial values it gives.  `at`, here and in the other lists of tables: the line of the table in
+    """One kind of event. `do`: its steps (empty if the event only reports the state). `set`: the
+    initial values it gives. `at`, here and in the other lists of tables: the line of the table in
     the binding, 0 if unknown.
     """
 
@@ -56,7 +56,7 @@ class SilentSteps:
 @dataclass
 class UnloggedSteps:
     """Before an event that matches `when`, its process may have been killed between taking a step
-    and logging it.  `do`: the candidates for that step.
+    and logging it. `do`: the candidates for that step.
     """
 
     when: str = "false"
@@ -66,8 +66,8 @@ class UnloggedSteps:
 
 @dataclass
 class Sends:
-    """The messages that an event sent.  `each`: an expression for their list.  `as_`: the name of
-    one item of it, in the expressions `message`, `id`, `to` and `lost`.  `complete`: the list omits
+    """The messages that an event sent. `each`: an expression for their list. `as_`: the name of
+    one item of it, in the expressions `message`, `id`, `to` and `lost`. `complete`: the list omits
     no message.
     """
 
@@ -96,7 +96,7 @@ class Receives:
 
 @dataclass
 class OrderSection:
-    """The order of events.  `by`: "file" (line order), "clock" (vector clocks), "time" (timestamps,
+    """The order of events. `by`: "file" (line order), "clock" (vector clocks), "time" (timestamps,
     within an uncertainty), or "pairs" (each node's own order, and each send before its receive).
     """
 
@@ -119,7 +119,7 @@ class OrderSection:
 @dataclass
 class AgreeSection:
     """Events on which the expression `of` has equal values must also have equal values of `field`,
-    where both are present.  For facts that no variable of the spec holds.
+    where both are present. For facts that no variable of the spec holds.
     """
 
     of: str = "missing"
@@ -130,7 +130,7 @@ class AgreeSection:
 @dataclass
 class GroupSection:
     """Lines that form one event: consecutive ones with the same `by`, or those from `begin` to
-    `end`.  `per`: the node of a line; the lines of each node are grouped separately.
+    `end`. `per`: the node of a line; the lines of each node are grouped separately.
     """
 
     by: str | None = None
@@ -172,12 +172,12 @@ class Binding(TomlFile):
 
 
 def load_binding(path: str | Path) -> Binding:
-    """The binding in a file.  Raises Mistake."""
+    """The binding in a file. Raises UsageError."""
     return parse_binding(read_toml(path), str(path))
 
 
 def parse_binding(text: str, file: str = "<binding>") -> Binding:
-    """Parses a binding.  Raises Mistake."""
+    """Parses a binding. Raises UsageError."""
     b = Binding(file, text)
     _fill(b, b, b.data(), "the binding")
     return b
@@ -203,7 +203,7 @@ def _fill(b: Binding, target: Any, data: dict[str, Any], where: str) -> None:
         name = RENAMED.get(key, key)
         if name not in known or (key in RENAMED.values()):
             shown = sorted({v: k for k, v in RENAMED.items()}.get(k, k) for k in known)
-            raise b.mistake(
+            raise b.error(
                 f"{where} has no `{key}`",
                 key,
                 suggest_name(key, shown) or f"it has {', '.join(shown)}",
@@ -258,17 +258,17 @@ def _check_field(b: Binding, target: Any, name: str, value: Any, key: str, where
     ) and kind.startswith("str"):
         wanted = (str,)
     if not isinstance(value, wanted) or (wanted == (int,) and isinstance(value, bool)):
-        raise b.mistake(
+        raise b.error(
             f"`{key}` of {where} is {_shown(value)}, and should be {_type_in_words(wanted[0])}", key
         )
     if isinstance(value, list) and not all(isinstance(x, str) for x in value):
-        raise b.mistake(f"`{key}` of {where} is a list of texts", key)
+        raise b.error(f"`{key}` of {where} is a list of texts", key)
     if (
         name in ("fields", "names")
         and isinstance(value, dict)
         and not all(isinstance(x, str) for x in value.values())
     ):
-        raise b.mistake(f"`{key}` gives each name a text", key)
+        raise b.error(f"`{key}` gives each name a text", key)
     if name in ("values", "message") and isinstance(value, dict):
         for inner in value.values():
             _check_type(b, inner, dict, key, where)
@@ -276,7 +276,7 @@ def _check_field(b: Binding, target: Any, name: str, value: Any, key: str, where
 
 def _check_type(b: Binding, value: Any, kind: type, key: str, where: str) -> None:
     if not isinstance(value, kind):
-        raise b.mistake(
+        raise b.error(
             f"`{key}` of {where} is {_shown(value)}, and should be {_type_in_words(kind)}", key
         )
 

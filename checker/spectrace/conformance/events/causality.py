@@ -1,7 +1,7 @@
 """Finds the next event of a log that is ordered by vector clocks, or by send/receive pairs.
 
-There is one queue of events for each file or node.  The head of a queue is either ready, or waits
-for one thing: a message to be sent, or another node's clock to reach a count.  So each event is
+There is one queue of events for each file or node. The head of a queue is either ready, or waits
+for one thing: a message to be sent, or another node's clock to reach a count. So each event is
 examined only a few times, however many queues there are.
 """
 
@@ -22,8 +22,8 @@ class CausalOrder:
     """What has happened so far (the last clock of each node, and the messages sent), and the queues
     of waiting events.
 
-    `by`: "clock" or "pairs".  `sent`, `received`: the message ids of an event.  `forgets`: a
-    restarted node may have forgotten the clocks of others.  `gaps`: collects the places where a
+    `by`: "clock" or "pairs". `sent`, `received`: the message ids of an event. `forgets`: a
+    restarted node may have forgotten the clocks of others. `gaps`: collects the places where a
     line of a node is missing.
     """
 
@@ -145,7 +145,7 @@ class CausalOrder:
         _top(self.own[node])
         if node in self.last and count <= self.last[node]:
             e.clock_error = (
-                f"the vector clock of {node} does not go on: it is {count}, "
+                f"the vector clock of {node} does not advance: it is {count}, "
                 f"and was {self.last[node]} before"
             )
         elif (before := self.last.get(node)) is not None and count > before + 1:
@@ -186,33 +186,33 @@ class CausalOrder:
 
     def forced(self) -> LogEvent | None:
         """The next event when none is ready: the first that waits for no queued event (its
-        predecessors are missing from the logs), else the first that was read.  May set its
+        predecessors are missing from the logs), else the first that was read. May set its
         `log_truncated` or `clock_error`.
         """
         first = _top(self.heads)
         passed = []
-        found = None
-        while found is None and (e := _top(self.heads)) is not None:
+        candidate = None
+        while candidate is None and (e := _top(self.heads)) is not None:
             passed.append(heappop(self.heads))
             if e.clock and not any(
                 self._is_queued(n, k) for n, k in e.clock.items() if n != str(e.node)
             ):
-                found = e
+                candidate = e
         for entry in passed:
             heappush(self.heads, entry)
-        if found is not None:
+        if candidate is not None:
             missing = [
                 n
-                for n, k in found.clock.items()
-                if self.last.get(n, 0) < k and n != str(found.node)
+                for n, k in candidate.clock.items()
+                if self.last.get(n, 0) < k and n != str(candidate.node)
             ]
-            found.log_truncated = not any(_top(self.own[n]) for n in missing)
+            candidate.log_truncated = not any(_top(self.own[n]) for n in missing)
         elif first is not None and first.clock:
             first.clock_error = (
                 f"its vector clock says that it happened after {self._queued_cause(first)}, "
-                "which stands later in the log"
+                "which comes later in the log"
             )
-        return found or first
+        return candidate or first
 
     def _is_queued(self, node: str, count: int) -> bool:
         """Is an event of this node, up to this count, still queued?"""
@@ -230,8 +230,8 @@ class CausalOrder:
 
 
 class PairClocks:
-    """Gives vector clocks to events that are ordered by pairs.  `shared_ids`: collects the ids that
-    several nodes send.  These order nothing, as it is unknown which send was received."""
+    """Gives vector clocks to events that are ordered by pairs. `shared_ids`: collects the ids that
+    several nodes send. These order nothing, as it is unknown which send was received."""
 
     def __init__(
         self, sent: Callable[[Fields], list[Any]], received: Getter, shared_ids: set[Any]

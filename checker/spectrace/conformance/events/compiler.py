@@ -1,10 +1,10 @@
 """Compiles expressions over fields to Python code that can only read the fields of a line.
 
-People share bindings, so their expressions are untrusted.  Python parses the text, and a new syntax
+People share bindings, so their expressions are untrusted. Python parses the text, and a new syntax
 tree is built from the result: each allowed kind of node has a method that translates it, and all
 other kinds are refused.
 
-Invariant: no name, attribute or target of the text gets into the code.  Fields become constant
+Invariant: no name, attribute or target of the text gets into the code. Fields become constant
 keys, variables of comprehensions are renamed, functions come from the module `functions`, and there
 is no attribute access.
 """
@@ -41,33 +41,33 @@ TOKENS = re.compile(
 )
 
 
-def _escaped(text: str) -> str:
+def _escape(text: str) -> str:
     """The text with MARK appended to each field that is named like a Python keyword."""
 
-    def marked(found: re.Match[str]) -> str:
-        word = found["word"]
+    def mark(match: re.Match[str]) -> str:
+        word = match["word"]
         reserved = word in kwlist and (
-            found["dot"] or word not in {*OPERATORS, "True", "False", "None"}
+            match["dot"] or word not in {*OPERATORS, "True", "False", "None"}
         )
-        return found[0] + MARK if reserved else found[0]
+        return match[0] + MARK if reserved else match[0]
 
-    return TOKENS.sub(marked, text)
+    return TOKENS.sub(mark, text)
 
 
 def parse_expression(text: str) -> ast.expr:
-    """The syntax tree of an expression.  Raises UsageError."""
+    """The syntax tree of an expression. Raises UsageError."""
     if len(text) > MAX_LENGTH:
         raise UsageError(
-            f"`{shorten(text)}` has {len(text):,} letters, which is too long for an expression "
+            f"`{shorten(text)}` has {len(text):,} characters, which is too long for an expression "
             "over fields"
         )
     try:
         with without_syntax_warnings():
-            tree = ast.parse(_escaped(text.strip()), mode="eval").body
+            tree = ast.parse(_escape(text.strip()), mode="eval").body
     except (SyntaxError, ValueError, RecursionError, MemoryError) as why:
-        said = getattr(why, "msg", None) or str(why) or "it is nested too deep"
+        said = getattr(why, "msg", None) or str(why) or "it is nested too deeply"
         raise UsageError(
-            f"`{shorten(text)}` is no expression over fields: {said.replace(MARK, '')}"
+            f"`{shorten(text)}` is not an expression over fields: {said.replace(MARK, '')}"
         ) from None
     level: list[ast.AST] = [tree]
     for _ in range(MAX_DEPTH):
@@ -79,7 +79,7 @@ def parse_expression(text: str) -> ast.expr:
         level = [x for node in level for x in ast.iter_child_nodes(node)]
         if not level:
             return tree
-    raise UsageError(f"`{shorten(text)}` is no expression over fields: it is nested too deep")
+    raise UsageError(f"`{shorten(text)}` is not an expression over fields: it is nested too deeply")
 
 
 def free_names(e: ast.AST, bound: frozenset[str] = frozenset()) -> Iterator[str]:
@@ -160,7 +160,7 @@ class Formula:
                 return compile(ast.fix_missing_locations(made), "<binding>", "eval")
         except (RecursionError, MemoryError, SyntaxError, ValueError):
             raise UsageError(
-                f"`{shorten(self.text)}` is too much for an expression over fields"
+                f"`{shorten(self.text)}` is too complex for an expression over fields"
             ) from None
 
     def refused(self, node: ast.AST) -> UsageError:
@@ -265,8 +265,10 @@ class Formula:
             and isinstance(e.ops[0], ast.In | ast.NotIn)
             and not _is_literal(sides[1])
         ):
-            found = _call("_among", *sides)
-            return found if isinstance(e.ops[0], ast.In) else ast.UnaryOp(ast.Not(), found)
+            membership = _call("_among", *sides)
+            return (
+                membership if isinstance(e.ops[0], ast.In) else ast.UnaryOp(ast.Not(), membership)
+            )
         return ast.Compare(sides[0], [type(op)() for op in e.ops], sides[1:])
 
     def conditional(self, e: ast.IfExp) -> ast.expr:
@@ -336,11 +338,25 @@ class Formula:
 
 F = Formula
 KINDS: dict[type, Callable[[Formula, Any], ast.expr]] = {
-    ast.Constant: F.constant, ast.Name: F.name, ast.Attribute: F.attribute, ast.Subscript: F.subscript, ast.BoolOp: F.bool_op,
-    ast.UnaryOp: F.unary, ast.BinOp: F.binary, ast.Compare: F.compare, ast.IfExp: F.conditional, ast.Call: F.call,
-    ast.List: F.collection, ast.Tuple: F.collection, ast.Set: F.collection, ast.Dict: F.dict_, ast.ListComp: F.list_comp,
-    ast.GeneratorExp: F.list_comp, ast.SetComp: F.set_comp, ast.DictComp: F.dict_comp,
-}  # fmt: skip
+    ast.Constant: F.constant,
+    ast.Name: F.name,
+    ast.Attribute: F.attribute,
+    ast.Subscript: F.subscript,
+    ast.BoolOp: F.bool_op,
+    ast.UnaryOp: F.unary,
+    ast.BinOp: F.binary,
+    ast.Compare: F.compare,
+    ast.IfExp: F.conditional,
+    ast.Call: F.call,
+    ast.List: F.collection,
+    ast.Tuple: F.collection,
+    ast.Set: F.collection,
+    ast.Dict: F.dict_,
+    ast.ListComp: F.list_comp,
+    ast.GeneratorExp: F.list_comp,
+    ast.SetComp: F.set_comp,
+    ast.DictComp: F.dict_comp,
+}
 
 
 def keys_of(e: ast.expr, names: FieldDefinitions, bound: dict[str, str]) -> Keys | None:
@@ -369,20 +385,20 @@ def keys_of(e: ast.expr, names: FieldDefinitions, bound: dict[str, str]) -> Keys
 
 def _indexing(keys: Keys) -> ast.expr:
     """Plain indexing for these keys; a missing part raises, which gives MISSING."""
-    found: ast.expr = _name(LINE)
+    node: ast.expr = _name(LINE)
     for key in keys:
-        found = ast.Subscript(found, ast.Constant(key), ast.Load())
-    return found
+        node = ast.Subscript(node, ast.Constant(key), ast.Load())
+    return node
 
 
 def _lookup(keys: Keys) -> ast.expr:
     """Like `_indexing`, but for use inside a larger expression: a missing part is MISSING and does
     not raise.
     """
-    found: ast.expr = _name(LINE)
+    node: ast.expr = _name(LINE)
     for key in keys:
-        found = _call(GET, found, ast.Constant(key))
-    return found
+        node = _call(GET, node, ast.Constant(key))
+    return node
 
 
 def _name(name: str) -> ast.Name:

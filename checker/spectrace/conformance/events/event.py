@@ -15,7 +15,7 @@ from spectrace.conformance.logs.lines import LogLine
 
 @dataclass(slots=True)
 class LogEvent:
-    """One atomic event: its lines and their fields.  `seq`: its position in the order."""
+    """One atomic event: its lines and their fields. `seq`: its position in the order."""
 
     lines: list[LogLine]
     data: Fields
@@ -60,7 +60,7 @@ class Grouping:
         self.end = reader.read(g.end) if g.end else None
         self.per = reader.read(g.per)
         if self.end and not self.begin:
-            raise binding.mistake("[group] has an `end` but no `begin`", "[group]")
+            raise binding.error("[group] has an `end` but no `begin`", "[group]")
 
     def events(self, lines: Iterable[LogLine]) -> Iterator[LogEvent]:
         if self.by is None and self.begin is None:
@@ -109,4 +109,6 @@ def _event(group: _OpenGroup) -> LogEvent:
 
 
 def make_hashable(x: Any) -> Any:
-    return None if x is MISSING else str(x) if isinstance(x, list | dict) else x
+    if x is MISSING:
+        return None
+    return str(x) if isinstance(x, list | dict) else x

@@ -1,10 +1,10 @@
 """Expressions over the fields of a line, like `msg.entries[0][1]` or
 `ev == "recv" and src != node`.
 
-They are a subset of Python's.  Names are fields of the line (`_["in"]` for a field named like an
+They are a subset of Python's. Names are fields of the line (`_["in"]` for a field named like an
 operator), `.` and `[…]` select parts, `null`, `true` and `false` are as in JSON.  A missing field
 is `missing`; so is anything computed from it, except that comparisons with it are false (`!=` and
-`not in`: true).  `compiler` accepts this subset only, `functions` limits its cost.
+`not in`: true). `compiler` accepts this subset only, `functions` limits its cost.
 """
 
 from __future__ import annotations
@@ -34,11 +34,11 @@ Code = tuple[CodeType, bool]  # a compiled expression, and whether it can be cos
 
 
 class ExpressionTooCostly(UsageError):
-    """An expression costs too much on one line.  The caller adds the place of the line."""
+    """An expression costs too much on one line. The caller adds the place of the line."""
 
 
 class Round(dict[str, Any]):
-    """The fields of a line in one round of a repeated step.  `i`: the number of the round."""
+    """The fields of a line in one round of a repeated step. `i`: the number of the round."""
 
     def __init__(self, line: Fields, i: int) -> None:
         super().__init__(line, i=i)
@@ -66,22 +66,24 @@ def key_of(x: Any) -> Any:
     """A value as a key, such as the id of a message: null counts as missing, lists and objects
     become text.
     """
-    return MISSING if x is None else str(x) if isinstance(x, list | dict) else x
+    if x is None:
+        return MISSING
+    return str(x) if isinstance(x, list | dict) else x
 
 
 class FieldCompiler:
-    """Compiles expressions.  `defined`: names for other expressions (the binding's `[fields]`).
-    `file`: their source file.  Raises UsageError.
+    """Compiles expressions. `defined`: names for other expressions (the binding's `[fields]`).
+    `file`: their source file. Raises UsageError.
     """
 
     def __init__(self, defined: dict[str, str] | None = None, file: TomlFile | None = None) -> None:
         self.file = file
         self.budget = ExpressionBudget()
-        trees = {name: self._parsed(text, None) for name, text in (defined or {}).items()}
+        trees = {name: self._parse(text, None) for name, text in (defined or {}).items()}
         try:
             self.names = FieldDefinitions(trees)
         except UsageError as why:
-            raise self._placed(why, "[fields]") from None
+            raise self._locate_error(why, "[fields]") from None
         self.namespace = {
             "__builtins__": {},
             GET: get,
@@ -92,7 +94,7 @@ class FieldCompiler:
         }
         self.codes = _codes(repr(defined or {}))
         self.getters = {
-            name: self._guarded(self._code(tree, (defined or {})[name], None)[0])
+            name: self._guard(self._code(tree, (defined or {})[name], None)[0])
             for name, tree in trees.items()
         }
         # names that depend on the round
@@ -122,37 +124,37 @@ class FieldCompiler:
 
     def read(self, text: Any, near: Any = None) -> Getter:
         """The expression as a function of the fields of a line; anything but a string is a
-        constant.  `near`: what to search for in the file to locate an error (default: `text`).
+        constant. `near`: what to search for in the file to locate an error (default: `text`).
         Raises UsageError.
         """
         if not isinstance(text, str):
             return lambda _: text
-        code, is_costly = self.codes.get(text) or self._code(self._parsed(text, near), text, near)
-        value = self._guarded(code)
+        code, is_costly = self.codes.get(text) or self._code(self._parse(text, near), text, near)
+        value = self._guard(code)
         if not is_costly:
             return value
         budget = self.budget
 
-        def limited(fields: Fields) -> Any:
+        def evaluate_within_budget(fields: Fields) -> Any:
             budget.reset()
             try:
                 return value(fields)
             except TooCostly as why:
-                what = f"`{shorten(text)}` takes too much for this line: {why}"
+                what = f"`{shorten(text)}` is too costly on this line: {why}"
                 raise ExpressionTooCostly(
-                    (self.file.mistake(what, near or text) if self.file else UsageError(what)).text
+                    (self.file.error(what, near or text) if self.file else UsageError(what)).text
                 ) from None
 
-        return limited
+        return evaluate_within_budget
 
-    def _placed(self, why: UsageError, near: Any) -> UsageError:
-        return self.file.mistake(why.text, near, why.hint) if self.file else why
+    def _locate_error(self, why: UsageError, near: Any) -> UsageError:
+        return self.file.error(why.text, near, why.hint) if self.file else why
 
-    def _parsed(self, text: Any, near: Any) -> ast.expr:
+    def _parse(self, text: Any, near: Any) -> ast.expr:
         try:
             return parse_expression(text)
         except UsageError as why:
-            raise self._placed(why, near or text) from None
+            raise self._locate_error(why, near or text) from None
 
     def _code(self, tree: ast.expr, text: str, near: Any) -> Code:
         if text not in self.codes:
@@ -160,10 +162,10 @@ class FieldCompiler:
                 made = Formula(text, tree, self.names, self.budget.functions)
                 self.codes[text] = made.code(), made.is_costly
             except UsageError as why:
-                raise self._placed(why, near or text) from None
+                raise self._locate_error(why, near or text) from None
         return self.codes[text]
 
-    def _guarded(self, code: CodeType) -> Getter:
+    def _guard(self, code: CodeType) -> Getter:
         """The compiled expression as a function that returns MISSING if evaluation fails."""
         run = eval(code, self.namespace)  # `Formula` built this code from allowed nodes only
 

@@ -1,9 +1,9 @@
 """Extracts events from text logs, by the regular expressions in a TOML file (`extract_rules`);
 written as NDJSON for `validate`.
 
-Each log belongs to one node and is in order.  Between logs, messages come before their receipts;
-otherwise time decides.  Invariant: the result is never empty; `mismatch` explains why no line is an
-event.  `ExtractionReport` counts whatever is left out.
+Each log belongs to one node and is in order. Between logs, messages come before their receipts;
+otherwise time decides. Invariant: the result is never empty; `mismatch` explains why no line is an
+event. `ExtractionReport` counts whatever is left out.
 """
 
 from __future__ import annotations
@@ -41,8 +41,8 @@ ROTATED = re.compile(
 
 @dataclass
 class ExtractedEvent:
-    """An event with its fields and time.  `after`: the event that sent the message it receives.
-    `done`: it has its place in the merged order.  `written_time`: its time with all digits, as the
+    """An event with its fields and time. `after`: the event that sent the message it receives.
+    `done`: it has its place in the merged order. `written_time`: its time with all digits, as the
     log has it.
     """
 
@@ -61,8 +61,8 @@ class ExtractedEvent:
 def extract_events(
     rules: ExtractionRules, paths: list[Path], report: ExtractionReport | None = None
 ) -> Iterator[dict[str, Any]]:
-    """The events of some logs in one order, after a header line.  `-` is standard input.  `report`:
-    gets the counts and warnings.  Raises UsageError.
+    """The events of some logs in one order, after a header line. `-` is standard input. `report`:
+    gets the counts and warnings. Raises UsageError.
     """
     report = report or ExtractionReport(rules)
     names = _log_names(paths)
@@ -70,22 +70,22 @@ def extract_events(
         _LogReader(rules, path, name, report) for path, name in zip(paths, names, strict=True)
     ]
     with limit_search_time():
-        logs = [_events_of(pieces, report) for pieces in _rotated(readers)]
+        logs = [_events_of(pieces, report) for pieces in _group_rotated(readers)]
         if not report.lines:
             raise UsageError(f"there is nothing in {', '.join(names)}")
         if not any(logs):
-            raise NoLineMatches(rules, [(r.name, r.sample) for r in readers]).mistake()
+            raise NoLineMatches(rules, [(r.name, r.sample) for r in readers]).error()
         _pair_messages(rules, [e for events in logs for e in events])
     nodes = sorted(
         {key_of(e.fields.get("node")) for events in logs for e in events} - {MISSING}, key=str
     )
     yield {"i": 1, "ev": "meta", **rules.meta, "nodes": nodes}
-    for i, e in enumerate(_merged(logs), 2):
+    for i, e in enumerate(_merge(logs), 2):
         yield {"i": i, **e.fields}
 
 
 def _events_of(pieces: list[_LogReader], report: ExtractionReport) -> list[ExtractedEvent]:
-    """The events of one log.  Those of `each` are sorted by time: batches have no order."""
+    """The events of one log. Those of `each` are sorted by time: batches have no order."""
     events = [event for reader in pieces for event in reader.events()]
     if not events:
         report.empty_logs.append(pieces[-1].name)
@@ -111,7 +111,7 @@ def _log_names(paths: list[Path]) -> list[str]:
     ]
 
 
-def _rotated(readers: list[_LogReader]) -> list[list[_LogReader]]:
+def _group_rotated(readers: list[_LogReader]) -> list[list[_LogReader]]:
     """Groups rotated files by log, oldest first: `app.log.2.gz`, `app.log.1`, `app.log`.
 
     They share the tables of `learn`.
@@ -121,15 +121,15 @@ def _rotated(readers: list[_LogReader]) -> list[list[_LogReader]]:
         path: [((1, ""), r)] for path, r in given.items()
     }
     for path, reader in given.items():
-        found = ROTATED.fullmatch(path.name)
-        main_log = path.with_name(found["log"]) if found else path
-        if found and main_log in given:
-            age = (-int(found["n"]), "") if found["n"] else (0, found["date"])
+        match = ROTATED.fullmatch(path.name)
+        main_log = path.with_name(match["log"]) if match else path
+        if match and main_log in given:
+            age = (-int(match["n"]), "") if match["n"] else (0, match["date"])
             pieces[main_log].append((age, reader))
             del pieces[path]
             reader.main_log = given[main_log].path
             reader.known = given[main_log].known
-    return [[r for _, r in sorted(found, key=lambda x: x[0])] for found in pieces.values()]
+    return [[r for _, r in sorted(match, key=lambda x: x[0])] for match in pieces.values()]
 
 
 class _LogReader:
@@ -169,7 +169,7 @@ class _LogReader:
             WATCHDOG.pattern = ""
 
     def _record_events(self, record: TextRecord, known: dict[str, Any]) -> Iterator[ExtractedEvent]:
-        """The events in a record.  What is left out is counted."""
+        """The events in a record. What is left out is counted."""
         place = f"{self.name}:{record.number}"
         objects = [] if record.groups is None else self.groups.objects(known | record.groups)
         if record.groups is not None and self.groups.has_broken_json:
@@ -205,9 +205,9 @@ class _LogReader:
             fields = dict(groups)
             for part, search, pattern in parts:
                 WATCHDOG.pattern = pattern
-                if (found := search(as_text(lookup(groups, part)))) is None:
+                if (match := search(as_text(lookup(groups, part)))) is None:
                     break
-                fields.update({k: v for k, v in found.groupdict().items() if v is not None})
+                fields.update({k: v for k, v in match.groupdict().items() if v is not None})
             else:
                 holds = rule.when(fields)
                 if holds:
@@ -225,12 +225,12 @@ class _LogReader:
         fields.
         """
         given = (
-            {k: _copied(g(fields)) for k, g in (self.rules.give | rule.give).items()}
+            {k: _copy(g(fields)) for k, g in (self.rules.give | rule.give).items()}
             if rule.give
             else {}
         )
         for table, key, value in [
-            (t, key_of(k(fields)), _copied(v(fields))) for t, (k, v) in rule.learn.items()
+            (t, key_of(k(fields)), _copy(v(fields))) for t, (k, v) in rule.learn.items()
         ]:
             self.known[table][key] = value
         if not rule.give:
@@ -282,7 +282,7 @@ class _LogReader:
             hint = (
                 "`time` is the group, or an expression over groups; `time_format` how it is written"
             )
-            raise UsageError(f"{place}: `{said}` is no time {how}", hint)
+            raise UsageError(f"{place}: `{said}` is not a time {how}", hint)
         self.time = event.time = event.fields["ts"] = seconds
         event.written_time = said
 
@@ -294,8 +294,8 @@ class _LogReader:
             return dict.fromkeys(self.rules.file.groupindex)
         parts = Path(os.path.abspath(self.main_log)).parts
         for n in range(1, len(parts) + 1):
-            if found := self.rules.file.search("/".join(parts[-n:]).replace("//", "/")):
-                return found.groupdict()
+            if match := self.rules.file.search("/".join(parts[-n:]).replace("//", "/")):
+                return match.groupdict()
         raise UsageError(
             f"{self.path}: its name does not match `file` of {self.rules.name}: "
             f"{self.rules.file.pattern}"
@@ -314,18 +314,18 @@ class _LogReader:
 
     def _pattern_place(self) -> str:
         """The place of the current regular expression in the rules."""
-        return self.rules.source.mistake("", WATCHDOG.pattern).text if WATCHDOG.pattern else ""
+        return self.rules.source.error("", WATCHDOG.pattern).text if WATCHDOG.pattern else ""
 
 
-def _copied(x: Any) -> Any:
+def _copy(x: Any) -> Any:
     """A copy that later lines do not change."""
     if type(x) in (str, int):
         return x
     if isinstance(x, set):
         x = sorted(x, key=repr)
     if isinstance(x, dict):
-        return {k: _copied(v) for k, v in x.items()}
-    return [_copied(y) for y in x] if isinstance(x, list | tuple) else x
+        return {k: _copy(v) for k, v in x.items()}
+    return [_copy(y) for y in x] if isinstance(x, list | tuple) else x
 
 
 def _has_missing(x: Any) -> bool:
@@ -350,7 +350,7 @@ def _pair_messages(rules: ExtractionRules, events: list[ExtractedEvent]) -> None
                 e.fields["mid"] = e.after.fields["mid"] = f"m{n}"
 
 
-def _merged(logs: list[list[ExtractedEvent]]) -> Iterator[ExtractedEvent]:
+def _merge(logs: list[list[ExtractedEvent]]) -> Iterator[ExtractedEvent]:
     """Merges the logs: each keeps its own order, sends come before their receives, and otherwise
     time decides.
     """

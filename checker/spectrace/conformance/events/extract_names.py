@@ -32,11 +32,11 @@ def rule_expressions(rule: dict[str, Any]) -> list[Any]:
 def check_names(
     source: TomlFile, names: Iterable[str], known: set[str], near: Any, what: str
 ) -> None:
-    """Raises Mistake for a name that is not known.  `what`: what such a name should be."""
+    """Raises UsageError for a name that is not known. `what`: what such a name should be."""
     for name in sorted(set(names) - known):
         groups = ", ".join(sorted(known))
         hint = (
             suggest_name(name, known)
             or f"there are {groups}; a text needs quotes, as in \"'{name}'\""
         )
-        raise source.mistake(f"`{name}` is no {what}", near, hint)
+        raise source.error(f"`{name}` is no {what}", near, hint)

@@ -1,7 +1,7 @@
 """Rules for `spectrace extract`: the format of lines, which lines are events, and which fields the
 events get.
 
-`spectrace docs extract` explains the file format.  Errors give the line number.
+`spectrace docs extract` explains the file format. Errors give the line number.
 """
 
 from __future__ import annotations
@@ -55,9 +55,9 @@ GROUP = "group of any pattern"
 
 @dataclass
 class ExtractionRule:
-    """One kind of event.  `match`: groups of a line, each with a pattern that it must contain.
-    `give`: the fields of the event.  `learn`: what is stored for later lines, as table → (key,
-    value).  `when`: a further condition.  `at`: its line in the file.  `reads_text`: it also
+    """One kind of event. `match`: groups of a line, each with a pattern that it must contain.
+    `give`: the fields of the event. `learn`: what is stored for later lines, as table → (key,
+    value). `when`: a further condition. `at`: its line in the file. `reads_text`: it also
     applies to whole lines that are not JSON.
     """
 
@@ -71,8 +71,8 @@ class ExtractionRule:
 
 @dataclass
 class MessagePairing:
-    """Matches messages with their receipts: those with equal keys, first in first out.  `send`,
-    `receive`: whether an event sends or receives a message.  `sent`, `received`: the key of that
+    """Matches messages with their receipts: those with equal keys, first in first out. `send`,
+    `receive`: whether an event sends or receives a message. `sent`, `received`: the key of that
     message.
     """
 
@@ -87,10 +87,10 @@ class ExtractionRules:
     """A file of rules, compiled.
 
     `line`: the patterns that split a line into groups; without any, the whole line is one group
-    named "line".  `json`, `logfmt`: the groups whose text is parsed in these notations, for more
-    fields.  `each`: the list of objects in a line, if a line has several.  `file`: a pattern for
-    the name of a log, which gives more groups.  `time`: the time of a line as it is written (None
-    if lines have no time), which `times` parses.  `meta`: more fields for the header.  `give`:
+    named "line". `json`, `logfmt`: the groups whose text is parsed in these notations, for more
+    fields. `each`: the list of objects in a line, if a line has several. `file`: a pattern for
+    the name of a log, which gives more groups. `time`: the time of a line as it is written (None
+    if lines have no time), which `times` parses. `meta`: more fields for the header. `give`:
     fields of every event.
     """
 
@@ -121,7 +121,7 @@ class ExtractionRules:
 
 
 def spans_lines(pattern: Pattern) -> bool:
-    """Does a pattern ask for a line break?  `[^\\n]` does not."""
+    """Does a pattern ask for a line break? `[^\\n]` does not."""
     parts = PATTERN_PART.findall(pattern.pattern)
     return "\\n" in parts or ("\n" in parts and not pattern.flags & re.VERBOSE)
 
@@ -142,50 +142,50 @@ class _File:
 
     def check_keys(self, data: Any, keys: tuple[str, ...], where: str, near: Any) -> None:
         if not isinstance(data, dict):
-            raise self.source.mistake(f"{where} is a table", near)
+            raise self.source.error(f"{where} is a table", near)
         for key in data:
             if key not in keys:
-                raise self.source.mistake(
+                raise self.source.error(
                     f"{where} has no `{key}`",
                     key,
                     suggest_name(key, keys) or f"it has {', '.join(keys)}",
                 )
 
     def table(self, data: dict[str, Any], key: str) -> dict[str, Any]:
-        found = data.get(key, {})
-        if not isinstance(found, dict):
-            raise self.source.mistake(f"`{key}` is a table", key)
-        return found
+        value = data.get(key, {})
+        if not isinstance(value, dict):
+            raise self.source.error(f"`{key}` is a table", key)
+        return value
 
     def texts(self, data: dict[str, Any], key: str) -> dict[str, str]:
-        found = self.table(data, key)
-        for name, text in found.items():
+        value = self.table(data, key)
+        for name, text in value.items():
             if not isinstance(text, str):
-                raise self.source.mistake(f"`{name}` of `{key}` is a text", name)
-        return found
+                raise self.source.error(f"`{name}` of `{key}` is a text", name)
+        return value
 
     def text(self, key: str, default: str) -> str:
-        found = self.data.get(key, default)
-        if not isinstance(found, str):
-            raise self.source.mistake(f"`{key}` is a text", key)
-        return found
+        value = self.data.get(key, default)
+        if not isinstance(value, str):
+            raise self.source.error(f"`{key}` is a text", key)
+        return value
 
     def patterns(self, given: Any, near: Any) -> list[Pattern]:
         """One regular expression, or a list of them."""
         try:
             return [compile_pattern(x) for x in (given if isinstance(given, list) else [given])]
         except UsageError as why:
-            raise self.source.mistake(
+            raise self.source.error(
                 why.text, given if isinstance(given, str) else near, why.hint
             ) from None
 
     def names(self, key: str, default: list[str]) -> list[str]:
         """A string, or a list of strings."""
-        found = self.data.get(key, default)
-        found = [found] if isinstance(found, str) else found
-        if not isinstance(found, list) or not all(isinstance(x, str) for x in found):
-            raise self.source.mistake(f"`{key}` is a text, or a list of texts", key)
-        return found
+        value = self.data.get(key, default)
+        value = [value] if isinstance(value, str) else value
+        if not isinstance(value, list) or not all(isinstance(x, str) for x in value):
+            raise self.source.error(f"`{key}` is a text, or a list of texts", key)
+        return value
 
     def getters(self, data: dict[str, Any], key: str) -> dict[str, Getter]:
         return {name: self.reader.read(text) for name, text in self.table(data, key).items()}
@@ -195,7 +195,7 @@ class _File:
         learn = {}
         for table, entry in self.table(r, "learn").items():
             if not isinstance(entry, dict) or set(entry) != {"key", "value"}:
-                raise self.source.mistake(f"`{table}` of `learn` is {{ key = …, value = … }}", at)
+                raise self.source.error(f"`{table}` of `learn` is {{ key = …, value = … }}", at)
             learn[table] = self.reader.read(entry["key"]), self.reader.read(entry["value"])
         match = [
             (part, p)
@@ -211,7 +211,7 @@ class _File:
         self.check_keys(p, keys, "[[pair]]", "[[pair]]")
         if lacking := [k for k in keys if k not in p]:
             hint = "conditions `send` and `receive`, and their keys `sent`, `received`"
-            raise self.source.mistake(f"[[pair]] needs `{lacking[0]}`", "[[pair]]", hint)
+            raise self.source.error(f"[[pair]] needs `{lacking[0]}`", "[[pair]]", hint)
         # over the fields that events give, not over groups
         reader = FieldCompiler(file=self.source)
         return MessagePairing(*(reader.read(p[k]) for k in keys))
@@ -219,7 +219,7 @@ class _File:
     def rules(self) -> ExtractionRules:
         events = self.data.get("event")
         if not isinstance(events, list) or not events:
-            raise self.source.mistake(
+            raise self.source.error(
                 "it needs an [[event]], which says which lines are events",
                 None,
                 "see `spectrace docs extract`",
@@ -318,8 +318,8 @@ class _File:
         try:
             "".encode(name or "utf-8")
         except (LookupError, UnicodeError, ValueError):
-            raise self.source.mistake(
-                f"`{name}` is no encoding", "encoding", "for example latin-1 or cp1252"
+            raise self.source.error(
+                f"`{name}` is not an encoding", "encoding", "for example latin-1 or cp1252"
             ) from None
         return name or None
 
@@ -327,15 +327,15 @@ class _File:
         try:
             return AnyTimeReader(self.names("time_format", [""]), self.text("zone", ""))
         except UsageError as why:
-            raise self.source.mistake(why.text, "zone", why.hint) from None
+            raise self.source.error(why.text, "zone", why.hint) from None
 
 
 def _usual_time(fields: dict[str, Any]) -> Any:
     """The time of a line in JSON or logfmt, by its usual names."""
-    found = next((fields[n] for n in TIMES if fields.get(n) is not None), MISSING)
-    return found.get("$date", found) if isinstance(found, dict) else found
+    value = next((fields[n] for n in TIMES if fields.get(n) is not None), MISSING)
+    return value.get("$date", value) if isinstance(value, dict) else value
 
 
 def read_rules(path: str | Path) -> ExtractionRules:
-    """The rules in a file.  Raises UsageError."""
+    """The rules in a file. Raises UsageError."""
     return _File(path).rules()

@@ -1,7 +1,7 @@
 """Functions and operators of expressions over fields, with limits on memory and time.
 
 Comprehensions, and operations that can build a large value, are charged to a budget; more than
-MAX_ITEMS for one expression on one line raises TooCostly.  Nothing here reads attributes, so
+MAX_ITEMS for one expression on one line raises TooCostly. Nothing here reads attributes, so
 expressions only ever see JSON values.
 """
 
@@ -99,12 +99,12 @@ class ExpressionBudget:
     def charged(self, function: Callable[..., Any]) -> Callable[..., Any]:
         """Charges a function for the length of its first argument."""
 
-        def counted(first: Any, *rest: Any) -> Any:
+        def call_and_charge(first: Any, *rest: Any) -> Any:
             if isinstance(first, list | tuple | dict | set | str):
                 self.spend(len(first))
             return function(first, *rest)
 
-        return counted
+        return call_and_charge
 
     def iterated(self, xs: Any) -> Any:
         """The iterable of a comprehension."""
@@ -196,5 +196,5 @@ def _pattern(text: Any) -> re.Pattern[str] | None:
 def _matches(text: Any, pattern: Any) -> bool:
     if not isinstance(text, str):
         return False
-    found = _pattern(pattern)
-    return found is not None and search(found, text) is not None
+    compiled = _pattern(pattern)
+    return compiled is not None and search(compiled, text) is not None

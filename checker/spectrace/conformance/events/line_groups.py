@@ -45,9 +45,9 @@ class LineGroups:
             return {"line": text}
         for match, pattern in self.line_patterns:
             WATCHDOG.pattern = pattern
-            if (found := match(text)) is not None:
+            if (matched := match(text)) is not None:
                 WATCHDOG.pattern = ""
-                return found.groupdict()
+                return matched.groupdict()
         WATCHDOG.pattern = ""
         return None
 
@@ -87,21 +87,19 @@ def lookup(groups: Fields, name: str) -> Any:
     """A group by its name, or a part of one: `attr.term`."""
     if name in groups or "." not in name:
         return groups.get(name)
-    found: Any = groups
+    value: Any = groups
     for part in name.split("."):
-        found = get(found, part)
-    return found
+        value = get(value, part)
+    return value
 
 
 def as_text(x: Any) -> str:
     """A value as a string for a regular expression to match."""
-    return (
-        x
-        if isinstance(x, str)
-        else ""
-        if x is None or x is MISSING
-        else msgspec.json.encode(x).decode()
-    )
+    if isinstance(x, str):
+        return x
+    if x is None or x is MISSING:
+        return ""
+    return msgspec.json.encode(x).decode()
 
 
 def _object(x: Any) -> Fields | None:

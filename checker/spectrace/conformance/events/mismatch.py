@@ -39,8 +39,8 @@ class _Group:
 
 @dataclass(order=True)
 class PartialMatch:
-    """How far a regular expression matches a text.  `head`: the longest prefix of the pattern that
-    matches, of `length` characters.  `pattern_left`, `text_left`: what remains of the pattern and
+    """How far a regular expression matches a text. `head`: the longest prefix of the pattern that
+    matches, of `length` characters. `pattern_left`, `text_left`: what remains of the pattern and
     of the text.
     """
 
@@ -60,10 +60,10 @@ class PartialMatch:
 
 
 def cut_positions(pattern: str) -> list[tuple[int, int]]:
-    """The positions where a regular expression can be cut, with the number of groups open there.  A
+    """The positions where a regular expression can be cut, with the number of groups open there. A
     prefix up to a cut matches whatever the whole pattern matches.
     """
-    found: list[tuple[int, int]] = []
+    positions: list[tuple[int, int]] = []
     open_: list[_Group] = []
     i = 0
     while i < len(pattern):
@@ -73,7 +73,9 @@ def cut_positions(pattern: str) -> list[tuple[int, int]]:
             kind = head["kind"] or ""
             if not kind.endswith(")"):
                 open_.append(
-                    _Group(len(found), kind in ("=", "!", "<=", "<!", ">") or kind.startswith("("))
+                    _Group(
+                        len(positions), kind in ("=", "!", "<=", "<!", ">") or kind.startswith("(")
+                    )
                 )
             continue
         if c == "|":
@@ -95,13 +97,13 @@ def cut_positions(pattern: str) -> list[tuple[int, int]]:
         if c == ")" and open_:
             group = open_.pop()
             if group.whole or times:
-                del found[group.cuts :]
-        found.append((i, len(open_)))
-    return found
+                del positions[group.cuts :]
+        positions.append((i, len(open_)))
+    return positions
 
 
 def match_partially(pattern: Pattern, text: str, anchored: bool) -> PartialMatch:
-    """How far a pattern matches.  `anchored`: it must match at the beginning of the text."""
+    """How far a pattern matches. `anchored`: it must match at the beginning of the text."""
     if search(pattern, text, anchored):
         return PartialMatch(len(pattern.pattern), pattern.pattern, "", "")
     places = cut_positions(pattern.pattern)
@@ -113,12 +115,12 @@ def match_partially(pattern: Pattern, text: str, anchored: bool) -> PartialMatch
         end, open_ = places[mid]
         try:
             part = re.compile(pattern.pattern[:end] + ")" * open_, pattern.flags)
-            found = search(part, text, anchored)
+            matched = search(part, text, anchored)
         except (re.error, TooCostly, OverflowError, RecursionError):
-            found = None
-        if found:
+            matched = None
+        if matched:
             low = mid + 1
-            best = found
+            best = matched
         else:
             high = mid
     end = places[low - 1][0] if best else 0
@@ -137,7 +139,7 @@ def _end(text: str) -> str:
 
 
 class NoLineMatches:
-    """No line of some logs is an event.  `logs`: their names and first lines."""
+    """No line of some logs is an event. `logs`: their names and first lines."""
 
     def __init__(self, rules: ExtractionRules, logs: list[tuple[str, Sample]]) -> None:
         self.rules = rules
@@ -145,7 +147,7 @@ class NoLineMatches:
             (f"{name}:{number}", text) for name, sample in logs for number, text in sample
         ]
 
-    def mistake(self) -> UsageError:
+    def error(self) -> UsageError:
         groups = LineGroups(self.rules)
         matched = [(at, text, m) for at, text in self.lines for m in groups.all(text, {})]
         if not matched and (
@@ -171,16 +173,16 @@ class NoLineMatches:
                 for p in self.rules.line
             ]
             best, pattern, at, text = max(fits, key=lambda x: x[0])  # the first one wins a tie
-            place = self.rules.source.mistake("", pattern.pattern).text.rstrip(": ")
+            place = self.rules.source.error("", pattern.pattern).text.rstrip(": ")
             return UsageError(
-                f"{at}: no line matches `line` ({place}).  This one comes closest: "
+                f"{at}: no line matches `line` ({place}). This one comes closest: "
                 f"{best.describe()}",
                 f"it is `{shorten(text)}`",
             )
         tries = [x for at, text, m in matched[:MAX_LINES] for x in self._rule_fits(at, text, m)]
         _, _, described, at, text = max(tries, key=lambda x: x[:2])
         return UsageError(
-            f"{at}: no line is an event.  This one comes closest: {described}",
+            f"{at}: no line is an event. This one comes closest: {described}",
             f"it is `{shorten(text)}`",
         )
 

@@ -1,8 +1,8 @@
 """Puts the events of a log in one order that agrees with what is known of it: one linear extension
 of a partial order.
 
-`Ordering.events` streams such an order.  `may_wait(e, f)` says whether e, which came first, may
-also happen after f.  It defines the partial order: an order of the events is possible if it
+`Ordering.events` streams such an order. `may_wait(e, f)` says whether e, which came first, may
+also happen after f. It defines the partial order: an order of the events is possible if it
 reverses only such pairs.
 """
 
@@ -32,7 +32,7 @@ class Ordering:
         self.binding = binding
         self.kind = binding.order.by
         if self.kind not in ("file", "clock", "time", "pairs"):
-            raise binding.mistake(
+            raise binding.error(
                 f"the order is by file, clock, time or pairs, not by `{self.kind}`", self.kind
             )
         self.node, self.clock, self.time = (
@@ -62,7 +62,7 @@ class Ordering:
         self.sent: Callable[[Fields], list[Any]] | None = None
         self.received: Getter | None = None
         if self.kind == "pairs" and not (binding.send.id and binding.receive.id):
-            raise binding.mistake(
+            raise binding.error(
                 "an order by pairs needs the `id` of [send] and of [receive]", "pairs"
             )
         if self.kind in ("pairs", "clock") and binding.send.id and binding.receive.id:
@@ -75,7 +75,7 @@ class Ordering:
         self.by_time = merge and self.kind == "clock" and not self.binding.order.shuffled
         streams = [self._events_of(log, n, timed, len(logs) > 1) for n, log in enumerate(logs)]
         ordered = (
-            self._merged(streams, timed)
+            self._merge(streams, timed)
             if timed or self.kind != "file"
             else (e for s in streams for e in s)
         )
@@ -118,7 +118,7 @@ class Ordering:
         return any(condition(e.data) for condition in self.ignore)
 
     def _with_deadlines(self, events: Iterator[LogEvent]) -> Iterator[LogEvent]:
-        """Sets how late each event may have happened.  One that is not `loose` may only be as late
+        """Sets how late each event may have happened. One that is not `loose` may only be as late
         as the last loose event of its node, which it has to follow."""
         sent_ids: set[Any] = set()
         deadlines: dict[Any, float] = {}
@@ -170,7 +170,7 @@ class Ordering:
             return self.times.read(t)
         return t if isinstance(t, int | float) and t == t else None
 
-    def _merged(self, streams: list[Iterator[LogEvent]], timed: bool) -> Iterator[LogEvent]:
+    def _merge(self, streams: list[Iterator[LogEvent]], timed: bool) -> Iterator[LogEvent]:
         """Merges the queues of files or nodes, yielding each event as soon as it is ready."""
         if timed:
             yield from _by_time(streams)
@@ -181,16 +181,16 @@ class Ordering:
         while True:
             if self.by_time:  # the next event of each file is needed to compare times
                 for n, s in live:
-                    if not causal.waits(n) and (found := next(s, None)) is not None:
-                        causal.add(found, n)
+                    if not causal.waits(n) and (head := next(s, None)) is not None:
+                        causal.add(head, n)
             e = causal.first()
             while e is None and live and causal.waiting < self.max_read_ahead:
                 for n, s in list(live):
-                    found = next(s, None)
-                    if found is None:
+                    head = next(s, None)
+                    if head is None:
                         live.remove((n, s))
                     else:
-                        causal.add(found, found.node if by_node else n)
+                        causal.add(head, head.node if by_node else n)
                 e = causal.first()
             if e is None:
                 e = causal.forced()

@@ -1,7 +1,7 @@
-"""Regular expressions from users' files: errors in them become Mistakes, and a search that takes
+"""Regular expressions from users' files: errors in them become UsageErrors, and a search that takes
 too long is stopped.
 
-`(a+)+b` needs exponential time on some lines.  Inside `limit_search_time`, a timer of CPU time
+`(a+)+b` needs exponential time on some lines. Inside `limit_search_time`, a timer of CPU time
 stops a search after SEARCH_SECONDS.  That needs the main thread and a system with such timers;
 elsewhere nothing stops it.
 """
@@ -27,8 +27,8 @@ class TooCostly(Exception):
 
 
 class Watchdog(threading.local):
-    """Stops a search that lasts for too many ticks of the timer.  Callers that search often set
-    `number` and `pattern` themselves.  Each thread has its own fields; the timer sees those of the
+    """Stops a search that lasts for too many ticks of the timer. Callers that search often set
+    `number` and `pattern` themselves. Each thread has its own fields; the timer sees those of the
     main thread.
     """
 
@@ -73,7 +73,7 @@ def limit_search_time() -> Iterator[None]:
 
 
 def search(pattern: re.Pattern[str], text: str, anchored: bool = False) -> re.Match[str] | None:
-    """`pattern.search(text)`, or `match` if `anchored`.  Raises TooCostly."""
+    """`pattern.search(text)`, or `match` if `anchored`. Raises TooCostly."""
     WATCHDOG.number += 1
     WATCHDOG.pattern = pattern.pattern
     try:
@@ -83,24 +83,24 @@ def search(pattern: re.Pattern[str], text: str, anchored: bool = False) -> re.Ma
 
 
 def compile_pattern(text: Any) -> re.Pattern[str]:
-    """The compiled regular expression.  Raises UsageError."""
+    """The compiled regular expression. Raises UsageError."""
     if not isinstance(text, str):
         raise UsageError(
             f"`{shorten(str(text))}` is not a regular expression, but should be a text"
         )
     if len(text) > MAX_PATTERN:
         raise UsageError(
-            f"`{shorten(text)}` has {len(text):,} letters, which is too long for a regular "
+            f"`{shorten(text)}` has {len(text):,} characters, which is too long for a regular "
             "expression"
         )
     try:
         return re.compile(text)
     except re.error as why:
-        raise UsageError(f"`{shorten(text)}` is no regular expression: {why}") from None
+        raise UsageError(f"`{shorten(text)}` is not a valid regular expression: {why}") from None
     except (OverflowError, RecursionError, MemoryError) as why:
         raise UsageError(
-            f"`{shorten(text)}` is too much for a regular expression: "
-            f"{str(why) or 'it is nested too deep'}"
+            f"`{shorten(text)}` is too complex for a regular expression: "
+            f"{str(why) or 'it is nested too deeply'}"
         ) from None
 
 

@@ -14,7 +14,7 @@ from spectrace.conformance.events.regex import WATCHDOG
 
 @dataclass(slots=True)
 class TextRecord:
-    """`number`: its first line.  `groups`: those of `line`; None if no pattern matches."""
+    """`number`: its first line. `groups`: those of `line`; None if no pattern matches."""
 
     number: int
     text: str
@@ -26,7 +26,7 @@ class TextRecord:
 
 
 class TextRecords:
-    """The records of one log.  `number`: the line that is being matched."""
+    """The records of one log. `number`: the line that is being matched."""
 
     def __init__(self, rules: ExtractionRules) -> None:
         self.rules = rules
@@ -48,7 +48,7 @@ class TextRecords:
                 yield TextRecord(self.number, text, self.groups.split(text))
 
     def _matches(self, lines: list[str]) -> Iterator[TextRecord]:
-        """The records if a pattern spans lines.  A record ends with the last line of its match."""
+        """The records if a pattern spans lines. A record ends with the last line of its match."""
         text = "\n".join(lines) + "\n"
         starts = [0, *accumulate(len(line) + 1 for line in lines)]
         patterns = [(p, spans_lines(p)) for p in self.rules.line]

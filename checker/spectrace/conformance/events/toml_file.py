@@ -1,4 +1,4 @@
-"""TOML files that users write.  Errors name the line."""
+"""TOML files that users write. Errors name the line."""
 
 from __future__ import annotations
 
@@ -20,15 +20,13 @@ class TomlFile:
     file: str
     text: str
 
-    def mistake(self, what: str, near: Any = None, hint: str | None = None) -> UsageError:
-        """A Mistake with the line of `near`, which is a line number or a text in the file."""
-        at = (
-            near
-            if isinstance(near, int)
-            else self._line(near)
-            if isinstance(near, str) and near
-            else 0
-        )
+    def error(self, what: str, near: Any = None, hint: str | None = None) -> UsageError:
+        """A UsageError with the line of `near`, which is a line number or a text in the file."""
+        at = 0
+        if isinstance(near, int):
+            at = near
+        elif isinstance(near, str) and near:
+            at = self._line(near)
         return UsageError(f"{self.file}{f':{at}' if at else ''}: {what}", hint)
 
     def _line(self, near: str) -> int:
@@ -45,23 +43,25 @@ class TomlFile:
         for make in (r"""(["']){}\1""", r"""^\s*["']?{}["']?\s*=""", r"(?<!\w){}(?!\w)", "{}"):
             for form in forms:
                 pattern = re.compile(make.replace("{}", re.escape(form)))
-                if found := next((n for n, x in lines if pattern.search(x)), 0):
-                    return found
+                if number := next((n for n, x in lines if pattern.search(x)), 0):
+                    return number
         # a text over several lines
         at = next((i for f in forms if (i := self.text.find(f)) >= 0), -1)
         return self.text.count("\n", 0, at) + 1 if at >= 0 else 0
 
+    mistake = error  # the name that `spectrace_impl` uses
+
     def data(self) -> dict[str, Any]:
-        """The content of the file.  Raises UsageError."""
+        """The content of the file. Raises UsageError."""
         try:
             return tomllib.loads(self.text)
         except tomllib.TOMLDecodeError as why:
             at = re.search(r"\(at line (\d+), column \d+\)", str(why))
-            raise self.mistake(
+            raise self.error(
                 f"not TOML: {str(why).split(' (at')[0]}", int(at[1]) if at else None
             ) from None
         except RecursionError:
-            raise self.mistake("not TOML: it is nested too deep") from None
+            raise self.error("not TOML: it is nested too deeply") from None
 
 
 def read_toml(path: str | Path) -> str:

@@ -1,7 +1,7 @@
 """Reads JSON values of a log as values of the spec, by the expected type.
 
 Numbers, bools, members of enums and names of identities stand for themselves; null is none; lists
-are sequences, sets and tuples; objects are records and maps.  `[values.TYPE]` of a binding
+are sequences, sets and tuples; objects are records and maps. `[values.TYPE]` of a binding
 translates other notations.
 """
 
@@ -62,23 +62,23 @@ class Decoder:
         }
 
     def read(self, t: types.Type, j: Any) -> Value:
-        """The value of type t.  Ranges are not checked.  Raises UnreadableValue."""
+        """The value of type t. Ranges are not checked. Raises UnreadableValue."""
         known = self.readers.get(id(t))  # keyed by id, as hashing a type is slow
         if known is None:
             known = self.readers[id(t)] = t, self._reader(t)
         return known[1](j)
 
     def field(self, at: Any, t: types.Type, j: Any, text: str) -> Value:
-        """The value of a field of the event `at`.  `text`: the field as the binding writes it.  If
-        the value is not of type t, raises Foreign, or Mistake if the field was never readable.
+        """The value of a field of the event `at`. `text`: the field as the binding writes it. If
+        the value is not of type t, raises Foreign, or UsageError if the field was never readable.
         """
         try:
-            found = self.read(t, j)
+            value = self.read(t, j)
         except UnreadableValue as why:
             kind = ForeignValue if text in self.readable_fields else UsageError
             raise kind(f"{at.place}: `{text}`: {why}", why.hint) from None
         self.readable_fields.add(text)
-        return found
+        return value
 
     def _reader(self, t: types.Type) -> Callable[[Any], Value]:
         """A reader for values of one type, which handles the common cases without looking at the
@@ -154,16 +154,14 @@ class Decoder:
 
     def _identity(self, sort: str, j: Any) -> Id:
         known = self.identities[sort]
-        found = (
-            known.get(j)
-            if isinstance(j, str)
-            else known.get(text_of(j))
-            if not isinstance(j, list | dict)
-            else None
-        )
-        if found is None:
+        identity = None
+        if isinstance(j, str):
+            identity = known.get(j)
+        elif not isinstance(j, list | dict):
+            identity = known.get(text_of(j))
+        if identity is None:
             raise UnreadableValue(f"{_shown(j)} is no {sort}", self._hint(sort, j, known))
-        return found
+        return identity
 
     def _hint(self, name: str | None, j: Any, known: Any) -> str:
         close = suggest_name(text_of(j), known)
@@ -197,12 +195,12 @@ class Decoder:
                     return Sparse(self.read(v, j[REST]), pairs)
                 raise UnreadableValue(f"{_shown(j)} lacks the value of all other keys, `{REST}`")
             case types.MapOf(k, v) if isinstance(j, dict):
-                found = {
+                entries = {
                     self.read(k, int(x) if isinstance(k, types.Int) else x): self.read(v, y)
                     for x, y in j.items()
                 }
-                if len(found) == types.card(k):
-                    return Map(found)
+                if len(entries) == types.card(k):
+                    return Map(entries)
                 raise UnreadableValue(f"{_shown(j)} should have each {types.show(k)} as a key")
         raise UnreadableValue(f"{_shown(j)} is no {types.show(t)}")
 

@@ -2,7 +2,7 @@
 history.txt.
 
 EDN becomes JSON: keywords and symbols become strings without the colon; lists, vectors and sets
-become lists; tags are dropped.  The members of a set are sorted.  Each form comes with its line
+become lists; tags are dropped. The members of a set are sorted. Each form comes with its line
 number.
 """
 
@@ -18,8 +18,10 @@ from typing import Any
 from spectrace.conformance.logs.times import parse_float
 
 TOKEN = re.compile(
-    r"""(?P<space>[\s,]+|;[^\n]*) | (?P<discard>\#_) | (?P<open>\#\{|[\[({]) | (?P<close>[\])}]) | (?P<text>"(?:[^"\\]|\\.)*") """
-    r"""| (?P<special>\#\#-?\w+) | (?P<tag>\#[^\s"(\[{}\])]*) | (?P<char>\\\S\w*) | (?P<atom>[^\s,;"()\[\]{}\\]+)""",
+    r"""(?P<space>[\s,]+|;[^\n]*) | (?P<discard>\#_) | (?P<open>\#\{|[\[({]) """
+    r"""| (?P<close>[\])}]) | (?P<text>"(?:[^"\\]|\\.)*") """
+    r"""| (?P<special>\#\#-?\w+) | (?P<tag>\#[^\s"(\[{}\])]*) """
+    r"""| (?P<char>\\\S\w*) | (?P<atom>[^\s,;"()\[\]{}\\]+)""",
     re.VERBOSE,
 )
 NUMBER = re.compile(r"[-+]?\d+[NM]?$|[-+]?\d+/\d+$|[-+]?\d*\.?\d+(?:[eE][-+]?\d+)?M?$")
@@ -45,11 +47,11 @@ def parse_forms(text: str) -> Iterator[tuple[int, Any]]:
 
     Raises NotEdn.
     """
-    found = list(_items(_tokens(text), None))
-    if len(found) == 1 and isinstance(found[0][1], _List):
-        yield from found[0][1].items
+    top_level = list(_items(_tokens(text), None))
+    if len(top_level) == 1 and isinstance(top_level[0][1], _List):
+        yield from top_level[0][1].items
     else:
-        yield from found
+        yield from top_level
 
 
 def parse_columns(text: str) -> Iterator[tuple[int, Any]]:

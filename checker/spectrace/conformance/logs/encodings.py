@@ -34,7 +34,7 @@ def is_compressed(path: Path) -> bool:
 
 
 def open_decompressed(path: Path) -> BinaryIO:
-    """Opens a file for reading, and decompresses it if it is compressed.  Raises UsageError."""
+    """Opens a file for reading, and decompresses it if it is compressed. Raises UsageError."""
     first = _first_bytes(path)
     if first.startswith(ZSTD):
         return io.BufferedReader(_zstd(path))

@@ -1,12 +1,12 @@
-"""Writes the log of one node, in the format of `spectrace validate`.  Needs only the standard
+"""Writes the log of one node, in the format of `spectrace validate`. Needs only the standard
 library.
 
     log = EventLog("n1", "n1.ndjson")
-    with log.step("recv", received=header, term=3) as step:      # or @log.step("tick") over a function
+    with log.step("recv", received=header, term=3) as step:      # also works as a decorator
         header = step.send("n2", {"type": "vote", "term": 3})    # travels with the message
         step["role"] = "leader"
 
-A step is one atomic piece of work and becomes one line.  Its vector clock orders the logs of
+A step is one atomic piece of work and becomes one line. Its vector clock orders the logs of
 several nodes.
 Invariant: the node's own entry of the clock grows by one with each line, and each received clock is
 merged before it.
@@ -29,8 +29,8 @@ Header = dict[str, Any]
 
 
 class EventLog:
-    """The log of one node.  `to`: a file, to which lines are appended, or an object with `write`.
-    `incarnation`: a new number after each restart, so that message ids stay unique.  `clock`: the
+    """The log of one node. `to`: a file, to which lines are appended, or an object with `write`.
+    `incarnation`: a new number after each restart, so that message ids stay unique. `clock`: the
     vector clock of the last line before a restart.
     """
 
@@ -48,7 +48,7 @@ class EventLog:
         self.clock: dict[str, int] = arguments.convert_argument(
             "clock", clock or {}, Mapping[Hashable, int]
         )
-        self.out = _opened(to)
+        self.out = _open(to)
         self.lock = threading.RLock()
         self.sent = 0
 
@@ -84,8 +84,8 @@ class EventLog:
 
 
 @arguments.validate_arguments
-def _opened(to: str | Path | TextIO) -> TextIO:
-    """The file of a log.  It stays open as long as the node runs."""
+def _open(to: str | Path | TextIO) -> TextIO:
+    """The file of a log. It stays open as long as the node runs."""
     return open(to, "a", encoding="utf-8") if isinstance(to, str | Path) else to
 
 
@@ -135,7 +135,7 @@ class Step(ContextDecorator):
         self.data[field] = value
 
     def drop(self) -> None:
-        """Cancels the line.  For a step that changed nothing and sent nothing."""
+        """Cancels the line. For a step that changed nothing and sent nothing."""
         self.dropped = True
 
     def send(
@@ -145,8 +145,8 @@ class Step(ContextDecorator):
         field: str = "sent",
         form: Callable[[str, Any, str], Any] | None = None,
     ) -> Header:
-        """Records a message to a node.  Returns its header, which must travel with it, for
-        `step(…, received=…)` there.  `field`: the list in the line that gets the entry.
+        """Records a message to a node. Returns its header, which must travel with it, for
+        `step(…, received=…)` there. `field`: the list in the line that gets the entry.
         `form(to, msg, id)`: builds that entry in another shape.
         """
         log = self.log

@@ -61,7 +61,7 @@ def pandas_rows(data: bytes) -> Iterator[Row] | None:
 
 
 def array_items(data: bytes, decoder: msgspec.json.Decoder[Any]) -> Iterator[Row]:
-    """The items of a JSON array.  Raises DecodeError."""
+    """The items of a JSON array. Raises DecodeError."""
     at = 0
     line = 1
     for raw in msgspec.json.decode(data, type=list[msgspec.Raw]):

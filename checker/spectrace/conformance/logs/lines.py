@@ -86,7 +86,7 @@ class Log(metaclass=_LogType):
         self.decoder: msgspec.json.Decoder[Any] = DECODER
         self.truncated_line = 0  # number of a truncated last line: the writer was killed
         self.name = "<stdin>" if name == "-" else name
-        self.path = self._spooled() if name == "-" else Path(name)
+        self.path = self._spool_input() if name == "-" else Path(name)
         if not self.path.is_file():
             what = "is a directory" if self.path.is_dir() else "no such file"
             raise UsageError(
@@ -94,7 +94,7 @@ class Log(metaclass=_LogType):
                 "a trace is an NDJSON file (compressed, too), an ITF file, or `-`",
             ) from not_a_file(name)
 
-    def _spooled(self) -> Path:
+    def _spool_input(self) -> Path:
         self.spool = tempfile.NamedTemporaryFile(prefix="spectrace-")  # noqa: SIM115  # lives as long as this object
         shutil.copyfileobj(sys.stdin.buffer, self.spool)
         self.spool.flush()
@@ -118,7 +118,7 @@ class Log(metaclass=_LogType):
             raise UsageError(f"{self.name}: {_reason(why)}") from None
 
     def table(self) -> CsvTable | None:
-        """The content as a table (CSV); None if it is not one.  Raises UsageError."""
+        """The content as a table (CSV); None if it is not one. Raises UsageError."""
         data = self.bytes()
         if data.startswith(WORKBOOKS):
             raise UsageError(
@@ -127,7 +127,7 @@ class Log(metaclass=_LogType):
         return read_table(data.decode("utf-8", LATIN), self.name)
 
     def _rows(self, f: BinaryIO) -> Iterator[Raw]:
-        """The raw lines.  If the log is followed, waits until a line is complete."""
+        """The raw lines. If the log is followed, waits until a line is complete."""
         if not self.follow:
             yield from f
             return
@@ -161,7 +161,8 @@ class Log(metaclass=_LogType):
         try:
             with self.open() as f:
                 start = f.peek(4096)  # type: ignore[attr-defined]
-                rows, known = self._rows(f), encoding_of(start[:64])
+                rows = self._rows(f)
+                known = encoding_of(start[:64])
                 if not self.follow and (not start.startswith(b"{") or FRAME.match(start)):
                     items = self._layout(
                         start.decode(known, "replace").removeprefix("\ufeff").lstrip()
@@ -188,13 +189,12 @@ class Log(metaclass=_LogType):
                     self.at = number
                     yield LogLine(self.name, number, data)
         except UnicodeError as why:
-            raise UsageError(
-                f"{self.name}:{number + 1}: no {why.encoding.upper()}: {why.reason}"
-            ) from None  # type: ignore[attr-defined]
+            problem = f"no {why.encoding.upper()}: {why.reason}"  # type: ignore[attr-defined]
+            raise UsageError(f"{self.name}:{number + 1}: {problem}") from None
         except msgspec.DecodeError as why:
             raise UsageError(f"{self.name}:{number}: not JSON: {why}", self._hint(number)) from None
         except RecursionError:
-            raise UsageError(f"{self.name}:{number}: nested too deep") from None
+            raise UsageError(f"{self.name}:{number}: nested too deeply") from None
         except DAMAGED as why:
             raise UsageError(f"{self.name}: after line {number}: {_reason(why)}") from None
 
@@ -231,7 +231,7 @@ class Log(metaclass=_LogType):
         """A hint for a line that is not JSON."""
         if number != 1:
             return (
-                "`spectrace extract` leaves out lines that are no events: "
+                "`spectrace extract` leaves out lines that are not events: "
                 "see `spectrace docs extract`"
             )
         with self.open() as f:
@@ -256,9 +256,9 @@ def decode_line(raw: Raw, decoder: msgspec.json.Decoder[Any] = DECODER) -> Any:
         return decoder.decode(raw)
     except msgspec.DecodeError:
         if raw.startswith(b"{'") and isinstance(
-            found := parse_literal(raw.decode(errors="replace").strip()), dict
+            literal := parse_literal(raw.decode(errors="replace").strip()), dict
         ):
-            return found
+            return literal
         if b"NaN" not in raw and b"Infinity" not in raw:
             raise
         try:

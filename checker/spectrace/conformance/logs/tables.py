@@ -29,7 +29,7 @@ INTEGER = re.compile(r"0|-?[1-9]\d{0,300}", re.ASCII)
 NUMBER = re.compile(r"-?(?:0|[1-9]\d{0,300})(?:\.(\d+))?(?:[eE]([+-]?)\d{1,3})?", re.ASCII)
 ROUNDED = re.compile(r"-?\d(?:[.,]\d{1,5})?E\+(?:1[1-9]|[2-9]\d)", re.ASCII)
 ROUNDED_HINT = "export the table again, or import this column into the spreadsheet as text"
-WORDS = {"null": None, "None": None}
+WORDS: dict[str, bool | None] = {"null": None, "None": None}
 WORDS |= dict.fromkeys(("true", "True", "TRUE"), True)
 WORDS |= dict.fromkeys(("false", "False", "FALSE"), False)
 HEADER_ROWS = 20  # rows among which the header is searched
@@ -40,7 +40,7 @@ Cells = tuple[int, list[str]]  # a line number, and cells with their quotes and 
 
 @dataclass
 class CsvTable:
-    """A table whose cells are still text.  An empty cell is an empty text."""
+    """A table whose cells are still text. An empty cell is an empty text."""
 
     name: str
     separator: str
@@ -50,7 +50,7 @@ class CsvTable:
 
 @dataclass
 class _Header:
-    """A row that may name the columns.  `fits`: the rows below it have these columns."""
+    """A row that may name the columns. `fits`: the rows below it have these columns."""
 
     separator: str
     line: int
@@ -59,7 +59,7 @@ class _Header:
 
 
 def read_table(text: str, name: str) -> CsvTable | None:
-    """The table in a text; None if no row names columns.  Raises UsageError."""
+    """The table in a text; None if no row names columns. Raises UsageError."""
     header = _find_header(text, name)
     if header is None:
         return None
@@ -88,7 +88,7 @@ def read_table(text: str, name: str) -> CsvTable | None:
 
 
 def _check_named(texts: list[str], columns: list[str], place: str, header_line: int) -> None:
-    """Raises UsageError if a column without a name has a value.  The first may hold row numbers."""
+    """Raises UsageError if a column without a name has a value. The first may hold row numbers."""
     hint = "one row names all columns; a cell that contains the separator needs double quotes"
     if len(texts) > len(columns) and _width(texts) > len(columns):
         what = f"{_width(texts)} cells, but line {header_line} names {len(columns)} fields"
@@ -103,7 +103,7 @@ def _check_named(texts: list[str], columns: list[str], place: str, header_line: 
 
 
 def _split_rows(text: str, separator: str, name: str) -> Iterator[Cells]:
-    """The rows of a text.  A quoted cell may span lines.  Raises UsageError."""
+    """The rows of a text. A quoted cell may span lines. Raises UsageError."""
     mark = re.escape(separator)
     cell_pattern = re.compile(rf'( *"(?:[^"]|"")*+" *|(?! *")[^{mark}\r\n]*)({mark}|\r\n|\r|\n|\Z)')
     position = 0
@@ -116,7 +116,7 @@ def _split_rows(text: str, separator: str, name: str) -> Iterator[Cells]:
             position = line.end()
             number += 1
             continue
-        cells = []
+        cells: list[str] = []
         end = separator
         start = position
         while end == separator:
@@ -149,7 +149,7 @@ def _width(texts: Sequence[str]) -> int:
 
 
 def _has_space_after_separators(cells: list[str]) -> bool:
-    """Is the row typed as `a, b, c`?  Otherwise spaces belong to the cells."""
+    """Is the row typed as `a, b, c`? Otherwise spaces belong to the cells."""
     return all(cell.startswith(" ") for cell in cells[1:] if cell)
 
 
@@ -159,7 +159,7 @@ def _has_space_after_separators(cells: list[str]) -> bool:
 def _find_header(text: str, name: str) -> _Header | None:
     """The widest header that fits the rows below it, or else the first row if it has names."""
     declared = SEPARATOR_LINE.match(text)
-    headers = []
+    headers: list[_Header] = []
     for separator in declared[1] if declared else SEPARATORS:
         rows: list[Cells] = []
         with suppress(UsageError):  # reported when the rows are read, if this is the separator
@@ -210,7 +210,7 @@ def cell_value(text: str) -> Any:
 
 
 def log_rows(table: CsvTable) -> Iterator[Row]:
-    """The rows as lines of a log.  An empty cell is a missing field."""
+    """The rows as lines of a log. An empty cell is a missing field."""
     columns = [{row.get(column, "") for _, row in table.rows} for column in table.columns]
     numbers = _formatted_numbers([set(map(str.strip, texts)) - {""} for texts in columns])
     values: dict[str, Any] = {}

@@ -75,8 +75,8 @@ def parse_date(text: str) -> datetime | None:
 
 
 class TimeReader:
-    """Reads times.  `format`: "" (a number or an ISO 8601 date), a unit of numbers, "iso", or a
-    format of `strptime`.  `zone`: the time zone of dates without one; default: that of the
+    """Reads times. `format`: "" (a number or an ISO 8601 date), a unit of numbers, "iso", or a
+    format of `strptime`. `zone`: the time zone of dates without one; default: that of the
     machine.
     """
 
@@ -89,9 +89,9 @@ class TimeReader:
             bool(format) and format not in ("iso", *UNITS) and not re.search(r"%[YyGcx]", format)
         )
         # Seconds after which times in this format repeat; 0: never.
-        self.period = (
-            0 if not self.yearless else 366 * DAY if re.search(r"%[djbBm]", format) else DAY
-        )
+        self.period: float = 0
+        if self.yearless:
+            self.period = 366 * DAY if re.search(r"%[djbBm]", format) else DAY
 
     def read(self, x: Any) -> float | None:
         """Seconds since 1970; None if it is not a time."""
@@ -100,13 +100,13 @@ class TimeReader:
         if isinstance(x, str):
             x = x.strip()
             if self.format not in ("", "iso", *UNITS):
-                return self._parsed(x)
+                return self._parse(x)
             if self.format == "iso" or not NUMBER.fullmatch(x):
                 return None if self.format in UNITS else self._date(x)
         return self._number(x)
 
     def after(self, x: Any, last: float) -> float | None:
-        """The time of a log's next line.  `last`: the time of the line before.  A date without year
+        """The time of a log's next line. `last`: the time of the line before. A date without year
         or day may be in the next year or on the next day.
         """
         t: float | None = self.read(x)
@@ -126,10 +126,10 @@ class TimeReader:
         return round(int(x) / 10.0**self.places, 6)
 
     def _date(self, text: str) -> float | None:
-        found = parse_date(text)
-        return None if found is None else self._seconds(found)
+        seconds = parse_date(text)
+        return None if seconds is None else self._seconds(seconds)
 
-    def _parsed(self, text: str) -> float | None:
+    def _parse(self, text: str) -> float | None:
         # %f has six digits
         text = re.sub(r"(?<=[.,]\d{6})\d+", "", text)
         form = self.format
@@ -172,19 +172,19 @@ class AnyTimeReader:
 
 
 def _zone(name: str) -> tzinfo | None:
-    """A time zone by its name or offset.  Raises UsageError."""
+    """A time zone by its name or offset. Raises UsageError."""
     from zoneinfo import ZoneInfo
 
     if not name:
         return None
-    if found := re.fullmatch(r"([+-])(\d\d):?(\d\d)", name):
-        away = timedelta(hours=int(found[2]), minutes=int(found[3]))
-        return timezone(-away if found[1] == "-" else away)
+    if match := re.fullmatch(r"([+-])(\d\d):?(\d\d)", name):
+        away = timedelta(hours=int(match[2]), minutes=int(match[3]))
+        return timezone(-away if match[1] == "-" else away)
     if name in ("UTC", "Z"):
         return UTC
     try:
         return ZoneInfo(name)
     except (KeyError, ValueError, OSError):
         raise UsageError(
-            f"`{name}` is no time zone", "for example UTC, +02:00 or Europe/Zurich"
+            f"`{name}` is not a time zone", "for example UTC, +02:00 or Europe/Zurich"
         ) from None

@@ -1,11 +1,11 @@
 """Checks properties incrementally: the cost depends on what changed, not on the size of the state.
 
-A property is split into clauses.  A clause is a `forall` over processes with a guard, and either a
-plain body or a body for every index of a sequence (a *scan*).  Logs grow, and what held for their
-first entries still holds while its inputs are unchanged.  So a scan caches up to which index its
-body held, and for which inputs.  It resumes at the first index that a change can affect: a changed
-item at (or near) the index, or a comparison of the index with a changed number.  Any other change
-restarts it.  Where two sequences must have a common *prefix*, the length already compared is
+A property is split into clauses. A clause is a `forall` over processes with a guard, and either a
+plain body or a body for every index of a sequence (a *scan*). Logs grow, and what held for their
+first entries still holds while its inputs are unchanged. So a scan caches up to which index its
+body held, and for which inputs. It resumes at the first index that a change can affect: a changed
+item at (or near) the index, or a comparison of the index with a changed number. Any other change
+restarts it. Where two sequences must have a common *prefix*, the length already compared is
 cached.
 
 Invariant: a cached result is true for the inputs cached with it, whatever was checked in between.
@@ -40,7 +40,7 @@ Evaluate = Callable[[ir.Expr, dict[str, Value]], Value]  # evaluates an expressi
 @dataclass(frozen=True)
 class ClauseInput:
     """Something a body depends on besides the index.  kind: "items" of a sequence, up to the index
-    + `offset`; a "bound" that the index is compared with; or any other "value".  `names`: values of
+    + `offset`; a "bound" that the index is compared with; or any other "value". `names`: values of
     quantified variables in the expression.
     """
 
@@ -60,7 +60,7 @@ class ClauseInput:
 
 @dataclass
 class Scan:
-    """A body for every index of the sequence `over`.  `name`: the variable of the index.  `rest`:
+    """A body for every index of the sequence `over`. `name`: the variable of the index. `rest`:
     the same quantifier, over the indices from FIRST to END only.
     """
 
@@ -95,7 +95,7 @@ class Prefix:
     def same(self, row: dict[str, Value], found: tuple[Any, ...]) -> bool | None:
         """Are the prefixes equal?
 
-        `found`: the values of `exprs`.  None if a length is outside of its sequence.
+        `found`: the values of `exprs`. None if a length is outside of its sequence.
         """
         a, m, b, n = found
         if not (
@@ -127,8 +127,8 @@ class Prefix:
 
 @dataclass
 class PropertyClause:
-    """A part of a property.  `cells`: the variables that it reads, with the binders that index them
-    (None: read in other ways too).  `rows`: all assignments of values to the binders.  `frame`: the
+    """A part of a property. `cells`: the variables that it reads, with the binders that index them
+    (None: read in other ways too). `rows`: all assignments of values to the binders. `frame`: the
     inputs of the scan or prefix as one expression; its value is None if the guard is false.
     """
 
@@ -149,7 +149,7 @@ class PropertyClause:
         return self.body if self.frame is None else self.frame
 
     def holds_given(self, row: dict[str, Value], found: Any, value: Evaluate) -> bool:
-        """Does it hold, given the value of `first_expr`?  Raises Fault."""
+        """Does it hold, given the value of `first_expr`? Raises Fault."""
         if self.frame is None or found is None:
             return found is None or bool(found)
         if self.prefix is not None:
@@ -196,8 +196,10 @@ def is_cheap(c: PropertyClause) -> bool:
 
 def common_prefix_length(a: tuple[Value, ...], b: tuple[Value, ...]) -> int:
     """The length of the common prefix of two sequences."""
-    found = shared_prefix(a, b) if type(a) is SharedSequence and type(b) is SharedSequence else None
-    return compared(a, b) if found is None else found
+    length = (
+        shared_prefix(a, b) if type(a) is SharedSequence and type(b) is SharedSequence else None
+    )
+    return compared(a, b) if length is None else length
 
 
 def split_into_clauses(instance: Instance, p: Property) -> Iterator[PropertyClause]:
@@ -372,7 +374,7 @@ def _inputs(e: ir.Expr, i: str, names: tuple[tuple[str, Value], ...] = ()) -> It
             t := _small_domain(e)
         ) is not None:
             for v in values(t):
-                for x in _quantified(e):
+                for x in _quantified_parts(e):
                     yield from _inputs(x, i, (*names, (n, v)))
         case ir.Let(name=n, value=v, body=body) if i not in free_names(v):
             for of in _inputs(body, i, names):
@@ -401,7 +403,7 @@ def _small_domain(e: ir.Expr) -> Type | None:
     return None
 
 
-def _quantified(e: ir.Expr) -> tuple[ir.Expr, ...]:
+def _quantified_parts(e: ir.Expr) -> tuple[ir.Expr, ...]:
     """The condition and body of a quantifier."""
     return (e.body,) if isinstance(e, ir.Quant) else (e.where, e.body)  # type: ignore[attr-defined]
 
@@ -426,14 +428,16 @@ def _offset(e: ir.Expr, i: str) -> int | None:
             return 0
         case ir.Apply(op="add" | "sub" as op, args=(a, ir.Const(value=int(k)))):
             inner = _offset(a, i)
-            return None if inner is None else inner + (k if op == "add" else -k)
+            if inner is None:
+                return None
+            return inner + k if op == "add" else inner - k
     return None
 
 
 def _is_expensive(e: ir.Expr) -> bool:
     """Does it quantify over anything but a small type?"""
     if _small_domain(e) is not None:
-        return any(map(_is_expensive, _quantified(e)))
+        return any(map(_is_expensive, _quantified_parts(e)))
     if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping):
         return True
     return any(map(_is_expensive, parts(e)))
@@ -443,7 +447,7 @@ def reads_at(
     instance: Instance, e: ir.Expr, binders: frozenset[str], names: dict[str, str] | None = None
 ) -> Iterator[tuple[str, str | None]]:
     """The variables that an expression reads, each with the binder that indexes it (None: any other
-    way).  `names`: local names for binders.
+    way). `names`: local names for binders.
     """
     names = names or {}
     match e:

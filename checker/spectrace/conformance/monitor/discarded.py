@@ -33,8 +33,8 @@ class DiscardedMessages:
             for a in instance.model.actions
             if a.receive and a.receive.discard is not None
         }
-        found = find_discards(instance) if discarded & asked else []
-        self.tests = {d.message: d.of(Local(d.record, "m")) for d in found if d.message in asked}
+        discards = find_discards(instance) if discarded & asked else []
+        self.tests = {d.message: d.of(Local(d.record, "m")) for d in discards if d.message in asked}
         self.reads = {name: reads(e) for name, e in self.tests.items()}
         self.alive: dict[Rec, None] = {}
 

@@ -1,9 +1,9 @@
 """Follows one run of an unbounded spec step by step: `Follower` holds the global state and checks
 the properties.
 
-The network is not part of the state.  A separate log keeps the kinds of messages that properties
-read: with a set network all that were sent and can still be used, otherwise those in flight.  An
-invariant is checked after each step that can affect it.  If it cannot be split into cheap
+The network is not part of the state. A separate log keeps the kinds of messages that properties
+read: with a set network all that were sent and can still be used, otherwise those in flight. An
+invariant is checked after each step that can affect it. If it cannot be split into cheap
 `split_into_clauses`, it is checked less and less often as the run grows, and once more at the end.
 The caller (a simulation or a recorded run) provides the steps and compares the results.
 """
@@ -29,12 +29,11 @@ from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Property
 from spectrace.core.typed.types import MapOf, Seq
 from spectrace.core.typed.values import Bag, Map, Rec, Value
+from spectrace.engines.python.choices import Disabled, unwrap_choice
 from spectrace.engines.python.compiled import (
     CompiledAction,
     CompiledInstance,
     CompiledProperty,
-    Disabled,
-    unwrap_choice,
 )
 from spectrace.engines.python.module import DomainTooLarge
 
@@ -44,7 +43,7 @@ STEPS_PER_RATE = 200
 
 class MessageLog:
     """Messages that were sent, indexed by any of their fields:
-    `values in log.seen(name, positions)`.  `after`: for step properties, the log after the step.
+    `values in log.seen(name, positions)`. `after`: for step properties, the log after the step.
     """
 
     def __init__(self) -> None:
@@ -68,10 +67,10 @@ class MessageLog:
     def having(self, name: str, i: int, at: tuple[int, ...]) -> dict[Any, Counter[Value]]:
         """The values of field `i`, for each combination of values at other positions."""
         if (name, i, at) not in self.values:
-            found = self.values[name, i, at] = {}
+            index = self.values[name, i, at] = {}
             for m, n in self.all.items():
                 if m.name == name:
-                    self._group(found, i, at, m, n)
+                    self._group(index, i, at, m, n)
         return self.values[name, i, at]
 
     def add(self, m: Rec, n: int = 1) -> None:
@@ -95,10 +94,10 @@ class MessageLog:
     def _group(
         self, groups: dict[Any, Counter[Value]], i: int, at: tuple[int, ...], m: Rec, n: int
     ) -> None:
-        found = groups.setdefault(tuple(m.values[j] for j in at), Counter())
-        found[m.values[i]] += n
-        if found[m.values[i]] <= 0:
-            del found[m.values[i]]
+        group = groups.setdefault(tuple(m.values[j] for j in at), Counter())
+        group[m.values[i]] += n
+        if group[m.values[i]] <= 0:
+            del group[m.values[i]]
 
     def _count(self, counts: Counter[Any], at: tuple[int, ...] | None, m: Rec, n: int) -> None:
         key = m if at is None else tuple(m.values[i] for i in at)
@@ -111,7 +110,7 @@ class MessageLog:
 class PropertyFinding:
     """A violated property.
 
-    kind: "invariant" | "step" | "fault".  `fault`: set for the last kind.
+    kind: "invariant" | "step" | "fault". `fault`: set for the last kind.
     """
 
     kind: str
@@ -121,7 +120,7 @@ class PropertyFinding:
 
 
 class NotEnabled(Exception):
-    """The spec does not allow the step.  `site`: the `require` or `choose` that refuses it."""
+    """The spec does not allow the step. `site`: the `require` or `choose` that refuses it."""
 
     def __init__(self, site: Any) -> None:
         super().__init__(site)
@@ -144,7 +143,7 @@ class Follower:
             for n, v in instance.vars.items()
         }
         self.sequences = frozenset(n for n, t in cells.items() if isinstance(t, Seq))
-        self.state: State = self._shared(next(start_states(instance)), self.sequences)
+        self.state: State = self._share_sequences(next(start_states(instance)), self.sequences)
         self.log = MessageLog()
         # messages that a property asks about
         self.logged = {name for p in self.compiled.predicates for name in p.asks}
@@ -220,7 +219,7 @@ class Follower:
     ) -> list[Rec]:
         """Takes a step and returns the messages it sends.
 
-        `choose(site)`: the choice made there.  Raises NotEnabled, EvaluationError.
+        `choose(site)`: the choice made there. Raises NotEnabled, EvaluationError.
         """
         a = step.action
         given = (me, *params) if a.params and a.params[0][0] == "self" else params
@@ -234,8 +233,8 @@ class Follower:
         def pick(site: int, every: Iterable[Value], options: Any) -> Value:
             x = choose(site)
             if x in every:
-                found = (x,) if options is None else options((x,))
-                for y in found:
+                choices = (x,) if options is None else options((x,))
+                for y in choices:
                     return unwrap_choice(y)
             raise Disabled(site)
 
@@ -246,7 +245,7 @@ class Follower:
         if isinstance(result, int):
             raise NotEnabled(self.compiled.place(result))
         state, sent = result
-        self.state = self._shared(state, step.writes & self.sequences)
+        self.state = self._share_sequences(state, step.writes & self.sequences)
         for m, n in self.changes:
             self.previous_log.add(m, n)
         self.changes = ()
@@ -270,12 +269,12 @@ class Follower:
         if m.name in self.read_by_step_properties:
             self.changes += ((m, n),)
         if var := self.networks.get(m.name):
-            self.state = {**self.state, var: _changed(self.state[var], m, n)}
+            self.state = {**self.state, var: _change_count(self.state[var], m, n)}
 
     def start(self, who: Value, me: Value, own: State) -> PropertyFinding | None:
         """A process has started with the initial values `own`.
 
-        `who`: the name of its node.  `me`: its identity.
+        `who`: the name of its node. `me`: its identity.
         """
         before = self.state
         for v, x in own.items():
@@ -284,10 +283,10 @@ class Follower:
                 **self.state,
                 v: old.set(me, x) if isinstance(old, Map) and self.instance.vars[v].keyed else x,
             }
-        self.state = self._shared(self.state, own.keys() & self.sequences)
+        self.state = self._share_sequences(self.state, own.keys() & self.sequences)
         return self.check_start(who, before)
 
-    def _shared(self, state: State, names: Iterable[str]) -> State:
+    def _share_sequences(self, state: State, names: Iterable[str]) -> State:
         """Replaces plain tuples in these variables by `Shared` sequences."""
         for n in names:
             x = state[n]
@@ -321,16 +320,16 @@ class Follower:
 
     def _check(self, before: State, written: set[str] | None) -> PropertyFinding | None:
         for p in self.invariants:
-            if self._is_due(p, written) and (found := self._evaluate(p, self.state, self.log)):
-                return found
+            if self._is_due(p, written) and (finding := self._evaluate(p, self.state, self.log)):
+                return finding
         for p in self.step_properties if written is not None else ():
-            if found := self._evaluate(p, before, self.previous_log):
-                return found
+            if finding := self._evaluate(p, before, self.previous_log):
+                return finding
         if breach := self.cheap_properties.breach(None if written is None else before, self.state):
             return _finding(breach.property, breach.fault)
         for p in self.unreached:
-            if self._is_due(p, written) and (found := self._evaluate(p, self.state, self.log)):
-                return found
+            if self._is_due(p, written) and (finding := self._evaluate(p, self.state, self.log)):
+                return finding
         return None
 
     def _evaluate(
@@ -356,8 +355,8 @@ class Follower:
         return None
 
     def unchecked(self) -> list[str]:
-        """The properties that go through too many values, or that lacked room in some state."""
-        return [*(p.name for p, _ in self.compiled.skipped), *self.cheap_properties.without_room]
+        """The properties that go through too many values, or that overflowed in some state."""
+        return [*(p.name for p, _ in self.compiled.skipped), *self.cheap_properties.overflowed]
 
     def _is_due(self, p: CompiledProperty, written: set[str] | None) -> bool:
         """Is a state property to be checked after a step that wrote these variables?"""
@@ -378,7 +377,7 @@ def _finding(p: Property, fault: EvaluationError | None) -> PropertyFinding:
     return PropertyFinding("step" if p.kind == "step" else "invariant", p.name)
 
 
-def _changed(network: Value, m: Rec, n: int) -> Value:
+def _change_count(network: Value, m: Rec, n: int) -> Value:
     """A network with one more message (1), or without the first copy of it (-1)."""
     if isinstance(network, frozenset):
         return network | {m} if n > 0 else network - {m}

@@ -1,8 +1,8 @@
 """Maps with thousands of keys, for logs with thousands of nodes.
 
-A plain `Map` is copied on every update.  A `LayeredMap` map shares a large base with its
-predecessors and copies only a small overlay of recent changes.  When the overlay grows to about the
-square root of the base's size, the two are merged.  It equals the plain map with the same pairs.
+A plain `Map` is copied on every update. A `LayeredMap` map shares a large base with its
+predecessors and copies only a small overlay of recent changes. When the overlay grows to about the
+square root of the base's size, the two are merged. It equals the plain map with the same pairs.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ MAX_PREDECESSORS = 7  # how many a map remembers, besides the direct one
 
 
 class LayeredMap(Map):
-    """A total map with many keys.  Invariant: the keys of `_upper` are also in `_lower`; `_sum` is
+    """A total map with many keys. Invariant: the keys of `_upper` are also in `_lower`; `_sum` is
     the sum of the hashes of all pairs.
     """
 
@@ -108,10 +108,10 @@ class LayeredMap(Map):
         return [(k, x) for k, x in self.items() if x is not old[k]]
 
     def among(self, new: Mapping[Value, Value]) -> Map:
-        found: Map = self
+        result: Map = self
         for key, value in new.items():
-            found = found.set(key, value)
-        return found
+            result = result.set(key, value)
+        return result
 
     def set(self, key: Value, value: Value) -> Map:
         old = self[key]
@@ -120,11 +120,11 @@ class LayeredMap(Map):
         total = None if self._sum is None else self._sum - hash((key, old)) + hash((key, value))
         upper = {**self._upper, key: value}
         if len(upper) ** 2 > len(self._lower):
-            found = LayeredMap({**self._lower, **upper}, None, total)
+            recent = LayeredMap({**self._lower, **upper}, None, total)
         else:
-            found = LayeredMap(self._lower, upper, total)
-        found._made = ((ref(self), key), *getattr(self, "_made", ())[:MAX_PREDECESSORS])
-        return found
+            recent = LayeredMap(self._lower, upper, total)
+        recent._made = ((ref(self), key), *getattr(self, "_made", ())[:MAX_PREDECESSORS])
+        return recent
 
 
 def layer_large_maps(state: State) -> State:

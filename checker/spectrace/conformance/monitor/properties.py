@@ -1,7 +1,7 @@
 """Checks the properties of a spec after each step, and only those cases of `forall p, q: P` that
 the step can have changed.
 
-A property does not hold where it has a spec fault.  `split_into_clauses` limits the cost of each
+A property does not hold where it has a spec fault. `split_into_clauses` limits the cost of each
 case.
 """
 
@@ -54,9 +54,9 @@ class PropertyChecker:
         self.plans: dict[Changed | None, Plan] = {}
         # clause of a step property → rows to check again, even if unchanged
         self.pending: dict[int, Rows] = {}
-        self.without_room: dict[
+        self.overflowed: dict[
             str, EvaluationError
-        ] = {}  # properties that could not be evaluated in some state, for lack of room
+        ] = {}  # properties that could not be evaluated in some state, as a capacity overflowed
 
     def breach(self, before: State | None, after: State) -> PropertyViolation | None:
         """The first property that does not hold after a step; `before` is None for an initial
@@ -101,8 +101,12 @@ class PropertyChecker:
         """The first of `rows` in which a clause does not hold."""
         for row in rows:
             try:
-                found = first_value(state, after, row)
-                if found is not True and found is not None and not c.holds_given(row, found, value):
+                counterexample = first_value(state, after, row)
+                if (
+                    counterexample is not True
+                    and counterexample is not None
+                    and not c.holds_given(row, counterexample, value)
+                ):
                     return _breach(c, row)
             except EvaluationError:
                 if breach := self._breach_without_frame(c, row, value):
@@ -118,12 +122,12 @@ class PropertyChecker:
             return _breach(c, row, fault) if self.is_spec_fault(c.property, fault) else None
 
     def is_spec_fault(self, p: Property, fault: EvaluationError) -> bool:
-        """False if the property lacks room, now or earlier: a clause that was not evaluated may be
+        """False if the property overflows, now or earlier: a clause that was not evaluated may be
         the guard of later ones.
         """
         if is_overflow(fault):
-            self.without_room.setdefault(p.name, fault)
-        return p.name not in self.without_room
+            self.overflowed.setdefault(p.name, fault)
+        return p.name not in self.overflowed
 
     def _step_rows(self, c: PropertyClause, rows: Rows) -> Rows:
         """The rows of a step property to check: those that this step changed, and those that the
@@ -133,13 +137,13 @@ class PropertyChecker:
         self.pending[id(c)] = rows
         if not before or before is rows or rows is c.rows:
             return rows
-        return before if not rows or before is c.rows else _merged([before, rows])
+        return before if not rows or before is c.rows else _merge_rows([before, rows])
 
     # ── which rows to check ──
 
     def _plan(self, changed: Changed | None) -> Plan:
         """The clauses to check after these variables changed, with their rows; None: all."""
-        found = [
+        plan_rows = [
             (
                 c,
                 self.values.function(c.first_expr()),
@@ -149,7 +153,7 @@ class PropertyChecker:
         ]
         if len(self.plans) >= MAX_PLANS:
             self.plans.clear()
-        plan = self.plans[changed] = [x for x in found if x[2] or x[0].property.kind == "step"]
+        plan = self.plans[changed] = [x for x in plan_rows if x[2] or x[0].property.kind == "step"]
         return plan
 
     def _rows(self, c: PropertyClause, changed: dict[str, tuple[Value, ...] | None]) -> Rows:
@@ -162,7 +166,7 @@ class PropertyChecker:
                 return c.rows
             for b in binders:
                 touched.setdefault(b, set()).update(keys)
-        return _merged([c.rows_by_binder[n, k] for n, keys in touched.items() for k in keys])
+        return _merge_rows([c.rows_by_binder[n, k] for n, keys in touched.items() for k in keys])
 
 
 def _breach(
@@ -173,7 +177,7 @@ def _breach(
 
 def _changes(before: State, after: State) -> Changed:
     """What changed between two states: each variable with the keys that changed, None if it has no
-    keys.  A plain tuple counts as changed if it is another object, as comparing long ones is
+    keys. A plain tuple counts as changed if it is another object, as comparing long ones is
     slow.
     """
     out: list[tuple[str, tuple[Value, ...] | None]] = []
@@ -186,7 +190,7 @@ def _changes(before: State, after: State) -> Changed:
     return tuple(out)
 
 
-def _merged(rows: list[Rows]) -> Rows:
+def _merge_rows(rows: list[Rows]) -> Rows:
     return rows[0] if len(rows) == 1 else list({id(r): r for some in rows for r in some}.values())
 
 

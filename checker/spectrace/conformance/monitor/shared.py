@@ -1,13 +1,13 @@
 """Sequences of a run: `SharedSequence` is a tuple that shares its items with all sequences that
 begin the same way.
 
-The long logs of nodes in a run differ only at their ends.  All sequences that grow from one
-`new_root` are paths in one tree.  A `Chain` is a run of items; where a sequence continues
-differently, another chain branches off.  Appending, taking a prefix and comparing two sequences
+The long logs of nodes in a run differ only at their ends. All sequences that grow from one
+`new_root` are paths in one tree. A `Chain` is a run of items; where a sequence continues
+differently, another chain branches off. Appending, taking a prefix and comparing two sequences
 take constant time, however long they are.
 Invariant: a sequence ends in the chain that has its last item, so two sequences of one root are
-equal if and only if they end at the same place of the same chain.  A Shared equals, and hashes
-like, the tuple of its items.  Read it only through its methods, never through those of `tuple` in
+equal if and only if they end at the same place of the same chain. A Shared equals, and hashes
+like, the tuple of its items. Read it only through its methods, never through those of `tuple` in
 C.
 """
 
@@ -20,8 +20,8 @@ from weakref import ref
 
 
 class Chain:
-    """Items from position `start` on.  `before`: the chains on the path to it, with their starts in
-    `starts`.  `forks`: the chains that branch off, by position; weak references, so unused ones are
+    """Items from position `start` on. `before`: the chains on the path to it, with their starts in
+    `starts`. `forks`: the chains that branch off, by position; weak references, so unused ones are
     freed.
     """
 
@@ -42,11 +42,11 @@ class Chain:
     def fork(self, n: int, x: Any) -> Chain:
         """The chain that continues with item x at position n."""
         known = [c for r in self.forks.get(n, ()) if (c := r()) is not None]
-        found = next((c for c in known if c.items[0] == x), None)
-        if found is None:
-            found = Chain(self, n, [x])
-            self.forks[n] = [*map(ref, known), ref(found)]
-        return found
+        branch = next((c for c in known if c.items[0] == x), None)
+        if branch is None:
+            branch = Chain(self, n, [x])
+            self.forks[n] = [*map(ref, known), ref(branch)]
+        return branch
 
 
 class SharedSequence(tuple[Any, ...]):
@@ -77,9 +77,9 @@ class SharedSequence(tuple[Any, ...]):
         if n == self.n:
             return self
         return (
-            _shared(self.chain.at(n - 1), n)
+            _make_sequence(self.chain.at(n - 1), n)
             if n > 0
-            else _shared((*self.chain.before, self.chain)[0], 0)
+            else _make_sequence((*self.chain.before, self.chain)[0], 0)
         )
 
     def push(self, x: Any) -> SharedSequence:
@@ -91,20 +91,19 @@ class SharedSequence(tuple[Any, ...]):
             c.items.append(x)
         elif (y := c.items[at]) is not x and y != x:
             c = c.fork(n, x)
-        return _shared(c, n + 1)
+        return _make_sequence(c, n + 1)
 
     def _between(self, start: int, stop: int) -> list[Any]:
         out: list[Any] = []
         while start < stop:
             c = self.chain.at(start)
             j = len(c.before) + 1
-            end = (
-                stop
-                if c is self.chain
-                else min(
-                    stop, self.chain.starts[j] if j < len(self.chain.starts) else self.chain.start
-                )
-            )
+            if c is self.chain:
+                end = stop
+            elif j < len(self.chain.starts):
+                end = min(stop, self.chain.starts[j])
+            else:
+                end = min(stop, self.chain.start)
             out += c.items[start - c.start : end - c.start]
             start = end
         return out
@@ -118,10 +117,10 @@ class SharedSequence(tuple[Any, ...]):
     def __add__(self, other: Any) -> Any:
         if not isinstance(other, tuple):
             return NotImplemented
-        found = self
+        result = self
         for x in other:
-            found = found.push(x)
-        return found
+            result = result.push(x)
+        return result
 
     def __radd__(self, other: Any) -> Any:
         return (*other, *self)
@@ -151,7 +150,7 @@ class SharedSequence(tuple[Any, ...]):
         return tuple, (list(self),)
 
 
-def _shared(chain: Chain, n: int) -> SharedSequence:
+def _make_sequence(chain: Chain, n: int) -> SharedSequence:
     v = tuple.__new__(SharedSequence)
     v.chain = chain
     v.n = n
@@ -160,7 +159,7 @@ def _shared(chain: Chain, n: int) -> SharedSequence:
 
 def new_root() -> SharedSequence:
     """An empty sequence from which others grow."""
-    return _shared(Chain(None, 0, []), 0)
+    return _make_sequence(Chain(None, 0, []), 0)
 
 
 def common_prefix(a: SharedSequence, b: SharedSequence) -> int | None:

@@ -2,7 +2,7 @@
 gives.
 
 The search accesses the spec only through `StepRunner`, which compiles the instance (engines/python)
-and the expressions of the binding.  Parameters that an event does not give are enumerated if they
+and the expressions of the binding. Parameters that an event does not give are enumerated if they
 have few values.
 """
 
@@ -49,7 +49,7 @@ class TooManyOpenValues(Exception):
 
 
 def is_overflow(fault: EvaluationError) -> bool:
-    """Is the fault only that a value outgrew a size that the spec leaves out?  That is a limit of
+    """Is the fault only that a value outgrew a size that the spec leaves out? That is a limit of
     this program.
     Compiled code does not set `fault.needs`, so for its faults the types of the `Fit` are
     compared.
@@ -78,7 +78,7 @@ class Valuations:
         self.valuations: dict[int, tuple[Expr, Valuation]] = {}
 
     def value(self, e: Expr, env: Env, state: State, after: State | None = None) -> Value:
-        """The value of an expression.  Raises EvaluationError."""
+        """The value of an expression. Raises EvaluationError."""
         return self.function(e)(state, after, env)
 
     def function(self, e: Expr) -> Valuation:
@@ -160,10 +160,10 @@ class StepRunner(Valuations):
         self, action: Transition, given: Env, message: Rec | None, state: State
     ) -> Iterator[ActionOutcome]:
         """All outcomes of an action in a state, with these parameters and choices (by their names
-        in the spec) and this message.  An outcome that faults has no state.
+        in the spec) and this message. An outcome that faults has no state.
         """
         self.check_open_parameters(action, given)
-        for choices, _, result in self.compiled._ways(
+        for choices, _, result in self.compiled.run_all(
             self.steps[id(action)], state, given, message
         ):
             if isinstance(result, EvaluationError):
@@ -204,7 +204,7 @@ class StepRunner(Valuations):
         guard = self.discard_guards[id(action)]
         if not self.network_outside and m not in state[net]:
             state = {**state, net: state[net] | {m}}
-        ways = self.compiled._ways(self.steps[id(action)], state, given, m)
+        ways = self.compiled.run_all(self.steps[id(action)], state, given, m)
         return any(
             isinstance(result, int) and self.compiled.place(result) == guard
             for _, _, result in ways

@@ -2,7 +2,7 @@
 twice, two neighbours swapped.
 
 The new value of a field is plausible: a value of the same field on another line, a number changed
-by one, the negated bool, or a list without one item.  The sample is drawn with a seed: first a
+by one, the negated bool, or a list without one item. The sample is drawn with a seed: first a
 line, then a field, then a place in it and a value, so that long lists do not dominate.
 """
 
@@ -121,11 +121,13 @@ class Sampler:
     def draw(self, kind: str, limit: int) -> list[Mutant]:
         """At most `limit` different mutants, in the order of the lines."""
         if kind == "field":
-            found = self._fields(limit)
+            mutants = self._fields(limit)
         else:
             able = [x for x in self.lines if kind != "swap" or self._has_next(*x)]
-            found = [Mutant(kind, f, i) for f, i in self.random.sample(able, min(limit, len(able)))]
-        return sorted(found, key=lambda m: (m.file, m.at))
+            mutants = [
+                Mutant(kind, f, i) for f, i in self.random.sample(able, min(limit, len(able)))
+            ]
+        return sorted(mutants, key=lambda m: (m.file, m.at))
 
     def _has_next(self, f: int, i: int) -> bool:
         return i + 1 < len(self.files[f]) and not self.skip(self.files[f][i + 1])

@@ -1,13 +1,13 @@
-"""Mutation testing: how many small changes of an accepted log are rejected?  That measures how
+"""Mutation testing: how many small changes of an accepted log are rejected? That measures how
 strict a spec and its binding are.
 
-The original is validated once.  At the first change, the validation is copied and continues with
+The original is validated once. At the first change, the validation is copied and continues with
 the changed lines, until an event is rejected, or the copy is in the same state as the original and
-so accepts the rest.  It also stops after `horizon` accepted events.
+so accepts the rest. It also stops after `horizon` accepted events.
 
 Accepted mutants are of three kinds.  *same*: the field is read, but both values mean the same to
 the binding, or only the order of independent lines changed.  *explained*: the log describes another
-behaviour that the spec allows.  *unread*: the binding does not use the field here.  The first two
+behaviour that the spec allows.  *unread*: the binding does not use the field here. The first two
 are equivalent to the original; the third counts against the score.
 """
 
@@ -32,8 +32,8 @@ NEAR_EVENTS = 3  # a rejection within this many events of the change is near
 
 @dataclass
 class MutantOutcome:
-    """The result of a mutant.  `place`, `title`: of the changed line and its event.  `is_`:
-    rejected, same, explained, unread or inconclusive.  For a rejection, `distance` is the number of
+    """The result of a mutant. `place`, `title`: of the changed line and its event. `is_`:
+    rejected, same, explained, unread or inconclusive. For a rejection, `distance` is the number of
     events since the change, and `at` the place of the rejected event.
     """
 
@@ -67,10 +67,10 @@ class Score:
     counts: Counter[str] = field(default_factory=Counter)
     distances: list[int] = field(default_factory=list)
 
-    def add(self, o: MutantOutcome) -> None:
-        self.counts[o.is_] += 1
-        if o.is_ == "rejected":
-            self.distances.append(o.distance)
+    def add(self, outcome: MutantOutcome) -> None:
+        self.counts[outcome.is_] += 1
+        if outcome.is_ == "rejected":
+            self.distances.append(outcome.distance)
 
     @property
     def all(self) -> int:
@@ -111,8 +111,8 @@ def group_scores(
 ) -> dict[Any, Score]:
     """A score for each key, in the order in which they occur."""
     out: dict[Any, Score] = {}
-    for o in outcomes:
-        out.setdefault(key(o), Score()).add(o)
+    for outcome in outcomes:
+        out.setdefault(key(outcome), Score()).add(outcome)
     return out
 
 
@@ -132,7 +132,7 @@ class Difference:
 
 
 class DifferenceFinder:
-    """Finds the events that mutants change.  That is simple if each line is an event and the file
+    """Finds the events that mutants change. That is simple if each line is an event and the file
     is in order; otherwise the changed log is ordered again.
     """
 
@@ -157,7 +157,7 @@ class DifferenceFinder:
             and self.single
             and self._contents(new[0]) != self._contents(lines[m.at])
         ):
-            return self._ordered(m, [*lines[: m.at], *new, *lines[m.at + m.span :]])
+            return self._difference_in_order(m, [*lines[: m.at], *new, *lines[m.at + m.span :]])
         if self.simple:
             at = self.position[id(lines[m.at])]
             return Difference(
@@ -171,7 +171,7 @@ class DifferenceFinder:
                 alone.seq = old.seq
                 alone.clock_error = old.clock_error
                 return Difference(m, at, 1, [alone])
-        return self._ordered(m, [*lines[: m.at], *new, *lines[m.at + m.span :]])
+        return self._difference_in_order(m, [*lines[: m.at], *new, *lines[m.at + m.span :]])
 
     def _contents(self, line: LogLine) -> list[Any]:
         return self.order.agreement.content(line.data)
@@ -181,7 +181,7 @@ class DifferenceFinder:
         e.seq = seq
         return e
 
-    def _ordered(self, m: Mutant, lines: list[LogLine]) -> Difference:
+    def _difference_in_order(self, m: Mutant, lines: list[LogLine]) -> Difference:
         files = [*self.files[: m.file], lines, *self.files[m.file + 1 :]]
         new = list(self.order.events(files))
         old = self.events
@@ -207,8 +207,8 @@ def _alike(a: LogEvent, b: LogEvent) -> bool:
 
 
 class Mutation:
-    """Validates mutants of a log.  `make()` creates fresh validators: cheaper ones first, and last
-    the one that decides.  `horizon`: a mutant counts as accepted after this many further events.
+    """Validates mutants of a log. `make()` creates fresh validators: cheaper ones first, and last
+    the one that decides. `horizon`: a mutant counts as accepted after this many further events.
     """
 
     def __init__(
@@ -243,9 +243,9 @@ class Mutation:
         """The results of mutants: first of those whose log cannot be ordered, then of the others in
         the order of the log.
         """
-        found = [(m, self._difference(m)) for m in mutants]
-        todo = sorted((p for _, p in found if p), key=lambda p: p.at)
-        out = [self._rejected_without_order(m) for m, p in found if p is None]
+        differences = [(m, self._difference(m)) for m in mutants]
+        todo = sorted((p for _, p in differences if p), key=lambda p: p.at)
+        out = [self._rejected_without_order(m) for m, p in differences if p is None]
         validators = [] if self.checkpoints else self.make()
         at = 0
         for p in todo:
@@ -279,7 +279,9 @@ class Mutation:
         ] or [None] * len(validators)
         for validator, checkpoints in zip(validators, all_checkpoints, strict=True):
             if (ends := self._run(validator, checkpoints, p)) is None:
-                return MutantOutcome(p.mutant, line.place, title, self._accepted(validators[-1], p))
+                return MutantOutcome(
+                    p.mutant, line.place, title, self._classify_accepted(validators[-1], p)
+                )
         assert ends
         n, e, cut = ends
         if cut:
@@ -291,7 +293,7 @@ class Mutation:
     def _run(
         self, validator: Validator, checkpoints: list[Validator] | None, p: Difference
     ) -> tuple[int, LogEvent, str] | None:
-        """Validates a mutant.  None if it is accepted; otherwise the number of events from the
+        """Validates a mutant. None if it is accepted; otherwise the number of events from the
         first change to the rejected one, that event, and the limit that the search reached (empty
         if none).
         """
@@ -322,7 +324,7 @@ class Mutation:
             return None
         return len(p.added) + len(rest) - 1, self.events[-1], mutated.cut
 
-    def _accepted(self, validator: Validator, p: Difference) -> str:
+    def _classify_accepted(self, validator: Validator, p: Difference) -> str:
         """The kind of an accepted mutant."""
         m = p.mutant
         old = self._contents(validator, self.events[p.at : p.at + p.removed])
@@ -354,8 +356,8 @@ def run_mutants(mutation: Mutation, mutants: list[Mutant], jobs: int) -> Iterato
     global _shared_mutation
     _shared_mutation = mutation
     with multiprocessing.get_context("fork").Pool(jobs) as pool:
-        for found in pool.imap_unordered(_outcomes_of, [mutants[i::jobs] for i in range(jobs)]):
-            yield from found
+        for batch in pool.imap_unordered(_outcomes_of, [mutants[i::jobs] for i in range(jobs)]):
+            yield from batch
 
 
 def _outcomes_of(mutants: list[Mutant]) -> list[MutantOutcome]:

@@ -1,4 +1,4 @@
-"""Validations that can be copied while they run.  The original log and a mutant share a validation
+"""Validations that can be copied while they run. The original log and a mutant share a validation
 up to the first difference.
 
 `LogValidator` uses a binding, `RecordValidator` a record of `spectrace run`.
@@ -55,8 +55,8 @@ class Validator(Protocol):
 
 
 class LogValidator:
-    """Validates a log with a binding.  `frontier`: the configurations that explain the events so
-    far.  `acted`: the nodes that have had an event, not counting events that set variables.
+    """Validates a log with a binding. `frontier`: the configurations that explain the events so
+    far. `acted`: the nodes that have had an event, not counting events that set variables.
     """
 
     cheap_copies = True

@@ -34,32 +34,44 @@ def warnings(history: History, verdict: str) -> Iterator[str]:
     """What a reader of this verdict should know about the history."""
     yield from history.warnings
     operations = history.operations
-    if pair := _look_alikes(o.key for o in operations):
+    if pair := _look_alikes(operation.key for operation in operations):
         yield f"{pair} are different keys"
     if verdict == "accept":
         if _all_overlap(operations):
             yield "all operations overlap in time, so their order was not checked"
-        reads = [o for o in operations if "read" in possible_actions(o.f)]
-        if reads and not any(o.known for o in reads):
+        reads = [operation for operation in operations if "read" in possible_actions(operation.f)]
+        if reads and not any(operation.known for operation in reads):
             yield "no read has a known outcome, so no value was checked"
     if verdict == "reject":
-        if pair := _look_alikes(x for o in operations for x in (o.given, o.answer)):
+        if pair := _look_alikes(
+            x for operation in operations for x in (operation.given, operation.answer)
+        ):
             yield f"{pair} are different values"
-        returned = next((o for o in operations if _returns_unopened_object(o)), None)
-        if returned and not any(True for o in operations for _ in objects_in(o.given)):
+        returned = next(
+            (operation for operation in operations if _returns_unopened_object(operation)), None
+        )
+        if returned and not any(
+            True for operation in operations for _ in objects_in(operation.given)
+        ):
             yield (
                 f"`{returned.f}` returns objects, but none is written; "
                 "if a field of them holds the result, name it `value`"
             )
 
 
-def _returns_unopened_object(o: ClientOperation) -> bool:
-    return o.known and isinstance(o.answer, dict) and "read" in possible_actions(o.f)
+def _returns_unopened_object(operation: ClientOperation) -> bool:
+    return (
+        operation.known
+        and isinstance(operation.answer, dict)
+        and "read" in possible_actions(operation.f)
+    )
 
 
 def _all_overlap(operations: list[ClientOperation]) -> bool:
     """Are there several operations, of which none returns before another is called?"""
-    return len(operations) > 1 and min(o.ret for o in operations) > operations[-1].call
+    return (
+        len(operations) > 1 and min(operation.ret for operation in operations) > operations[-1].call
+    )
 
 
 def _look_alikes(values: Iterable[Any]) -> str | None:

@@ -1,7 +1,7 @@
 """The rows of a table as lines of a history.
 
-Tools write `NULL`, `NA` or `<nil>` where there is no value.  Such a placeholder is an empty cell,
-unless an operation writes it.  Two spellings that are both written are two values.
+Tools write `NULL`, `NA` or `<nil>` where there is no value. Such a placeholder is an empty cell,
+unless an operation writes it. Two spellings that are both written are two values.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ DECIMAL_COMMA = re.compile(r" *-?\d+,\d+(?:[eE][+-]?\d+)? *", re.ASCII)
 
 
 def table_lines(table: CsvTable) -> Iterator[LogLine]:
-    """The rows of a table.  An empty cell is null.  Raises UsageError."""
+    """The rows of a table. An empty cell is null. Raises UsageError."""
     names = {column: fields.field_name(column) for column in table.columns}
     texts = _cells_that_stay_text(table, names)
     decimal_comma = _has_decimal_commas(table, names)
@@ -51,7 +51,7 @@ def table_lines(table: CsvTable) -> Iterator[LogLine]:
 
 
 def _appends_texts(table: CsvTable, names: dict[str, str]) -> bool:
-    """Does the history append to texts?  Then `1.0` and `true` are pieces of one."""
+    """Does the history append to texts? Then `1.0` and `true` are pieces of one."""
     operations = [column for column in table.columns if names[column] in fields.NAMES]
     if not any(row.get(c, "").lower() == "append" for _, row in table.rows for c in operations):
         return False

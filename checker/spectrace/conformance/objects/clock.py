@@ -43,8 +43,8 @@ AMBIGUOUS_DAY = re.compile(r"\d\d?/\d\d?/(?:\d\d){1,2}", re.ASCII)
 
 
 class HistoryClock:
-    """Reads times.  `units`: for each file, and each field whose name has a unit, the decimal
-    places of that unit (3 for milliseconds).  `uncertainty`: the seconds by which two clocks may
+    """Reads times. `units`: for each file, and each field whose name has a unit, the decimal
+    places of that unit (3 for milliseconds). `uncertainty`: the seconds by which two clocks may
     differ.
     """
 
@@ -58,12 +58,12 @@ class HistoryClock:
         self.notation = ""  # of the first time; see `_check_notation`
 
     def read(self, line: LogLine, name: str) -> int | None:
-        """The time in a field; None if there is none.  Raises UsageError."""
+        """The time in a field; None if there is none. Raises UsageError."""
         x = line.data.get(name)
         if (number := _number(x)) is not None:
             self._check_notation(line, name, "absolute")
             places = self.units[line.file].get(name)
-            return _scaled(number, self._unit(int(number)) if places is None else places)
+            return _scale(number, self._unit(int(number)) if places is None else places)
         if is_blank(x) or isinstance(x, float):  # an infinite time is none
             return None
         if isinstance(x, str) and (parsed := _parse_date(x.strip())):
@@ -71,7 +71,7 @@ class HistoryClock:
             self._check_notation(line, name, notation)
             self.dated = True
             microseconds = (moment - EPOCH) // timedelta(microseconds=1)
-            return _scaled(microseconds, 6) + _scaled(below_microseconds(x), 0)
+            return _scale(microseconds, 6) + _scale(below_microseconds(x), 0)
         raise UsageError(
             f"{line.place}: `{name}` should be a time, not {x!r:.60}: a number, "
             "or a date as in ISO 8601"
@@ -104,7 +104,7 @@ class HistoryClock:
 
     def length(self, line: LogLine, name: str) -> int | None:
         """The duration in a field, which is a number or a text such as `1.5ms`; None if there is
-        none.  Raises UsageError.
+        none. Raises UsageError.
         """
         x = line.data.get(name)
         if is_blank(x):
@@ -114,13 +114,13 @@ class HistoryClock:
             if name not in units and (
                 not self.dated or (self.places == 9 and number != int(number))
             ):
-                raise UsageError(f"{line.place}: which unit has `{name}`?", UNIT_HINT)
-            return _scaled(number, units.get(name, self.places or 0))
+                raise UsageError(f"{line.place}: what is the unit of `{name}`?", UNIT_HINT)
+            return _scale(number, units.get(name, self.places or 0))
         if (seconds := length_of(x)) is None:
             raise UsageError(
                 f"{line.place}: `{name}` should be a duration, not {x!r:.60}", UNIT_HINT
             )
-        return _scaled(round(seconds * 1e9), 9)
+        return _scale(round(seconds * 1e9), 9)
 
     def check_unit(self, line: LogLine, name: str) -> None:
         """For an uncertainty in seconds, the unit of the times must be known.
@@ -129,7 +129,7 @@ class HistoryClock:
         """
         if self.uncertainty and name not in self.units[line.file] and not self.dated:
             raise UsageError(
-                f"{line.place}: which unit has `{name}`?  The clocks may differ by "
+                f"{line.place}: what is the unit of `{name}`? The clocks may differ by "
                 f"{self.uncertainty:g} s",
                 UNIT_HINT,
             )
@@ -207,7 +207,7 @@ def _number(x: Any) -> int | Decimal | None:
     return None
 
 
-def _scaled(x: int | Decimal, places: int) -> int:
+def _scale(x: int | Decimal, places: int) -> int:
     """A number of a unit with so many decimal places, in ticks."""
     scale: int = 10 ** (TICK_PLACES - places)
     return x * scale if isinstance(x, int) else round(EXACT.multiply(x, scale))
@@ -221,7 +221,7 @@ def is_time(x: Any) -> bool:
 
 def find_interval_fields(lines: list[LogLine]) -> tuple[str, str, str] | None:
     """The names of the start, end and duration fields (one of them empty), if each operation is one
-    line.  None if calls and answers have separate lines.  Raises UsageError.
+    line. None if calls and answers have separate lines. Raises UsageError.
     """
     for names in (TIMES, [(a, b) for a in (*FIRST, *LAST, *STAMPS) for b in LENGTHS]):
         for a, b in names:
@@ -238,5 +238,7 @@ def find_interval_fields(lines: list[LogLine]) -> tuple[str, str, str] | None:
                     f"{both.place}: did the operation begin or end at `{a}`, which took `{b}`?",
                     hint,
                 )
-            return (a, b, "") if b not in LENGTHS else (a, "", b) if a in FIRST else ("", a, b)
+            if b not in LENGTHS:
+                return a, b, ""
+            return (a, "", b) if a in FIRST else ("", a, b)
     return None

@@ -67,7 +67,7 @@ def content(envelope: dict[str, Any]) -> Any:
 
 
 def resolve_sole_fields(arguments: Sequence[Any], results: Sequence[Any]) -> list[Any]:
-    """The arguments.  A SoleField is an object if such objects come back, or else its value."""
+    """The arguments. A SoleField is an object if such objects come back, or else its value."""
     shapes = {frozenset(x) for x in arguments if isinstance(x, SoleField)}
     returned = (
         frozenset(x) for result in results if result is not MISSING for x in objects_in(result)

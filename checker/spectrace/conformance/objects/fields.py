@@ -171,7 +171,7 @@ def is_operation(f: Any) -> bool:
 
 
 def normalize_fields(d: dict[str, Any]) -> dict[str, Any]:
-    """A line or an envelope with the usual names of its fields.  Keywords lose EDN's colon."""
+    """A line or an envelope with the usual names of its fields. Keywords lose EDN's colon."""
     result = {}
     for key, value in d.items():
         name = field_name(key)
@@ -204,8 +204,8 @@ def unit_of(key: str) -> dict[str, int]:
     """{known name of the key: decimal places of its unit}, as {"start": 3} for `start_ms`; empty if
     the key has no unit.
     """
-    found = UNIT.search(_snake_case(key))
-    return {field_name(key): UNITS[found[0]]} if found else {}
+    match = UNIT.search(_snake_case(key))
+    return {field_name(key): UNITS[match[0]]} if match else {}
 
 
 def first(d: dict[str, Any], names: tuple[str, ...], default: Any = None) -> Any:
@@ -252,17 +252,21 @@ def old_and_new(given: Any) -> Any:
     return given
 
 
-def parse_outcome(said: Any) -> str | None:
+def parse_outcome(reported: Any) -> str | None:
     """Returns "ok", "fail" or "info" (outcome unknown); None for an unrecognized value.
 
     A number is an HTTP status.
     """
-    if isinstance(said, bool):
-        return "ok" if said else "info"
-    if isinstance(said, int):
-        return ("ok" if said < 300 else "info") if 200 <= said < 600 else None
+    if isinstance(reported, bool):
+        return "ok" if reported else "info"
+    if isinstance(reported, int):
+        if not 200 <= reported < 600:
+            return None
+        return "ok" if reported < 300 else "info"
     return (
-        END.get(said.lower().replace("-", "_").replace(" ", "_")) if isinstance(said, str) else None
+        END.get(reported.lower().replace("-", "_").replace(" ", "_"))
+        if isinstance(reported, str)
+        else None
     )
 
 
@@ -297,20 +301,23 @@ def outcome_of(d: dict[str, Any], line: LogLine) -> str:
     Raises UsageError.
     """
     for name in OUTCOMES:
-        if name not in d or is_blank(said := d[name]):
+        if name not in d or is_blank(reported := d[name]):
             continue
-        found = parse_outcome(said)
-        if found in ("fail", "info") or said == "ok":
-            return found or "ok"
-        if found is None and name != "type":
+        outcome = parse_outcome(reported)
+        if outcome in ("fail", "info") or reported == "ok":
+            return outcome or "ok"
+        if outcome is None and name != "type":
             known = ", ".join(dict.fromkeys(END))
             raise UsageError(
-                f"{line.place}: `{name}` is {said!r:.60}, which is no outcome of an operation",
+                f"{line.place}: `{name}` is {reported!r:.60}, "
+                "which is not an outcome of an operation",
                 f"there are {known}",
             )
-    if not is_blank(said := d.get("ok")):
-        if parse_bool(said) is None and parse_outcome(said) is None:
-            raise UsageError(f"{line.place}: `ok` is {said!r:.60}, which is neither true nor false")
-        if not parse_bool(said) and parse_outcome(said) != "ok":
+    if not is_blank(reported := d.get("ok")):
+        if parse_bool(reported) is None and parse_outcome(reported) is None:
+            raise UsageError(
+                f"{line.place}: `ok` is {reported!r:.60}, which is neither true nor false"
+            )
+        if not parse_bool(reported) and parse_outcome(reported) != "ok":
             return "info"
     return "info" if any(is_error(d[n]) for n in ERRORS if n in d) else "ok"

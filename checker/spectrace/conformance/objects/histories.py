@@ -1,15 +1,18 @@
-"""Reads histories: which operations the clients of an object called, with answers and times.  A
-file is NDJSON, a JSON array, a table, EDN, or has the columns of Jepsen's history.txt.  `fields`
+"""Reads histories: which operations the clients of an object called, with answers and times. A
+file is NDJSON, a JSON array, a table, EDN, or has the columns of Jepsen's history.txt. `fields`
 has the names that its fields can have.
 
 Three layouts are known:
-  events    {"process": 0, "type": "invoke" | "ok" | "fail" | "info", "f": "write", "key": "x", "value": 1}, as Jepsen writes;
+  events    {"process": 0, "type": "invoke" | "ok" | "fail" | "info", "f": "write",
+             "key": "x", "value": 1}, as Jepsen writes;
             without a `key`, values that are all pairs are [key, value]
-  pairs     {"kind": "call" | "return", "id": 7, "client": 0, ...}; also the record of a run with clients
-  complete  {"client": 0, "input": {"op": "put", ...}, "output": ..., "call": 10, "return": 20}, as Porcupine has them
+  pairs     {"kind": "call" | "return", "id": 7, "client": 0, ...};
+            also the record of a run with clients
+  complete  {"client": 0, "input": {"op": "put", ...}, "output": ..., "call": 10, "return": 20},
+            as Porcupine has them
 
 Several files are one history if their lines have times.
-Invariant: `call` and `ret` of an Operation are positions in one total order of real time; equal
+Invariant: `call` and `ret` of an operation are positions in one total order of real time; equal
 times are concurrent.
 """
 
@@ -82,9 +85,9 @@ HINT = "`spectrace docs linearizable` explains histories"
 
 @dataclass
 class ClientOperation:
-    """One operation.  `f`: its name.  `given`, `answer`: its argument and result as JSON, or
+    """One operation. `f`: its name. `given`, `answer`: its argument and result as JSON, or
     MISSING.  `call`, `ret`: the positions of call and answer in real time; `ret` is NEVER if the
-    outcome is unknown.  `at`, `done`: the lines of both.
+    outcome is unknown. `at`, `done`: the lines of both.
     """
 
     f: str
@@ -109,8 +112,8 @@ class ClientOperation:
 
 @dataclass
 class History:
-    """All operations that may have taken effect, in the order of their calls.  `failed`: the number
-    of those that certainly did not, and are left out.  `ignored`: the number of lines that belong
+    """All operations that may have taken effect, in the order of their calls. `failed`: the number
+    of those that certainly did not, and are left out. `ignored`: the number of lines that belong
     to no operation.
     """
 
@@ -125,7 +128,7 @@ class History:
 
     @property
     def unknown(self) -> int:
-        return sum(not o.known for o in self.operations)
+        return sum(not operation.known for operation in self.operations)
 
 
 def read_history(
@@ -134,15 +137,15 @@ def read_history(
     uncertainty: float = 0.0,
     initial: Sequence[Any] = (),
 ) -> History:
-    """Reads a history from one or more files.  `whole`: do not split pairs into key and value.
-    `uncertainty`: the maximum clock skew between clients, in seconds.  `initial`: the values that
-    the object holds at first.  Raises UsageError.
+    """Reads a history from one or more files. `whole`: do not split pairs into key and value.
+    `uncertainty`: the maximum clock skew between clients, in seconds. `initial`: the values that
+    the object holds at first. Raises UsageError.
     """
     logs = [logs] if isinstance(logs, Log) else logs
     try:
         return _read(logs, whole, uncertainty, initial)
     except RecursionError:
-        raise UsageError(f"{', '.join(log.name for log in logs)}: nested too deep") from None
+        raise UsageError(f"{', '.join(log.name for log in logs)}: nested too deeply") from None
 
 
 def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequence[Any]) -> History:
@@ -151,14 +154,14 @@ def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequenc
     units: dict[str, dict[str, int]] = defaultdict(dict)
     lines = list[LogLine]()
     for log in logs:
-        found = list(_lines(log))
-        if not found:
-            raise UsageError(f"{log.name}: there are no lines in it", HINT)
+        file_lines = list(_lines(log))
+        if not file_lines:
+            raise UsageError(f"{log.name}: there are no lines to read", HINT)
         if log.truncated_line:
             history.warnings.append(f"{log.name}:{log.truncated_line} is cut off, and was left out")
-        for key in dict.fromkeys(k for x in found for k in x.data):
+        for key in dict.fromkeys(k for x in file_lines for k in x.data):
             units[log.name] |= unit_of(key)
-        lines += found
+        lines += file_lines
     for line in lines:
         line.data = normalize_fields(line.data)
     clock = HistoryClock(units, uncertainty)
@@ -174,12 +177,12 @@ def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequenc
         fields = ", ".join(f"`{k}`" for k in lines[0].data)
         shapes = "a line has `op`, `start` and `end`; or `op` and `type`, which is `invoke` or `ok`"
         raise UsageError(
-            f"{name}: there is no operation in it",
+            f"{name}: the history has no operations",
             f"{shapes}.  The first one has {fields or 'no fields'}",
         )
     if not whole:
         _split(history.operations)
-    if all(o.key is None for o in history.operations):
+    if all(operation.key is None for operation in history.operations):
         history.unread = tuple(find_unread_keys([x.data for x in lines]))
     return history
 
@@ -235,7 +238,7 @@ def _array(log: Log, data: bytes) -> Iterator[LogLine]:
     except msgspec.DecodeError as why:
         raise UsageError(f"{log.name}: not JSON: {why}") from None
     except RecursionError:
-        raise UsageError(f"{log.name}: nested too deep") from None
+        raise UsageError(f"{log.name}: nested too deeply") from None
     for n, x in enumerate(items, 1):
         if not isinstance(x, dict):
             raise UsageError(f"{log.name}: element {n} is no object", HINT)
@@ -245,27 +248,27 @@ def _array(log: Log, data: bytes) -> Iterator[LogLine]:
 def _edn(log: Log, data: bytes) -> Iterator[LogLine]:
     try:
         text = re.sub(r"\r\n?", "\n", data.decode())
-        found = (
+        forms = (
             [(n, to_json(x)) for n, x in parse_forms(text)]
             if data.lstrip()[:1] in (b"{", b"[", b"(", b"#", b";")
             else list(parse_columns(text))
         )
     except UnicodeDecodeError:
-        raise UsageError(f"{log.name}: this is no text", HINT) from None
+        raise UsageError(f"{log.name}: this is not text", HINT) from None
     except RecursionError:
-        raise UsageError(f"{log.name}: nested too deep", HINT) from None
+        raise UsageError(f"{log.name}: nested too deeply", HINT) from None
     except NotEdn as why:
         raise UsageError(f"{log.name}:{why.line}: not EDN: {why}", HINT) from None
-    if not found:
+    if not forms:
         hint = "`spectrace extract` makes a history of a text log: see `spectrace docs extract`"
         raise UsageError(
             f"{log.name}: this is neither JSON nor CSV nor EDN nor lines of `process :type :f "
             "value`",
             hint,
         )
-    for n, x in found:
+    for n, x in forms:
         if not isinstance(x, dict):
-            raise UsageError(f"{log.name}:{n}: this is no map", HINT)
+            raise UsageError(f"{log.name}:{n}: this is not a map", HINT)
         yield LogLine(log.name, n, x)
 
 
@@ -279,8 +282,8 @@ def _event_kind(d: dict[str, Any]) -> str | None:
 
 
 def _positions(out: History, lines: list[LogLine], clock: HistoryClock) -> list[int]:
-    """The position of each line in real time.  That is its timestamp with several files, with clock
-    skew, or if the timestamps are out of order and no `index` orders the lines.  Otherwise it is
+    """The position of each line in real time. That is its timestamp with several files, with clock
+    skew, or if the timestamps are out of order and no `index` orders the lines. Otherwise it is
     the position in the file.
     """
     kinds = {*BEGIN, *END}
@@ -298,7 +301,7 @@ def _positions(out: History, lines: list[LogLine], clock: HistoryClock) -> list[
         if not stamp and (partial := next((s for s in STAMPS for x in events if s in x.data), "")):
             line = next(x for x in events if not is_time(x.data.get(partial)))
             out.warnings.append(
-                f"{line.place}: `{partial}` is no time, so the order of the lines was used"
+                f"{line.place}: `{partial}` is not a time, so the order of the lines was used"
             )
     times = {id(x): clock.read(x, stamp) or 0 for x in events} if stamp else {}
     if clock.uncertainty and events:
@@ -342,23 +345,22 @@ def _read_events(out: History, lines: list[LogLine], clock: HistoryClock) -> lis
             if type(who) is int and first(d, NAMES) is not None and isinstance(kind, str):
                 known = sorted({*BEGIN, *END})
                 raise UsageError(
-                    f"{line.place}: `{kind}` is no kind of event",
+                    f"{line.place}: `{kind}` is not a kind of event",
                     suggest_name(kind, known) or f"there are {', '.join(known)}",
                 )
             is_client = first(d, CLIENTS) not in (None, "nemesis")
             if is_client and key_of(first(d, NAMES)) in called:
-                said = value_text(first(d, KINDS))
+                reported = value_text(first(d, KINDS))
                 hint = "`type` is `invoke`, `ok`, `fail` or `info`"
-                raise UsageError(f"{line.place}: {said} is no kind of event", hint)
+                raise UsageError(f"{line.place}: {reported} is not a kind of event", hint)
             out.ignored += 1
             continue
-        pair = (
-            d["id"]
-            if "id" in d and "type" not in d
-            else (str(who), str(d["number"]))
-            if "number" in d
-            else who
-        )
+        if "id" in d and "type" not in d:
+            pair = d["id"]
+        elif "number" in d:
+            pair = (str(who), str(d["number"]))
+        else:
+            pair = who
         pair = key_of(d[id_field] if id_field else pair)
         pair = (line.file, pair) if out.several else pair
         if kind in BEGIN:
@@ -380,20 +382,22 @@ def _read_events(out: History, lines: list[LogLine], clock: HistoryClock) -> lis
     return spans
 
 
-def _check_same_operation(o: ClientOperation, answer: LogLine) -> None:
+def _check_same_operation(operation: ClientOperation, answer: LogLine) -> None:
     """Raises UsageError if an answer names another operation or key than its call."""
     for names in (NAMES, KEYS):
-        name = first_name(o.at.data, names) or ""
-        asked = o.at.data.get(name)
-        said = answer.data.get(name)
-        if is_blank(asked) or is_blank(said) or asked == said:
+        name = first_name(operation.at.data, names) or ""
+        asked = operation.at.data.get(name)
+        reported = answer.data.get(name)
+        if is_blank(asked) or is_blank(reported) or asked == reported:
             continue
         if names is NAMES and (
-            not is_operation(said) or possible_actions(said)[0] in possible_actions(o.f)
+            not is_operation(reported)
+            or possible_actions(reported)[0] in possible_actions(operation.f)
         ):
             continue
         what = (
-            f"this answer has `{name}` {said!r:.60}, but its call at {o.at.place} has {asked!r:.60}"
+            f"this answer has `{name}` {reported!r:.60}, "
+            f"but its call at {operation.at.place} has {asked!r:.60}"
         )
         raise UsageError(
             f"{answer.place}: {what}", "calls of one client that overlap need an `id` each"
@@ -428,11 +432,11 @@ def _name_key_and_argument(d: dict[str, Any]) -> tuple[Any, Any, Any]:
     is_named = f is not None
     if (
         f is None
-        and isinstance(said := d.get("type"), str)
-        and parse_outcome(said) is None
-        and said.lower() not in BEGIN
+        and isinstance(reported := d.get("type"), str)
+        and parse_outcome(reported) is None
+        and reported.lower() not in BEGIN
     ):
-        f = said
+        f = reported
         is_named = is_operation(f)
     given = d.get("input", MISSING)
     if given is MISSING and isinstance(value := d.get("value"), dict):
@@ -449,7 +453,7 @@ def _name_key_and_argument(d: dict[str, Any]) -> tuple[Any, Any, Any]:
 
 
 def _open_input(given: dict[str, Any], f: Any, key: Any, is_named: bool) -> tuple[Any, Any, Any]:
-    """The operation, key and argument of an input object.  `f`, `key`: what the line itself says.
+    """The operation, key and argument of an input object. `f`, `key`: what the line itself says.
 
     A field such as `name` or `path` belongs to the argument if the line has that information."""
     parts = normalize_fields(given)
@@ -521,11 +525,11 @@ class TimedOperation:
     status: str = "info"  # "ok", "fail", or "info" for an unknown outcome
 
     def answered(self, d: dict[str, Any], line: LogLine, status: str, end: int | None) -> None:
-        o = self.operation
-        o.done = line
-        o.answer = first(d, (*ANSWERS, "value"), None if "number" in d else MISSING)
-        o.explicit = any(x in d for x in ANSWERS)
-        o.changed = next(
+        operation = self.operation
+        operation.done = line
+        operation.answer = first(d, (*ANSWERS, "value"), None if "number" in d else MISSING)
+        operation.explicit = any(x in d for x in ANSWERS)
+        operation.changed = next(
             (d[name] for name in CHANGED if name in d and not is_blank(d[name])), MISSING
         )
         self.end = end
@@ -551,7 +555,7 @@ def _rank(out: History, spans: list[TimedOperation], margin: int) -> None:
     for s in spans:
         s.operation.call = rank[s.begin - margin]
         s.operation.ret = NEVER if s.end is None else rank[s.end + margin] + 1
-    out.operations = sorted((s.operation for s in spans), key=lambda o: o.call)
+    out.operations = sorted((s.operation for s in spans), key=lambda operation: operation.call)
 
 
 # ── arguments and results ──
@@ -562,12 +566,22 @@ def _read_values(spans: list[TimedOperation], initial: Sequence[Any]) -> None:
 
     Raises UsageError."""
     operations = [s.operation for s in spans]
-    given = resolve_sole_fields([o.given for o in operations], [o.answer for o in operations])
-    for o, argument in zip(operations, given, strict=True):
-        o.key = canonical(o.key)
-        o.given = canonical(argument)
-        o.answer = canonical(o.answer)
-    written = [*(o.given for o in operations if "read" not in possible_actions(o.f)), *initial]
+    given = resolve_sole_fields(
+        [operation.given for operation in operations],
+        [operation.answer for operation in operations],
+    )
+    for operation, argument in zip(operations, given, strict=True):
+        operation.key = canonical(operation.key)
+        operation.given = canonical(argument)
+        operation.answer = canonical(operation.answer)
+    written = [
+        *(
+            operation.given
+            for operation in operations
+            if "read" not in possible_actions(operation.f)
+        ),
+        *initial,
+    ]
     answered = [s for s in spans if s.status == "ok"]
     _read_outcome_words(answered, written)
     _read_success_flags(answered)
@@ -575,27 +589,33 @@ def _read_values(spans: list[TimedOperation], initial: Sequence[Any]) -> None:
     writes_nan = any(map(is_nan, written))
     by_name: dict[tuple[str, str], list[ClientOperation]] = defaultdict(list)
     for span in answered:
-        o = span.operation
-        if is_nan(o.answer) and not writes_nan:
-            o.answer = None  # as pandas writes a missing value
-        if objects.says_unknown(o.answer):
+        operation = span.operation
+        if is_nan(operation.answer) and not writes_nan:
+            operation.answer = None  # as pandas writes a missing value
+        if objects.says_unknown(operation.answer):
             span.set_status("info")
-        elif span.status == "ok" and o.answer is not MISSING:
-            by_name[o.at.file, o.f].append(o)
+        elif span.status == "ok" and operation.answer is not MISSING:
+            by_name[operation.at.file, operation.f].append(operation)
     for group in by_name.values():
-        if objects.are_envelopes([o.answer for o in group]):
-            for o in group:
-                o.envelope = o.answer
-                o.answer = None if o.envelope is None else content(o.envelope)
+        if objects.are_envelopes([operation.answer for operation in group]):
+            for operation in group:
+                operation.envelope = operation.answer
+                operation.answer = (
+                    None if operation.envelope is None else content(operation.envelope)
+                )
     for span in answered:
-        o = span.operation
-        has_result = o.answer and (
-            o.explicit or o.given in (None, MISSING) or "read" in possible_actions(o.f)
+        operation = span.operation
+        has_result = operation.answer and (
+            operation.explicit
+            or operation.given in (None, MISSING)
+            or "read" in possible_actions(operation.f)
         )
         if span.status == "ok" and span.end is None and has_result:
             hint = "give the time, or say with `status` that the outcome is unknown"
             raise UsageError(
-                f"{o.at.place}: `{o.f}` has a result, but no time at which it returned", hint
+                f"{operation.at.place}: `{operation.f}` has a result, "
+                "but no time at which it returned",
+                hint,
             )
 
 
@@ -604,22 +624,29 @@ def _read_outcome_words(spans: list[TimedOperation], written: list[Any]) -> None
     parts = (x for value in written for x in (value if isinstance(value, list) else [value]))
     texts = {x for x in parts if isinstance(x, str)}
 
-    def outcome_in(o: ClientOperation) -> str | None:
-        is_word = o.explicit and isinstance(o.answer, str) and o.answer not in texts
-        return parse_outcome(o.answer.strip().removeprefix(":")) if is_word else None
+    def outcome_in(operation: ClientOperation) -> str | None:
+        is_word = (
+            operation.explicit
+            and isinstance(operation.answer, str)
+            and operation.answer not in texts
+        )
+        return parse_outcome(operation.answer.strip().removeprefix(":")) if is_word else None
 
     # If all reads have such a result, and a `value` beside it, that is what they have read.
     reads = [s.operation for s in spans if "read" in possible_actions(s.operation.f)]
-    reads_have_values = all(outcome_in(o) and o.done and "value" in o.done.data for o in reads)
+    reads_have_values = all(
+        outcome_in(operation) and operation.done and "value" in operation.done.data
+        for operation in reads
+    )
     for span in spans:
-        o = span.operation
-        status = outcome_in(o)
+        operation = span.operation
+        status = outcome_in(operation)
         if status is None:
             continue
-        if "read" in possible_actions(o.f) and reads_have_values and o.done:
-            o.answer = canonical(o.done.data["value"])
+        if "read" in possible_actions(operation.f) and reads_have_values and operation.done:
+            operation.answer = canonical(operation.done.data["value"])
             span.set_status(status)
-        elif not CHANGING.isdisjoint(possible_actions(o.f)):
+        elif not CHANGING.isdisjoint(possible_actions(operation.f)):
             span.set_status(status)
 
 
@@ -638,31 +665,41 @@ def _read_success_flags(spans: list[TimedOperation]) -> None:
 def _split(operations: list[ClientOperation]) -> None:
     """Splits [key, value] if all arguments are such pairs (Jepsen's independent keys)."""
     if any(
-        kind(o.f) == "txn" and (from_micro_operations(o.given) or transaction("txn", o.given))
-        for o in operations
+        kind(operation.f) == "txn"
+        and (from_micro_operations(operation.given) or transaction("txn", operation.given))
+        for operation in operations
     ):
         return
     if are_transactions(operations):
         return
     if any(
-        o.key is not None or not isinstance(o.given, list) or len(o.given) != 2 for o in operations
+        operation.key is not None
+        or not isinstance(operation.given, list)
+        or len(operation.given) != 2
+        for operation in operations
     ):
         return
-    if all(kind(o.f) == "cas" for o in operations) and not all(
-        _is_key(o.given[0]) and _is_pair(o.given[1]) for o in operations
+    if all(kind(operation.f) == "cas" for operation in operations) and not all(
+        _is_key(operation.given[0]) and _is_pair(operation.given[1]) for operation in operations
     ):
         return  # [old, new], and not [key, [old, new]]
-    for o in operations:
-        o.key, o.given = o.given
-        if isinstance(o.answer, list) and len(o.answer) == 2 and o.answer[0] == o.key:
-            o.answer = o.answer[1]
+    for operation in operations:
+        operation.key, operation.given = operation.given
+        if (
+            isinstance(operation.answer, list)
+            and len(operation.answer) == 2
+            and operation.answer[0] == operation.key
+        ):
+            operation.answer = operation.answer[1]
 
 
 def are_transactions(operations: list[ClientOperation]) -> bool:
     """Are all arguments lists of micro-operations, whatever the operations are called?"""
-    if not all(o.key is None and from_micro_operations(o.given) for o in operations):
+    if not all(
+        operation.key is None and from_micro_operations(operation.given) for operation in operations
+    ):
         return False
-    return any(o.given for o in operations)
+    return any(operation.given for operation in operations)
 
 
 def _is_key(x: Any) -> bool:

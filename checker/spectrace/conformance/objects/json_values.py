@@ -24,7 +24,7 @@ def canonical(x: Any) -> Any:
 
 
 def value_text(x: Any) -> str:
-    """A value as JSON, whatever the order of its fields.  NaN and Infinity are not null."""
+    """A value as JSON, whatever the order of its fields. NaN and Infinity are not null."""
     if x is MISSING:
         return ""
     if isinstance(x, list | dict | float):

@@ -6,12 +6,12 @@ just-in-time linearization (Lowe, Testing for linearizability, 2017): an operati
 when the next answer needs it.
 
 A configuration is (answers so far, pending operations that took effect, unanswered operations that
-took effect, state).  It is skipped if a known one has the same answers and state, used no other
+took effect, state). It is skipped if a known one has the same answers and state, used no other
 unanswered operations, and leaves at least as many choices.
 
 An operation is *unobservable* at a place where it fits and changes nothing, or right before an
-operation that overwrites everything.  Such operations are marked as free: they count as done when
-they are answered, and can still take effect before that.  Unanswered operations take effect only
+operation that overwrites everything. Such operations are marked as free: they count as done when
+they are answered, and can still take effect before that. Unanswered operations take effect only
 right before an operation that needs them.
 """
 
@@ -26,9 +26,9 @@ from spectrace.conformance.objects.histories import ClientOperation
 
 @dataclass(slots=True)
 class Level:
-    """The moment of one answer.  `number`, `bit`: the index of the answered operation, and its bit
-    in the bit sets.  `pending`: (bit, class, index, is read-only) of each open operation that gets
-    an answer, now or later.  `unanswered`: how many operations that never get an answer have been
+    """The moment of one answer. `number`, `bit`: the index of the answered operation, and its bit
+    in the bit sets. `pending`: (bit, class, index, is read-only) of each open operation that gets
+    an answer, now or later. `unanswered`: how many operations that never get an answer have been
     called so far, without the read-only ones.
     """
 
@@ -45,7 +45,7 @@ class Level:
 @dataclass(slots=True)
 class OrderLink:
     """A node of a linked list: the operation with the index `number` took effect at the level
-    `open` and led to `state`.  `early`: its linearization point is earlier, at a place where it was
+    `open` and led to `state`. `early`: its linearization point is earlier, at a place where it was
     unobservable.
     """
 
@@ -59,8 +59,8 @@ class OrderLink:
 
 @dataclass(slots=True)
 class LinearizationResult:
-    """The result of a search.  `verdict`: accept, reject or inconclusive.  `level`: the furthest
-    that was reached.  `ends`: (state, operations that took effect) of the configurations there.
+    """The result of a search. `verdict`: accept, reject or inconclusive. `level`: the furthest
+    that was reached. `ends`: (state, operations that took effect) of the configurations there.
     `seen[level]`: the visited configurations.
     """
 
@@ -82,11 +82,11 @@ MAX_RETRY = 20_000  # limit on configurations in the extra searches that explain
 
 
 class SequentialObject(Protocol):
-    """What the search needs of an object.  States and classes of operations are numbers."""
+    """What the search needs of an object. States and classes of operations are numbers."""
 
     initial: list[int]
 
-    def operation(self, o: ClientOperation) -> int: ...
+    def operation(self, operation: ClientOperation) -> int: ...
 
     def reads_only(self, c: int) -> bool: ...
 
@@ -110,9 +110,9 @@ class LookAhead(Protocol):
         first: Sequence[int],
     ) -> Callable[[int, int], int] | None:
         """A function that gives the first level at which one state may follow another: a state must
-        last until all operations that read it have been called.  None if there is no such
-        restriction.  `since`, `answered`: the levels at which the operations in `classes` were
-        called and answered.  `first`: the initial states.
+        last until all operations that read it have been called. None if there is no such
+        restriction. `since`, `answered`: the levels at which the operations in `classes` were
+        called and answered. `first`: the initial states.
         """
 
 
@@ -124,10 +124,10 @@ class SuccessorRule:
         self.known: dict[tuple[int, int], int] = {}
 
     def allows(self, level: int, state: int, after: int) -> bool:
-        found = self.known.get((state, after))
-        if found is None:
-            found = self.known[state, after] = self.earliest(state, after)
-        return found <= level
+        earliest = self.known.get((state, after))
+        if earliest is None:
+            earliest = self.known[state, after] = self.earliest(state, after)
+        return earliest <= level
 
 
 class Subhistory:
@@ -142,7 +142,7 @@ class Subhistory:
         self.object = obj
         self.operations = operations
         self.initial = obj.initial if initial is None else initial
-        self.classes = [obj.operation(o) for o in operations]
+        self.classes = [obj.operation(operation) for operation in operations]
         self.unanswered: list[int] = []
         self.since: dict[int, int] = {}  # operation → the first level at which it is open
         self.levels = self._levels()
@@ -158,8 +158,12 @@ class Subhistory:
 
     def _levels(self) -> list[Level]:
         """One level for each answer, in order."""
-        events = [(o.call, i, True) for i, o in enumerate(self.operations)]
-        events += [(o.ret, i, False) for i, o in enumerate(self.operations) if o.known]
+        events = [(operation.call, i, True) for i, operation in enumerate(self.operations)]
+        events += [
+            (operation.ret, i, False)
+            for i, operation in enumerate(self.operations)
+            if operation.known
+        ]
         open_: dict[int, tuple[int, int, int, bool]] = {}
         bits = list[int]()
         out = list[Level]()
@@ -179,20 +183,20 @@ class Subhistory:
         return out
 
     def search(self, limit: int) -> LinearizationResult:
-        """Searches at most `limit` configurations.  For a rejection, `level` is that of the first
+        """Searches at most `limit` configurations. For a rejection, `level` is that of the first
         answer that cannot be explained.
         """
         end = len(self.levels)
         rule = self._rule(end)
-        found = self._from_start(limit, end, rule)
-        if found.verdict != "reject" or rule is None:
-            return found
+        result = self._from_start(limit, end, rule)
+        if result.verdict != "reject" or rule is None:
+            return result
         # a rule uses answers of later levels
         plain = self._from_start(min(limit, MAX_RETRY), end, None)
         return (
             plain
             if plain.verdict == "reject"
-            else self._first_rejected(limit, found.configurations)
+            else self._first_rejected(limit, result.configurations)
         )
 
     def _first_rejected(self, limit: int, configurations: int) -> LinearizationResult:
@@ -204,13 +208,13 @@ class Subhistory:
             middle = (low + high) // 2
             verdict = self._from_start(limit, middle, self._rule(middle)).verdict
             low, high = (low, middle) if verdict == "reject" else (middle, high)
-        found = self._from_start(limit, high, self._rule(low))
-        if found.level < low or not found.ends:
-            found = self._from_start(limit, low, self._rule(low))
-        found.verdict = "reject"
-        found.level = low
-        found.configurations = configurations
-        return found
+        result = self._from_start(limit, high, self._rule(low))
+        if result.level < low or not result.ends:
+            result = self._from_start(limit, low, self._rule(low))
+        result.verdict = "reject"
+        result.level = low
+        result.configurations = configurations
+        return result
 
     def _from_start(
         self, limit: int, until: int, rule: SuccessorRule | None
@@ -264,12 +268,12 @@ class Subhistory:
         rule: SuccessorRule | None = None,
     ) -> LinearizationResult:
         """Searches depth first for a configuration at the level `until`."""
-        found = LinearizationResult("reject", 0, seen=[{} for _ in range(until)])
+        result = LinearizationResult("reject", 0, seen=[{} for _ in range(until)])
         while stack:
             row = stack.pop()
             level, (live, free, used), state, link, before, unanswered = row
             if level == until:
-                return LinearizationResult("accept", found.configurations, level, [(state, link)])
+                return LinearizationResult("accept", result.configurations, level, [(state, link)])
             if unanswered:
                 stack += self._after_unanswered(row, rule)
                 continue
@@ -283,19 +287,19 @@ class Subhistory:
                 free = free | unchanging
                 before = NO_UNANSWERED
             taken = live, free, used
-            if not _add_new(found.seen[level], taken, state, before):
+            if not _add_new(result.seen[level], taken, state, before):
                 continue
-            found.configurations += 1
-            if found.configurations > limit:
-                found.verdict = "inconclusive"
-                return found
-            if level > found.level:
-                found.level = level
-                found.ends = []
-            if level == found.level:
-                found.ends.append((state, link))
+            result.configurations += 1
+            if result.configurations > limit:
+                result.verdict = "inconclusive"
+                return result
+            if level > result.level:
+                result.level = level
+                result.ends = []
+            if level == result.level:
+                result.ends.append((state, link))
             stack += self._next((level, taken, state, link, before, False), without, rule)
-        return found
+        return result
 
     def _unchanging(self, at: Level, state: int) -> int:
         """The pending operations that fit in a state and change nothing."""
@@ -423,26 +427,26 @@ class Subhistory:
         """The effects of unanswered operations in a state: the bits of each class, and the states
         it leads to.
         """
-        found = self.effects.get((state, before))
-        if found is None:
+        effects = self.effects.get((state, before))
+        if effects is None:
             every = (
                 (equal, [s for s in self._after(state, c, before) if s != state])
                 for c, equal in self.unanswered_of_class.items()
             )
-            found = self.effects[state, before] = [
+            effects = self.effects[state, before] = [
                 (equal, states) for equal, states in every if states
             ]
-        return found
+        return effects
 
     def _after(self, state: int, c: int, before: int) -> Sequence[int]:
         """The states after an operation; none if the last unanswered operation was not needed for
         them.
         """
-        found = self.object.after(state, c)
-        if before == NO_UNANSWERED or not found:
-            return found
+        successors = self.object.after(state, c)
+        if before == NO_UNANSWERED or not successors:
+            return successors
         other = self.object.after(before, c)
-        return () if other and set(found) <= set(other) else found
+        return () if other and set(successors) <= set(other) else successors
 
 
 def _bit(at: Level, number: int) -> int:

@@ -18,9 +18,9 @@ Items = tuple[Value, ...]
 
 
 class Queue:
-    """Which contents of a queue may follow which.  `puts`: the enqueued items, in any order.
+    """Which contents of a queue may follow which. `puts`: the enqueued items, in any order.
     `taken`: the dequeued items, with the levels at which their dequeues were called and answered.
-    `first`: the initial items.  Items that occur twice are not constrained.
+    `first`: the initial items. Items that occur twice are not constrained.
     """
 
     def __init__(
@@ -50,12 +50,22 @@ def without_unobserved(
     operations: list[ClientOperation], puts: set[str], key: Any
 ) -> list[ClientOperation]:
     """Drops unanswered operations that nobody can have observed: enqueues whose item was never
-    dequeued, and all dequeues if the answered ones account for every item.  `puts`: the names of
-    enqueue operations.  `key`: makes items comparable.
+    dequeued, and all dequeues if the answered ones account for every item. `puts`: the names of
+    enqueue operations. `key`: makes items comparable.
     """
     out = Counter(
-        key(o.answer) for o in operations if o.f not in puts and o.known and o.answer is not MISSING
+        key(operation.answer)
+        for operation in operations
+        if operation.f not in puts and operation.known and operation.answer is not MISSING
     )
-    added = Counter(key(o.given) for o in operations if o.f in puts and o.known)
-    left = [o for o in operations if o.known or o.f not in puts or key(o.given) in out]
-    return [o for o in left if o.known or o.f in puts or added - out]
+    added = Counter(
+        key(operation.given) for operation in operations if operation.f in puts and operation.known
+    )
+    left = [
+        operation
+        for operation in operations
+        if operation.known or operation.f not in puts or key(operation.given) in out
+    ]
+    return [
+        operation for operation in left if operation.known or operation.f in puts or added - out
+    ]

@@ -1,4 +1,4 @@
-"""What the result of an operation says.  One that is not understood is an error."""
+"""What the result of an operation says. One that is not understood is an error."""
 
 from __future__ import annotations
 
@@ -23,54 +23,64 @@ def is_acknowledgement(result: Any) -> bool:
     return isinstance(result, str) and result.strip().lstrip(":").lower() in DONE
 
 
-def is_echo(o: ClientOperation) -> bool:
+def is_echo(operation: ClientOperation) -> bool:
     """Does the result only repeat the argument, as in Jepsen's histories?"""
-    if o.explicit or o.answer is MISSING:
+    if operation.explicit or operation.answer is MISSING:
         return False
-    return value_text(o.answer) == value_text(o.given)
+    return value_text(operation.answer) == value_text(operation.given)
 
 
-def succeeded(o: ClientOperation) -> bool:
-    """The result of an operation that answers true or false.  Raises UsageError.
+def succeeded(operation: ClientOperation) -> bool:
+    """The result of an operation that answers true or false. Raises UsageError.
 
     Without a result it is true, since false would have been logged as a failure."""
-    envelope = o.answer if o.envelope is None else o.envelope
-    said = o.answer
-    if isinstance(envelope, dict) and not is_echo(o):
-        said = first(normalize_fields(envelope), (*CHANGED, "ok", "value", "result"), envelope)
-    if o.explicit and (stated := parse_bool(said)) is not None:
+    envelope = operation.answer if operation.envelope is None else operation.envelope
+    reported = operation.answer
+    if isinstance(envelope, dict) and not is_echo(operation):
+        reported = first(normalize_fields(envelope), (*CHANGED, "ok", "value", "result"), envelope)
+    if operation.explicit and (stated := parse_bool(reported)) is not None:
         return stated
-    if o.changed not in (None, MISSING):
-        said = o.changed
-    elif not o.explicit and (said in (None, MISSING) or is_echo(o)):
+    if operation.changed not in (None, MISSING):
+        reported = operation.changed
+    elif not operation.explicit and (reported in (None, MISSING) or is_echo(operation)):
         return True
-    if is_acknowledgement(said):
+    if is_acknowledgement(reported):
         return True
-    if (stated := parse_bool(said)) is None:
-        what = f"the result of `{o.f}` is {value_text(said):.60}, which is neither true nor false"
-        raise UsageError(f"{place_of(o)}: {what}", OUTCOME_HINT)
+    if (stated := parse_bool(reported)) is None:
+        what = (
+            f"the result of `{operation.f}` is {value_text(reported):.60}, "
+            "which is neither true nor false"
+        )
+        raise UsageError(f"{place_of(operation)}: {what}", OUTCOME_HINT)
     return stated
 
 
-def check_acknowledged(o: ClientOperation, written: set[str]) -> None:
+def check_acknowledged(operation: ClientOperation, written: set[str]) -> None:
     """Raises UsageError if an operation that has no result reports a failure in its place.
 
     `written`: the texts of the history's values, which a write may return."""
-    if o.done is None or o.envelope is not None:
+    if operation.done is None or operation.envelope is not None:
         return
-    is_failure = o.answer is False or (isinstance(o.answer, str) and FAILURE.search(o.answer))
-    if is_failure and value_text(o.answer) not in written:
-        what = f"the result of `{o.f}` is {value_text(o.answer):.60}: did it take effect?"
-        raise UsageError(f"{place_of(o)}: {what}", OUTCOME_HINT)
+    is_failure = operation.answer is False or (
+        isinstance(operation.answer, str) and FAILURE.search(operation.answer)
+    )
+    if is_failure and value_text(operation.answer) not in written:
+        what = (
+            f"the result of `{operation.f}` is {value_text(operation.answer):.60}: "
+            "did it take effect?"
+        )
+        raise UsageError(f"{place_of(operation)}: {what}", OUTCOME_HINT)
 
 
-def missing_result(o: ClientOperation) -> UsageError:
+def missing_result(operation: ClientOperation) -> UsageError:
     """The error for an operation whose result is needed, and is not in its line."""
-    names = ", ".join(f"`{k}`" for k in (o.done or o.at).data)
+    names = ", ".join(f"`{k}`" for k in (operation.done or operation.at).data)
     hint = f"`result` or `output` would; there are {names}"
-    return UsageError(f"{place_of(o)}: no field says what `{o.f}` was answered", hint)
+    return UsageError(
+        f"{place_of(operation)}: no field says what `{operation.f}` was answered", hint
+    )
 
 
-def place_of(o: ClientOperation) -> str:
+def place_of(operation: ClientOperation) -> str:
     """The line with the result."""
-    return (o.done or o.at).place
+    return (operation.done or operation.at).place

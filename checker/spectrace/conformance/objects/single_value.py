@@ -1,10 +1,10 @@
-"""Objects that hold one value, like a register, a lock or a growing text.  They allow a smaller
+"""Objects that hold one value, like a register, a lock or a growing text. They allow a smaller
 search.
 
-Such an object only compares its whole value with the values in operations.  So all values that no
-operation mentions behave alike, and one state stands for them (`NamedValues`).  A value that only
+Such an object only compares its whole value with the values in operations. So all values that no
+operation mentions behave alike, and one state stands for them (`NamedValues`). A value that only
 one operation writes cannot come back once it is overwritten, so it must last until all operations
-that read it have been called (`Overwriting`).  The actions of the spec determine whether an object
+that read it have been called (`Overwriting`). The actions of the spec determine whether an object
 is of this kind.
 """
 
@@ -28,9 +28,9 @@ Call = tuple[Transition, dict[str, Value]]  # the action of an operation, and th
 
 @dataclass
 class SingleValue:
-    """The variable that holds the value.  `text`: it is a sequence that can grow.  `constants`: the
-    values that the spec itself assigns to it or compares it with.  `sets`: action → its parameters
-    that become the value or a part of it.  `reads`: the actions that only return the value.
+    """The variable that holds the value. `text`: it is a sequence that can grow. `constants`: the
+    values that the spec itself assigns to it or compares it with. `sets`: action → its parameters
+    that become the value or a part of it. `reads`: the actions that only return the value.
     """
 
     name: str
@@ -43,7 +43,7 @@ class SingleValue:
     def of(instance: Instance, shown: list[str], longest: int) -> SingleValue | None:
         """None if the object is not of this kind.
 
-        `shown`: its variables.  `longest`: a bound on the length of the value.
+        `shown`: its variables. `longest`: a bound on the length of the value.
         """
         if len(shown) != 1:
             return None
@@ -133,17 +133,17 @@ def _is_length(e: ir.Expr) -> bool:
 
 
 class NamedValues:
-    """The values that the spec or the operations name, and all prefixes of named texts.  The values
+    """The values that the spec or the operations name, and all prefixes of named texts. The values
     of the actions in `overwriting` do not count, since these compare nothing.
     """
 
     def __init__(self, held: SingleValue, calls: Iterable[Call], overwriting: set[str]) -> None:
-        found = {
+        named = {
             v for a, known in calls if a.name not in overwriting for v in known.values()
         } | held.constants
         self.text = held.text
-        self.values: set[Value] = set() if held.text else found
-        self.texts = sorted({_bytes(v) for v in found if isinstance(v, tuple)}) if held.text else []
+        self.values: set[Value] = set() if held.text else named
+        self.texts = sorted({_bytes(v) for v in named if isinstance(v, tuple)}) if held.text else []
 
     def __contains__(self, value: Value) -> bool:
         if not self.text:
@@ -179,9 +179,9 @@ class Overwriting:
 
     def earliest(self, value: Value, after: Any) -> int:
         """The first level at which `value` may be replaced by `after`, which may be OTHER."""
-        found = self.reads.get(_origin(self.single_value, value), ())
+        readers = self.reads.get(_origin(self.single_value, value), ())
         return max(
-            (level for answer, level in found if not self._can_lead_to(after, answer)), default=0
+            (level for answer, level in readers if not self._can_lead_to(after, answer)), default=0
         )
 
     def _can_lead_to(self, value: Any, answer: Value) -> bool:

@@ -2,7 +2,7 @@
 (state, operation) → states.
 
 The parameters of an action are the arguments; a parameter or choice called `result` is the answer.
-Sorts contain the values of the history.  States and classes of operations are small numbers, so the
+Sorts contain the values of the history. States and classes of operations are small numbers, so the
 search only compares numbers.
 """
 
@@ -63,7 +63,7 @@ MAX_ANSWERS = 4096  # values to enumerate for an unknown answer
 
 
 class SpecObject:
-    """The object of a model, for the values in some operations.  Raises UsageError, BindError."""
+    """The object of a model, for the values in some operations. Raises UsageError, BindError."""
 
     def __init__(
         self,
@@ -79,20 +79,30 @@ class SpecObject:
                 "its operations are global actions; `register` is one, "
                 "see `spectrace docs linearizable`"
             )
-            raise UsageError(f"{model.name} is no sequential object", hint)
+            raise UsageError(f"{model.name} is not a sequential object", hint)
         # a value of the history, as `identity_name` writes it → the index of its identity
         self.ids: dict[str, int] = {}
-        written = [*(o.given for o in operations), *initial]
+        written = [*(operation.given for operation in operations), *initial]
         self.written = {value_text(x) for x in written}
         self.written_texts = {str(x) for x in written if _is_text(x) and x != ""}
         self.argument_objects = {
-            value_text(x) for o in operations for x in objects_in([o.given, o.answer])
+            value_text(x)
+            for operation in operations
+            for x in objects_in([operation.given, operation.answer])
         }
         self.result_fields = {
-            k for o in operations if not results.is_echo(o) for x in objects_in(o.answer) for k in x
+            k
+            for operation in operations
+            if not results.is_echo(operation)
+            for x in objects_in(operation.answer)
+            for k in x
         }
         # The operations whose lines have real results in the field of the argument.
-        self.answering = {o.f for o in operations if o.known and _has_implicit_result(o)}
+        self.answering = {
+            operation.f
+            for operation in operations
+            if operation.known and _has_implicit_result(operation)
+        }
         self.has_sequences = any(isinstance(t, Seq) for a in model.actions for _, t in a.params)
         self._pattern = self._splitter()
         uses = any(base_name(n) == "process" for a in model.actions for n, _ in a.params)
@@ -101,14 +111,14 @@ class SpecObject:
             "result",
         }
         has_structures = model.name not in OBJECTS
-        for o in operations:
-            for x in (o.given, o.answer, o.process if uses else MISSING):
+        for operation in operations:
+            for x in (operation.given, operation.answer, operation.process if uses else MISSING):
                 self._collect(x)
-            if o.given is MISSING:
-                for name in parameters.intersection(o.at.data):
-                    self._collect(canonical(o.at.data[name]))
-            if o.envelope and has_structures:
-                self._collect(o.envelope)
+            if operation.given is MISSING:
+                for name in parameters.intersection(operation.at.data):
+                    self._collect(canonical(operation.at.data[name]))
+            if operation.envelope and has_structures:
+                self._collect(operation.envelope)
         for x in initial:
             self._collect(x)
         self.instance = self._bind_instance(instance)
@@ -129,11 +139,11 @@ class SpecObject:
         self.other = -1  # the state for all values that no operation names
         self.is_queue = False  # first in, first out: see `Queue`
         self.initial = [self._number(s) for s in start_states(self.instance)]
-        every = [x for o in operations for x in (o.given, o.answer)]
+        every = [x for operation in operations for x in (operation.given, operation.answer)]
         longest = 2 * sum(map(_length, (*every, *initial)))
         self.single_value = SingleValue.of(self.instance, self.shown, longest)
         if self.single_value:
-            calls = [self.calls[self.operation(o)] for o in operations]
+            calls = [self.calls[self.operation(operation)] for operation in operations]
             self.named = NamedValues(
                 self.single_value,
                 calls,
@@ -186,23 +196,25 @@ class SpecObject:
 
     # ── operations ──
 
-    def operation(self, o: ClientOperation) -> int:
+    def operation(self, operation: ClientOperation) -> int:
         """The class of an operation: a number for its action, arguments and answer.
 
         Raises UsageError.
         """
-        action = self._action(o)
+        action = self._action(operation)
         wanted = [(base_name(n), t) for n, t in action.params if base_name(n) != "result"]
         own = [(n, t) for n, t in wanted if n == "process"]
         wanted = [x for x in wanted if x not in own]
-        known = {n: self._read(o, t, o.process) for n, t in own} | self._arguments(o, wanted)
+        known = {n: self._read(operation, t, operation.process) for n, t in own} | self._arguments(
+            operation, wanted
+        )
         result = self._result(action)
-        if result is not None and o.known:
-            answer = self._answered(o, action, bool(wanted), result)
+        if result is not None and operation.known:
+            answer = self._decode_result(operation, action, bool(wanted), result)
             if answer is not MISSING:
-                known["result"] = self._read(o, result, answer)
-        elif o.known:
-            results.check_acknowledged(o, self.written)
+                known["result"] = self._read(operation, result, answer)
+        elif operation.known:
+            results.check_acknowledged(operation, self.written)
         elif (
             isinstance(result, Type)
             and card(result) > MAX_ANSWERS
@@ -210,7 +222,7 @@ class SpecObject:
             and self._is_parameter(action)
         ):
             raise UsageError(
-                f"{o.at.place}: {TooManyOpenValues(action, 'result', card(result))}",
+                f"{operation.at.place}: {TooManyOpenValues(action, 'result', card(result))}",
                 "let it be chosen: `choose result in {…}`",
             )
         key = (action.name, tuple(known.items()))
@@ -220,53 +232,59 @@ class SpecObject:
             self.known.append({})
         return self.classes[key]
 
-    def _action(self, o: ClientOperation) -> Transition:
-        """The action of an operation.  If several names match, prefers one that takes arguments
+    def _action(self, operation: ClientOperation) -> Transition:
+        """The action of an operation. If several names match, prefers one that takes arguments
         exactly if the operation has any.
         """
-        found = [self.actions[n] for n in possible_actions(o.f) if n in self.actions]
-        if not found:
+        candidates = [self.actions[n] for n in possible_actions(operation.f) if n in self.actions]
+        if not candidates:
             names = [a.name for a in self.instance.actions]
             hint = (
-                suggest_name(o.f, names)
+                suggest_name(operation.f, names)
                 or f"it has {', '.join(names)}; --object takes another spec"
             )
-            raise UsageError(f"{o.at.place}: {self.model.name} has no operation `{o.f}`", hint)
-        asks = o.given not in (None, MISSING)
+            raise UsageError(
+                f"{operation.at.place}: {self.model.name} has no operation `{operation.f}`", hint
+            )
+        asks = operation.given not in (None, MISSING)
         return next(
             (
                 a
-                for a in found
+                for a in candidates
                 if asks == any(base_name(n) not in ("result", "process") for n, _ in a.params)
             ),
-            found[0],
+            candidates[0],
         )
 
-    def _arguments(self, o: ClientOperation, wanted: list[tuple[str, Type]]) -> dict[str, Value]:
+    def _arguments(
+        self, operation: ClientOperation, wanted: list[tuple[str, Type]]
+    ) -> dict[str, Value]:
         if not wanted:
             return {}
-        given = o.given
+        given = operation.given
         if given is MISSING:  # parameters may be fields of the line
-            given = {n: canonical(o.at.data[n]) for n, _ in wanted if n in o.at.data}
+            given = {
+                n: canonical(operation.at.data[n]) for n, _ in wanted if n in operation.at.data
+            }
             if len(given) < len(wanted):
-                fields = ", ".join(f"`{k}`" for k in o.at.data)
+                fields = ", ".join(f"`{k}`" for k in operation.at.data)
                 asks = ", ".join(n for n, _ in wanted)
                 raise UsageError(
-                    f"{o.at.place}: no field says what `{o.f}` asks for ({asks})",
+                    f"{operation.at.place}: no field says what `{operation.f}` asks for ({asks})",
                     f"{ARGUMENT_HINT}; there are {fields}",
                 )
             given = list(given.values())
         elif len(wanted) == 1:
             given = [self._sole_argument(given, *wanted[0])]
         elif isinstance(given, dict):
-            given = _by_position(o, [n for n, _ in wanted])
+            given = _by_position(operation, [n for n, _ in wanted])
         if not isinstance(given, list) or len(given) != len(wanted):
             asks = ", ".join(n for n, _ in wanted)
             raise UsageError(
-                f"{o.at.place}: `{o.f}` asks for {len(wanted)} values ({asks}), "
+                f"{operation.at.place}: `{operation.f}` asks for {len(wanted)} values ({asks}), "
                 f"not for {value_text(given)}"
             )
-        return {n: self._read(o, t, x) for (n, t), x in zip(wanted, given, strict=True)}
+        return {n: self._read(operation, t, x) for (n, t), x in zip(wanted, given, strict=True)}
 
     def _sole_argument(self, given: Any, name: str, t: Type) -> Any:
         """The argument of an action with one parameter: an object may be it, or name it."""
@@ -297,34 +315,41 @@ class SpecObject:
     def _is_parameter(self, action: Transition) -> bool:
         return any(base_name(n) == "result" for n, _ in action.params)
 
-    def _answered(self, o: ClientOperation, action: Transition, asks: bool, t: Type) -> Any:
-        """The result of an operation that returned.  Raises UsageError.
+    def _decode_result(
+        self, operation: ClientOperation, action: Transition, asks: bool, t: Type
+    ) -> Any:
+        """The result of an operation that returned. Raises UsageError.
 
         It is MISSING only for an update that could return a number, and is merely acknowledged."""
-        if o.envelope is not None and self._is_structure(t, o.envelope):
-            return o.envelope
+        if operation.envelope is not None and self._is_structure(t, operation.envelope):
+            return operation.envelope
         is_update = not self.changes_nothing(action)
-        is_echo = asks and results.is_echo(o)
-        is_absent = o.answer is MISSING or (is_echo and o.done is o.at)
+        is_echo = asks and results.is_echo(operation)
+        is_absent = operation.answer is MISSING or (is_echo and operation.done is operation.at)
         if isinstance(t, Bool):
-            if is_absent and not is_update and o.changed is MISSING:
-                raise results.missing_result(o)
-            return results.succeeded(o)
+            if is_absent and not is_update and operation.changed is MISSING:
+                raise results.missing_result(operation)
+            return results.succeeded(operation)
         if isinstance(t, Int) and is_update:
-            if is_absent or o.answer is None or results.is_acknowledgement(o.answer):
+            if (
+                is_absent
+                or operation.answer is None
+                or results.is_acknowledgement(operation.answer)
+            ):
                 return MISSING
-            if is_echo and o.f not in self.answering:
+            if is_echo and operation.f not in self.answering:
                 return MISSING
         if is_absent:
-            raise results.missing_result(o)
-        return o.answer
+            raise results.missing_result(operation)
+        return operation.answer
 
-    def _read(self, o: ClientOperation, t: Type, j: Any) -> Value:
+    def _read(self, operation: ClientOperation, t: Type, j: Any) -> Value:
         try:
             return self._value(t, j)
         except UnreadableValue as why:
             raise UsageError(
-                f"{o.at.place}: `{o.f}`: {why}, which {self.model.name} wants", why.hint
+                f"{operation.at.place}: `{operation.f}`: {why}, which {self.model.name} wants",
+                why.hint,
             ) from None
 
     def _value(self, t: Type, j: Any) -> Value:
@@ -352,7 +377,7 @@ class SpecObject:
             case MapOf(Int(), _) if isinstance(j, dict) and not all(
                 map(NUMBER.fullmatch, j.keys() - {REST})
             ):
-                raise UnreadableValue(f"{value_text(j):.60} has keys that are no numbers")
+                raise UnreadableValue(f"{value_text(j):.60} has keys that are not numbers")
         return self.decoder.read(t, j)
 
     def _pieces(self, t: Type, text: str) -> Value:
@@ -398,7 +423,7 @@ class SpecObject:
     # ── states ──
 
     def starting(self, value: Any) -> list[int]:
-        """The initial states with this value.  Raises UsageError."""
+        """The initial states with this value. Raises UsageError."""
         given = value if isinstance(value, dict) and value.keys() == set(self.shown) else None
         if len(self.shown) == 1 and value_text(value) in self.argument_objects:
             given = None  # a value of the history, whose field has the name of the variable
@@ -409,15 +434,19 @@ class SpecObject:
                 f"an object gives each its value: {names}",
             )
         given = given or {self.shown[0]: value}
-        found = dict[str, Value]()
+        values_by_variable = dict[str, Value]()
         for n in self.shown:
             try:
-                found[n] = self._value(self.instance.vars[n].type, given[n])
+                values_by_variable[n] = self._value(self.instance.vars[n].type, given[n])
             except UnreadableValue as why:
                 raise UsageError(
                     f"--initial: {why}, which `{n}` of {self.name} wants", why.hint
                 ) from None
-        return list(dict.fromkeys(self._number({**self.states[s], **found}) for s in self.initial))
+        return list(
+            dict.fromkeys(
+                self._number({**self.states[s], **values_by_variable}) for s in self.initial
+            )
+        )
 
     def anything(self, operations: list[ClientOperation]) -> list[int]:
         """The initial states, plus one for each value that occurs in these operations.
@@ -427,11 +456,14 @@ class SpecObject:
         if self.single_value is None or self.single_value.text:
             raise UsageError(
                 f"--any-initial is for registers and locks, not for {self.name}",
-                "--initial says what there was",
+                "--initial gives the initial values",
             )
         held = self.instance.vars[self.single_value.name].type
-        found = [self.initial, *(self._holding(held, x) for o in operations for x in _values_of(o))]
-        return list(dict.fromkeys(s for states in found for s in states))
+        start_states = [
+            self.initial,
+            *(self._holding(held, x) for operation in operations for x in _values_of(operation)),
+        ]
+        return list(dict.fromkeys(s for states in start_states for s in states))
 
     def _holding(self, t: Type, x: Any) -> list[int]:
         with suppress(UnreadableValue, LookupError):
@@ -488,13 +520,10 @@ class SpecObject:
         rule = Overwriting(self.single_value, calls, since, held)
 
         def earliest(s: int, after: int) -> int:
-            return (
-                0
-                if s == self.other
-                else rule.earliest(
-                    self.states[s][name], OTHER if after == self.other else self.states[after][name]
-                )
-            )
+            if s == self.other:
+                return 0
+            successor = OTHER if after == self.other else self.states[after][name]
+            return rule.earliest(self.states[s][name], successor)
 
         return earliest
 
@@ -528,12 +557,12 @@ class SpecObject:
     def look_at(self, c: int) -> None:
         """Does nothing, as states are shown whole."""
 
-    def call(self, o: ClientOperation, c: int) -> str:
+    def call(self, operation: ClientOperation, c: int) -> str:
         """An operation with its arguments and answer, for messages."""
         _, values = self.calls[c]
         given = [self.value(v) for n, v in values.items() if n != "result"]
         answer = f" → {self.value(values['result'])}" if "result" in values else ""
-        return f"{o.f}({', '.join(given)}){answer}"
+        return f"{operation.f}({', '.join(given)}){answer}"
 
     def state(self, s: int) -> str:
         if s == self.other:
@@ -543,19 +572,19 @@ class SpecObject:
 
     def value(self, v: Value) -> str:
         """A value as the history writes it."""
-        found = self.plain.value(v)
-        if self.texts and isinstance(found, list):  # pieces of a text
-            found = value_text("".join(str(msgspec.json.decode(piece)) for piece in found))
+        shown = self.plain.value(v)
+        if self.texts and isinstance(shown, list):  # pieces of a text
+            shown = value_text("".join(str(msgspec.json.decode(piece)) for piece in shown))
             return (
-                found
-                if len(found) <= MAX_SHOWN
-                else f"{found[: MAX_SHOWN // 2]} … {found[-MAX_SHOWN // 2 :]}"
+                shown
+                if len(shown) <= MAX_SHOWN
+                else f"{shown[: MAX_SHOWN // 2]} … {shown[-MAX_SHOWN // 2 :]}"
             )
-        return found if isinstance(found, str) else value_text(found)
+        return shown if isinstance(shown, str) else value_text(shown)
 
 
-def _values_of(o: ClientOperation) -> Iterator[Any]:
-    for x in (o.given, o.answer, o.process):
+def _values_of(operation: ClientOperation) -> Iterator[Any]:
+    for x in (operation.given, operation.answer, operation.process):
         yield from _parts(x)
 
 
@@ -569,7 +598,7 @@ def _parts(x: Any) -> Iterator[Any]:
 
 
 def _is_text(x: Any) -> bool:
-    """Can a value be a text?  A table does not say whether 12 is one."""
+    """Can a value be a text? A table does not say whether 12 is one."""
     return type(x) in (str, int, float)
 
 
@@ -580,23 +609,30 @@ def _length(x: Any) -> int:
     return len(str(x)) if _is_text(x) else 1
 
 
-def _has_implicit_result(o: ClientOperation) -> bool:
-    return not o.explicit and type(o.answer) is int and not results.is_echo(o)
+def _has_implicit_result(operation: ClientOperation) -> bool:
+    return (
+        not operation.explicit and type(operation.answer) is int and not results.is_echo(operation)
+    )
 
 
-def _by_position(o: ClientOperation, names: list[str]) -> list[Any]:
-    """The fields of an argument in the order of the parameters.  Raises UsageError."""
-    fields = {action_key(k): v for k, v in o.given.items()}
+def _by_position(operation: ClientOperation, names: list[str]) -> list[Any]:
+    """The fields of an argument in the order of the parameters. Raises UsageError."""
+    fields = {action_key(k): v for k, v in operation.given.items()}
     keys = [action_key(name) for name in names]
     if all(key in fields for key in keys):
         return [fields[key] for key in keys]
-    if "cas" in possible_actions(o.f) and isinstance(pair := old_and_new(o.given), list):
+    if "cas" in possible_actions(operation.f) and isinstance(
+        pair := old_and_new(operation.given), list
+    ):
         return pair
     for position, key in enumerate(fields):
         if key in keys and keys.index(key) != position:
-            what = f"`{o.f}` asks for {', '.join(names)}, not for {value_text(o.given):.60}"
-            raise UsageError(f"{o.at.place}: {what}", "name all fields like the parameters")
-    return list(o.given.values())
+            what = (
+                f"`{operation.f}` asks for {', '.join(names)}, "
+                f"not for {value_text(operation.given):.60}"
+            )
+            raise UsageError(f"{operation.at.place}: {what}", "name all fields like the parameters")
+    return list(operation.given.values())
 
 
 def _chooses(body: tuple[Node, ...]) -> Iterator[Choose]:

@@ -1,9 +1,9 @@
-"""A key-value store as a sequential object.  Its operations are transactions that take effect
+"""A key-value store as a sequential object. Its operations are transactions that take effect
 atomically between call and answer, so this checks strict serializability.
 
-As for other objects, states and classes of operations are numbers.  A value is interned by its
+As for other objects, states and classes of operations are numbers. A value is interned by its
 JSON; a list that grows by appending is interned as (previous list, new item), so long lists are
-cheap.  A state is a hash-consed tree over the keys, so the cost of a transaction depends only on
+cheap. A state is a hash-consed tree over the keys, so the cost of a transaction depends only on
 the keys that it touches.
 
 Invariant: two states have the same number if and only if all keys have the same values.
@@ -35,13 +35,16 @@ CHILDREN = 16
 BITS = 4
 NIL = 0  # a key without a value, or an empty list
 UNOBSERVED = object()  # stands for all values that nobody observed
-FORMS_HINT = 'a transaction is [["r", key, null], ["w", key, value], ["append", key, item], …]; see `spectrace docs linearizable`'
+FORMS_HINT = (
+    'a transaction is [["r", key, null], ["w", key, value], ["append", key, item], …]; '
+    "see `spectrace docs linearizable`"
+)
 NAME = "transactions"
 
 
 @dataclass(frozen=True)
 class StoreCall:
-    """An operation with interned keys and values.  `done`: did its conditions hold (None: unknown)?
+    """An operation with interned keys and values. `done`: did its conditions hold (None: unknown)?
     `found`: the value that each step read (None: it does not read, or the value is unknown).
     """
 
@@ -51,8 +54,8 @@ class StoreCall:
 
 
 class StoreObject:
-    """The store for the keys and values of some operations.  `initial`: the initial value of all
-    keys.  `keys`: (key, value) for those that begin with another one.  Raises UsageError.
+    """The store for the keys and values of some operations. `initial`: the initial value of all
+    keys. `keys`: (key, value) for those that begin with another one. Raises UsageError.
     """
 
     name = NAME
@@ -63,7 +66,7 @@ class StoreObject:
         initial: Any = MISSING,
         keys: tuple[tuple[Any, Any], ...] = (),
     ) -> None:
-        self.lists = any(k == "append" for o in operations for k in _kinds(o))
+        self.lists = any(k == "append" for operation in operations for k in _kinds(operation))
         self.values: dict[Any, int] = {None: NIL}
         # by number: a value, or for a list (the list before, the new item)
         self.shown: list[Any] = [None]
@@ -72,8 +75,10 @@ class StoreObject:
         self.calls: list[StoreCall] = []
         self.known: list[dict[int, tuple[int, ...]]] = []
         self.shown_keys: list[int] = []
-        self.arguments = {value_text(o.given) for o in operations if kind(o.f) != "txn"}
-        self.call_of = {id(o): self._call(o) for o in operations}
+        self.arguments = {
+            value_text(operation.given) for operation in operations if kind(operation.f) != "txn"
+        }
+        self.call_of = {id(operation): self._call(operation) for operation in operations}
         self.read = set[tuple[int, int]]()
         self.items = set[tuple[int, int]]()
         self.keys_of_failed_conditions: set[int] = set()
@@ -90,9 +95,11 @@ class StoreObject:
             if text in self.keys
         }
         self.written |= set(first.items())
-        self.needed = self._needed(operations)
+        self.needed = self._find_needed(operations)
         self.required_prefixes = self._longest_lists()
-        self.class_of = {id(o): self._class(self._simplified(o)) for o in operations}
+        self.class_of = {
+            id(operation): self._class(self._simplify(operation)) for operation in operations
+        }
         self.node_numbers: dict[tuple[int, ...], int] = {}
         self.nodes: list[tuple[int, ...]] = []
         empty = self._node((NIL,) * CHILDREN)
@@ -106,24 +113,28 @@ class StoreObject:
 
     # ── observed values ──
 
-    def matters(self, o: ClientOperation) -> bool:
+    def matters(self, operation: ClientOperation) -> bool:
         """Can this operation affect others?
 
         An unanswered one can be left out if nobody read or expected what it writes.
         """
-        return id(o) in self.needed
+        return id(operation) in self.needed
 
-    def _needed(self, operations: list[ClientOperation]) -> set[int]:
+    def _find_needed(self, operations: list[ClientOperation]) -> set[int]:
         """The answered operations and, transitively, those whose writes a needed operation read or
         expected, or that may have made its condition fail.
         """
         needed = set[int]()
         left = operations
-        while more := [o for o in left if o.known or self._may_be_observed(self.call_of[id(o)])]:
+        while more := [
+            operation
+            for operation in left
+            if operation.known or self._may_be_observed(self.call_of[id(operation)])
+        ]:
             needed |= set(map(id, more))
-            left = [o for o in left if id(o) not in needed]
-            for o in more:
-                self._observe(self.call_of[id(o)])
+            left = [operation for operation in left if id(operation) not in needed]
+            for operation in more:
+                self._observe(self.call_of[id(operation)])
         return needed
 
     def _may_be_observed(self, c: StoreCall) -> bool:
@@ -146,8 +157,8 @@ class StoreObject:
         self.keys_of_failed_conditions |= (
             {k for k, _ in c.txn.expects} if c.done is False and self._possible(c) else set()
         )
-        found = zip((k for _, k, _ in c.txn.steps), c.found, strict=True)
-        for key, v in (*c.txn.expects, *((k, v) for k, v in found if v is not None)):
+        observed = zip((k for _, k, _ in c.txn.steps), c.found, strict=True)
+        for key, v in (*c.txn.expects, *((k, v) for k, v in observed if v is not None)):
             while (key, v) not in self.read:
                 self.read.add((key, v))
                 if isinstance(x := self.shown[v], tuple):
@@ -156,7 +167,7 @@ class StoreObject:
 
     def _longest_lists(self) -> dict[int, tuple[set[int], int]]:
         """For each key that is only appended to: all prefixes of the longest list that was read,
-        and that list.  The value of the key must pass through these prefixes.
+        and that list. The value of the key must pass through these prefixes.
         """
         mixed = {k for c in self.call_of.values() for kind_, k, _ in c.txn.steps if kind_ == "w"}
         met = set[tuple[int, int]]()
@@ -171,12 +182,12 @@ class StoreObject:
                     longest[key] = max(prefixes, longest.get(key, []), key=len)
         return {k: (set(prefixes), prefixes[0]) for k, prefixes in longest.items()}
 
-    def _simplified(self, o: ClientOperation) -> StoreCall:
-        """The Call for an operation.  If it is unanswered, all written values that nobody observed
+    def _simplify(self, operation: ClientOperation) -> StoreCall:
+        """The Call for an operation. If it is unanswered, all written values that nobody observed
         are replaced by one value, so that there are fewer distinct operations and states.
         """
-        call = self.call_of[id(o)]
-        if o.known:
+        call = self.call_of[id(operation)]
+        if operation.known:
             return call
         unobserved = self._number(UNOBSERVED, msgspec.Raw(b"?"))
         seen = self.read | {
@@ -189,22 +200,22 @@ class StoreObject:
 
     # ── operations ──
 
-    def operation(self, o: ClientOperation) -> int:
+    def operation(self, operation: ClientOperation) -> int:
         """The class of an operation."""
-        return self.class_of[id(o)]
+        return self.class_of[id(operation)]
 
     def reads_only(self, c: int) -> bool:
         return self.calls[c].txn.reads_only
 
-    def touched(self, o: ClientOperation) -> list[int]:
+    def touched(self, operation: ClientOperation) -> list[int]:
         """The keys of an operation, as numbers."""
-        return list(dict.fromkeys(self.calls[self.class_of[id(o)]].txn.keys))
+        return list(dict.fromkeys(self.calls[self.class_of[id(operation)]].txn.keys))
 
     def key_values(self, operations: list[ClientOperation]) -> list[Any]:
         """The keys of some operations, as the history writes them."""
         names = list(self.keys)
-        found = dict.fromkeys(k for o in operations for k in self.touched(o))
-        return [msgspec.json.decode(names[k]) for k in found]
+        touched_keys = dict.fromkeys(k for operation in operations for k in self.touched(operation))
+        return [msgspec.json.decode(names[k]) for k in touched_keys]
 
     def names(self, operations: list[ClientOperation]) -> str:
         """The keys of some operations, as text."""
@@ -217,44 +228,51 @@ class StoreObject:
             self.known.append({})
         return self.classes[c]
 
-    def _call(self, o: ClientOperation) -> StoreCall:
-        t = _transaction_of(o)
+    def _call(self, operation: ClientOperation) -> StoreCall:
+        t = _transaction_of(operation)
         if t is None:
             raise UsageError(
-                f"{o.at.place}: `{o.f}` of {_text(o.given)} is no transaction", FORMS_HINT
+                f"{operation.at.place}: `{operation.f}` of {_text(operation.given)} "
+                "is not a transaction",
+                FORMS_HINT,
             )
-        done, found = self._answered(o, t)
+        done, read_values = self._decode_result(operation, t)
         key = self._key
         value = self._value
         steps = tuple((k, key(x), value(v) if k != "r" else NIL) for k, x, v in t.steps)
-        return StoreCall(Txn(tuple((key(x), value(v)) for x, v in t.expects), steps), done, found)
+        return StoreCall(
+            Txn(tuple((key(x), value(v)) for x, v in t.expects), steps), done, read_values
+        )
 
-    def _answered(self, o: ClientOperation, t: Txn) -> tuple[bool | None, tuple[int | None, ...]]:
+    def _decode_result(
+        self, operation: ClientOperation, t: Txn
+    ) -> tuple[bool | None, tuple[int | None, ...]]:
         """Whether a transaction was done, and what each step read, as far as that is known."""
         nothing = (None,) * len(t.steps)
-        a = o.answer
-        if not o.known:
+        a = operation.answer
+        if not operation.known:
             return None, nothing
         if t.expects and a is False:
             return False, nothing
-        if kind(o.f) == "cas":
-            return succeeded(o), nothing
-        if kind(o.f) in ("w", "append"):
-            check_acknowledged(o, self.arguments)
+        if kind(operation.f) == "cas":
+            return succeeded(operation), nothing
+        if kind(operation.f) in ("w", "append"):
+            check_acknowledged(operation, self.arguments)
             return True, nothing
-        if kind(o.f) == "r":
+        if kind(operation.f) == "r":
             if a is MISSING:
-                raise missing_result(o)
+                raise missing_result(operation)
             return True, (self._value(a),)
         if a is MISSING or a is None:
             if any(k == "r" for k, _, _ in t.steps):
-                raise missing_result(o)
+                raise missing_result(operation)
             return True, nothing
-        filled = from_micro_operations(a) if from_micro_operations(o.given) else None
+        filled = from_micro_operations(a) if from_micro_operations(operation.given) else None
         is_other = filled is not None and _without_reads(filled) != _without_reads(t)
         if not isinstance(a, list) or len(a) != len(t.steps) or is_other:
             raise UsageError(
-                f"{place_of(o)}: {_text(a)} is no answer to {_text(o.given)}", FORMS_HINT
+                f"{place_of(operation)}: {_text(a)} is not a response to {_text(operation.given)}",
+                FORMS_HINT,
             )
         read = [v for _, _, v in filled.steps] if filled else a
         return True, tuple(
@@ -268,11 +286,11 @@ class StoreObject:
         if self.lists and isinstance(v, list):
             n = NIL
             for x in v:
-                n = self._appended(n, self._value(x))
+                n = self._append(n, self._value(x))
             return n
         return self._number(None if v is None else _text(v), v)
 
-    def _appended(self, before: int, item: int) -> int:
+    def _append(self, before: int, item: int) -> int:
         return self._number((before, item), (before, item))
 
     def _number(self, key: Any, shown: Any) -> int:
@@ -314,17 +332,17 @@ class StoreObject:
         def append(key: int, item: int) -> None:
             nonlocal contradicts
             before = read(key)
-            after = new[key] = self._appended(before, item)
+            after = new[key] = self._append(before, item)
             prefixes, last = self.required_prefixes.get(key, ((), NIL))
             contradicts |= before in prefixes and before != last and after not in prefixes
 
-        found = c.txn.run(read, new.__setitem__, append)
-        if found is None:
+        read_values = c.txn.run(read, new.__setitem__, append)
+        if read_values is None:
             return () if c.done else (s,)
         if (
             c.done is False
             or contradicts
-            or any(w is not None and w != x for w, x in zip(c.found, found, strict=True))
+            or any(w is not None and w != x for w, x in zip(c.found, read_values, strict=True))
         ):
             return ()
         for key, v in new.items():
@@ -361,15 +379,18 @@ class StoreObject:
             f"{names[k]} = {self._value_text(self.value_of(s, k))}" for k in self.shown_keys
         )
 
-    def call(self, o: ClientOperation, c: int) -> str:
+    def call(self, operation: ClientOperation, c: int) -> str:
         """An operation with its arguments and answer, for messages."""
-        call = self.call_of[id(o)]
+        call = self.call_of[id(operation)]
         names = list(self.keys)
         parts = [f"if {names[k]} = {self._value_text(v)}" for k, v in call.txn.expects]
         for (k, key, v), x in zip(call.txn.steps, call.found, strict=True):
-            value = self._value_text(v) if k != "r" else "?" if x is None else self._value_text(x)
+            if k != "r":
+                value = self._value_text(v)
+            else:
+                value = "?" if x is None else self._value_text(x)
             parts.append(f"{k} {names[key]} {value}")
-        return f"{o.f}({', '.join(parts)})" + (" → false" if call.done is False else "")
+        return f"{operation.f}({', '.join(parts)})" + (" → false" if call.done is False else "")
 
     def _value_text(self, v: int) -> str:
         return msgspec.json.encode(self._plain(v)).decode()
@@ -379,7 +400,9 @@ class StoreObject:
         while isinstance(x := self.shown[v], tuple):
             v, item = x
             items.append(self._plain(item))
-        return [*([] if x is None else [x]), *items[::-1]] if items else x
+        if not items:
+            return x
+        return items[::-1] if x is None else [x, *items[::-1]]
 
 
 def components(
@@ -395,13 +418,13 @@ def components(
             parent[k] = k = parent[parent[k]]
         return k
 
-    touched = [store.touched(o) for o in operations]
+    touched = [store.touched(operation) for operation in operations]
     for keys in touched:
         for k in keys[1:]:
             parent[top(k)] = top(keys[0])
     out: dict[int, list[ClientOperation]] = {}
-    for o, keys in zip(operations, touched, strict=True):
-        out.setdefault(top(keys[0]) if keys else -1, []).append(o)
+    for operation, keys in zip(operations, touched, strict=True):
+        out.setdefault(top(keys[0]) if keys else -1, []).append(operation)
     return list(out.values())
 
 
@@ -410,22 +433,26 @@ def _without_reads(t: Txn) -> list[tuple[str, Any, Any]]:
     return [(k, key, None if k == "r" else value) for k, key, value in t.steps]
 
 
-def _kinds(o: ClientOperation) -> list[str]:
-    found = _transaction_of(o)
-    return [k for k, _, _ in found.steps] if found else []
+def _kinds(operation: ClientOperation) -> list[str]:
+    txn = _transaction_of(operation)
+    return [k for k, _, _ in txn.steps] if txn else []
 
 
-def _transaction_of(o: ClientOperation) -> Txn | None:
-    match kind(o.f):
+def _transaction_of(operation: ClientOperation) -> Txn | None:
+    match kind(operation.f):
         case "txn":
-            return from_micro_operations(o.given) or transaction("txn", o.given)
+            return from_micro_operations(operation.given) or transaction("txn", operation.given)
         case "r":
-            return transaction("r", [o.key])
+            return transaction("r", [operation.key])
         case "cas":
-            pair = old_and_new(o.given)
-            return transaction("cas", [o.key, *pair]) if isinstance(pair, list) else None
+            pair = old_and_new(operation.given)
+            return transaction("cas", [operation.key, *pair]) if isinstance(pair, list) else None
         case "w" | "append":
-            return transaction(o.f, [o.key, o.given]) if o.given is not MISSING else None
+            return (
+                transaction(operation.f, [operation.key, operation.given])
+                if operation.given is not MISSING
+                else None
+            )
     return None
 
 

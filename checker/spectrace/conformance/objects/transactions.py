@@ -1,10 +1,13 @@
 """The sequential semantics of transactions over the keys of a store.
 
-A transaction reads, writes and appends in order, if its conditions on some keys hold.  A single
-`get`, `put` or `cas` is a transaction on one key.  A key without a value has None.
+A transaction reads, writes and appends in order, if its conditions on some keys hold. A single
+`get`, `put` or `cas` is a transaction on one key. A key without a value has None.
 
-    get [key] · put [key, value] · cas [key, old, new] · txn [[[key, expected], …], [["get", key] | ["put", key, value], …]]
-    and Jepsen's txn, of micro-operations: [["r", key, null], ["w", key, value], ["append", key, item], …]
+    get [key]
+    put [key, value]
+    cas [key, old, new]
+    txn [[[key, expected], …], [["get", key] | ["put", key, value], …]]
+    txn [["r", key, null], ["w", key, value], ["append", key, item], …]   (Jepsen's form)
 """
 
 from __future__ import annotations
@@ -15,9 +18,20 @@ from typing import Any
 from spectrace.base.fast_dataclass import dataclass
 
 KINDS = {
-    "r": "r", "read": "r", "get": "r", "w": "w", "write": "w", "put": "w", "set": "w", "append": "append",
-    "cas": "cas", "compareandset": "cas", "compare-and-set": "cas", "txn": "txn", "transact": "txn",
-}  # fmt: skip
+    "r": "r",
+    "read": "r",
+    "get": "r",
+    "w": "w",
+    "write": "w",
+    "put": "w",
+    "set": "w",
+    "append": "append",
+    "cas": "cas",
+    "compareandset": "cas",
+    "compare-and-set": "cas",
+    "txn": "txn",
+    "transact": "txn",
+}
 # number of items in a micro-operation
 MICRO_OPERATION_LENGTHS = {"r": (2, 3), "w": (3,), "append": (3,)}
 
@@ -54,9 +68,9 @@ class Txn:
 
     def _step(self, step: tuple[str, Any, Any], read: Any, write: Any, append: Any) -> Any:
         kind, key, value = step
-        return (
-            read(key) if kind == "r" else write(key, value) if kind == "w" else append(key, value)
-        )
+        if kind == "r":
+            return read(key)
+        return write(key, value) if kind == "w" else append(key, value)
 
 
 def kind(op: Any) -> str | None:
@@ -96,7 +110,7 @@ def _body(expects: tuple[tuple[Any, Any], ...], body: list[Any]) -> Txn | None:
 
 def execute(op: Any, args: Any, pairs: dict[str, Any]) -> Any:
     """Executes an operation of the store that `spectrace run` serves, and returns its answer: True
-    for a write, for `cas` whether it was done, for `txn` the answer of each part, or False.  None
+    for a write, for `cas` whether it was done, for `txn` the answer of each part, or False. None
     if there is no such operation.
     """
     t = from_store_operation(op, args)
@@ -108,10 +122,10 @@ def execute(op: Any, args: Any, pairs: dict[str, Any]) -> Any:
         if value is None:
             del pairs[key]
 
-    found = t.run(pairs.get, write, write)
-    if found is None:
+    results = t.run(pairs.get, write, write)
+    if results is None:
         return False
-    each = [x if step[0] == "r" else True for step, x in zip(t.steps, found, strict=True)]
+    each = [x if step[0] == "r" else True for step, x in zip(t.steps, results, strict=True)]
     return each if op == "txn" else each[0]
 
 
@@ -121,11 +135,11 @@ def from_store_operation(op: Any, args: Any) -> Txn | None:
     if (
         t is None
         or not all(isinstance(k, str) for k in t.keys)
-        or (op == "txn" and not all(map(_served, args[1])))
+        or (op == "txn" and not all(map(_is_store_step, args[1])))
     ):
         return None
     return t
 
 
-def _served(part: list[Any]) -> bool:
+def _is_store_step(part: list[Any]) -> bool:
     return (part[0], len(part)) in (("get", 2), ("put", 3))

@@ -1,6 +1,6 @@
 """Checks the messages, variables and clocks in the lines of a record.
 
-Invariant: values are computed by the spec, and the line must give equal ones.  Only what the spec
+Invariant: values are computed by the spec, and the line must give equal ones. Only what the spec
 cannot know is taken from the line (`partial`).
 """
 
@@ -38,7 +38,7 @@ class LineRejected(Exception):
 
 
 def same(a: Value, b: Value) -> bool:
-    """Are two values equal?  Fast for long sequences with a common prefix."""
+    """Are two values equal? Fast for long sequences with a common prefix."""
     if isinstance(a, tuple) and isinstance(b, tuple) and type(a) is type(b) is not Rec:
         return a is b or (len(a) == len(b) and common_prefix_length(a, b) == len(a))
     return a is b or bool(a == b)
@@ -86,7 +86,7 @@ class LineChecks:
         if m is None:
             raise LineRejected(
                 "message",
-                f"nobody has sent {mid}"
+                f"no node has sent {mid}"
                 + ("" if self.redelivers else ", or it was received before"),
             )
         return m
@@ -109,8 +109,8 @@ class LineChecks:
         )
         return SentMessage(source, node.name, *self._content(d), of_others)
 
-    def _received(self, d: Any, node: RecordedNode, clock: Any) -> SentMessage | None:
-        """The message that a line says was received.  Raises LineRejected if that is wrong."""
+    def _check_received(self, d: Any, node: RecordedNode, clock: Any) -> SentMessage | None:
+        """The message that a line says was received. Raises LineRejected if that is wrong."""
         if d is None:
             return None
         if type(d) is not dict:
@@ -333,15 +333,19 @@ class LineChecks:
         ):
             raise LineRejected("state", f"`{name}` should be a map, or a list of its changed pairs")
         keys = self.plain_reader.keys(t.key)
-        found = [(keys.get(str(k), Map), self.value(t.val, x, name)) for k, x in pairs]
-        if len(new := dict(found)) < len(pairs) or Map in new or any(old[k] == x for k, x in found):
+        changes = [(keys.get(str(k), Map), self.value(t.val, x, name)) for k, x in pairs]
+        if (
+            len(new := dict(changes)) < len(pairs)
+            or Map in new
+            or any(old[k] == x for k, x in changes)
+        ):
             raise LineRejected("state", f"`{name}` should list each changed key once")
         return old.among(new)
 
     def _check_clock(
         self, d: dict[str, Any], node: RecordedNode, received: SentMessage | None, starts: bool
     ) -> None:
-        """Checks that the vector clock merges that of the received message and advances by one.  If
+        """Checks that the vector clock merges that of the received message and advances by one. If
         the node `starts`, its own entry only has to grow.
         """
         clock = d.get("clock")
@@ -357,7 +361,7 @@ class LineChecks:
                 "order", f"the vector clock counts the steps of {', '.join(self.nodes)}"
             )
         if starts and clock[node.name] <= before.get(node.name, 0):
-            raise LineRejected("order", f"the vector clock of {node.name} does not go on")
+            raise LineRejected("order", f"the vector clock of {node.name} does not advance")
         if not starts:
             seen = received.clock if received else {}
             want = {**before, node.name: before.get(node.name, 0) + 1}

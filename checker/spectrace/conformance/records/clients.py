@@ -2,14 +2,14 @@
 executed.
 
 The first line of a record says how the spec serves clients (`service`): the action and parameter
-that take a command, and where a node keeps the executed commands (`Entries`).  A command is a
-number; its bytes are 1, then [client, number, operation, …arguments] in msgpack.  The commands that
-any node executed are replayed here, in the same order, on a single store.  Each must have been
-requested before, and each answer must match this store's.  So the order of execution is a
+that take a command, and where a node keeps the executed commands (`Entries`). A command is a
+number; its bytes are 1, then [client, number, operation, …arguments] in msgpack. The commands that
+any node executed are replayed here, in the same order, on a single store. Each must have been
+requested before, and each answer must match this store's. So the order of execution is a
 linearization of the clients' history.
 
 A store may remember only a limited number of `sessions` (given in the first line), and must not
-execute a command of a session that it may have evicted.  The session NAME@N began when N commands
+execute a command of a session that it may have evicted. The session NAME@N began when N commands
 had been executed; an unknown session counts as evicted if N is less than `floor`, the position of
 the last command of the most recently evicted session.
 """
@@ -35,19 +35,16 @@ class Unexplained(Exception):
 
 @dataclass(frozen=True)
 class Entries:
-    """Where a node keeps the executed commands: in the sequence `log`, up to the variable `until`
-    (None: all of it).  `part`: the index of the command's field in an entry (None: the entries are
-    commands).  An entry may have no command.
-    """
+    """Where a node keeps the executed commands. An entry may have no command."""
 
-    log: str
-    until: str | None
-    part: int | None
+    log: str  # the variable with the sequence of entries
+    until: str | None  # the variable that counts the executed entries; None: all are executed
+    part: int | None  # the index of the command's field in an entry; None: entries are commands
 
     def __call__(self, state: dict[str, Value], after: int) -> list[Value]:
         """The commands of the executed entries, without the first `after` entries."""
-        found = state[self.log][after : self.count(state)]
-        return list(found) if self.part is None else [e.values[self.part] for e in found]
+        entries = state[self.log][after : self.count(state)]
+        return list(entries) if self.part is None else [e.values[self.part] for e in entries]
 
     def count(self, state: dict[str, Value]) -> int:
         """The number of entries that a node has executed, given its variables."""
@@ -63,35 +60,36 @@ def command(v: Value) -> list[Any] | None:
         client, number, op, *args = DECODER.decode(data[1:])
     except (msgspec.DecodeError, ValueError, TypeError):
         return None
-    known = (
+    is_valid = (
         data[:1] == b"\x01"
         and isinstance(client, str)
         and type(number) is int
         and isinstance(op, str)
     )
-    return [client, number, op, args] if known else None
+    return [client, number, op, args] if is_valid else None
 
 
 @dataclass
 class Requests:
-    """The requests of one client (at one node, if the record names it).  `requests`: number →
-    (operation, arguments).  `last`: the number of the latest one.  `open`: that one is not answered
-    yet.
-    """
+    """The requests of one client (at one node, if the record names it)."""
 
-    requests: dict[int, tuple[Any, Any]] = field(default_factory=dict)
-    last: int = 0
-    open: bool = False
+    requests: dict[int, tuple[Any, Any]] = field(default_factory=dict)  # (op, args) by number
+    last: int = 0  # the number of the latest request
+    open: bool = False  # the latest request is not answered yet
 
     def add(self, number: int, what: tuple[Any, Any]) -> None:
-        self.requests[number], self.last, self.open = what, number, True
+        self.requests[number] = what
+        self.last = number
+        self.open = True
         if len(self.requests) > MAX_REQUESTS:
             del self.requests[next(iter(self.requests))]
 
 
 class Clients:
-    """The clients of a run, and the store as they should see it.  `service`: from the first line of
-    the record, or None.  `partial`: the record begins in the middle of the run.
+    """The clients of a run, and the store as they should see it.
+
+    `service` comes from the first line of the record, or is None. `partial` means that the record
+    begins in the middle of the run.
     """
 
     max_sessions: int | None = None  # sessions that a store remembers
@@ -133,31 +131,28 @@ class Clients:
         return other
 
     def position(self) -> Any:
-        """The state that decides how further lines are judged, for comparing copies."""
+        """The state that decides how further lines are checked, for comparing copies."""
         return self.asked, self.executed, self.pairs, self.sessions, self.answers
 
     # ── clients ──
 
     def request(self, d: dict[str, Any]) -> None:
-        """A client sends a request.  Raises Unexplained."""
+        """A client sends a request. Raises Unexplained."""
         who = self._who(d)
         number = d["number"]
         asked = self.asked.setdefault(who, Requests())
         if who[1] is None and (number != asked.last + 1 or asked.open):
-            waits = (
-                f" is not answered number {asked.last} yet"
-                if asked.open
-                else f"'s number {asked.last + 1} comes first"
-            )
-            raise Unexplained(
-                f"{who[0]} asks number {number}, and{waits}" if asked.open else f"{who[0]}{waits}"
-            )
+            if asked.open:
+                raise Unexplained(
+                    f"{who[0]} asks number {number}, and is not answered number {asked.last} yet"
+                )
+            raise Unexplained(f"{who[0]}'s number {asked.last + 1} comes first")
         if number < asked.last:
             raise Unexplained(f"{who[1]} asks number {number} after number {asked.last}")
         asked.add(number, (d["op"], d["args"]))
 
     def answer(self, d: dict[str, Any]) -> None:
-        """A client gets an answer.  Raises Unexplained."""
+        """A client gets an answer. Raises Unexplained."""
         who = self._who(d)
         number = d["number"]
         name = str(who[1] or who[0])
@@ -172,12 +167,14 @@ class Clients:
             asked.open = False
         if self.process is None:
             return
-        known = self.answers.get(name, {})
-        if number not in known:
+        results = self.answers.get(name, {})
+        if number not in results:
             raise Unexplained(f"no node has executed what {name} asked as number {number}")
-        if repr(known[number]) != repr(d.get("result")):
-            raise Unexplained(f"{name}'s number {number}, {self._text(asked, number)}, has the answer {_json(known[number])}, "
-                              f"and not {_json(d.get('result'))}")  # fmt: skip
+        if repr(results[number]) != repr(d.get("result")):
+            raise Unexplained(
+                f"{name}'s number {number}, {self._text(asked, number)}, "
+                f"has the answer {_json(results[number])}, and not {_json(d.get('result'))}"
+            )
 
     def _who(self, d: dict[str, Any]) -> tuple[Any, Any]:
         """(node, client) of a line, or (client, None) if its field `node` names the client.
@@ -199,66 +196,66 @@ class Clients:
     # ── nodes ──
 
     def check_command(self, node: str, client: Any, number: Any, value: Value) -> None:
-        """Checks that `value`, the command that a node takes, is the client's request of this
-        number.  Raises Unexplained.
+        """Checks that the command `value`, which a node takes, is this request of the client.
+
+        Raises Unexplained.
         """
-        every = (
+        histories = (
             [self.asked.get(who) for who in ((node, client), (client, None))]
             if isinstance(client, str)
             else []
         )
-        what = next(
+        request = next(
             (
                 a.requests[number]
-                for a in every
+                for a in histories
                 if a and type(number) is int and number in a.requests
             ),
             None,
         )
-        known = [n for a in every if a for n in a.requests]
+        numbers = [n for a in histories if a for n in a.requests]
         if (
-            what is None
+            request is None
             and self.partial
             and type(number) is int
-            and number < min(known, default=number + 1)
+            and number < min(numbers, default=number + 1)
         ):
             return  # asked before the record begins
-        if what is None:
+        if request is None:
             raise Unexplained(
                 f"the cause is what a client has asked, and {client} has not asked number {number}"
             )
         if self.process is None:
             return
-        found = command(value)
-        if found is None or repr(found) != repr([client, number, *what]):
-            taken = (
-                _json(found[2:])
-                if found and found[:2] == [client, number]
-                else _json(found)
-                if found
-                else "no command"
-            )
+        decoded = command(value)
+        if decoded is None or repr(decoded) != repr([client, number, *request]):
+            if not decoded:
+                taken = "no command"
+            else:
+                taken = _json(decoded[2:] if decoded[:2] == [client, number] else decoded)
             raise Unexplained(
-                f"{client}'s number {number} is {_json(what)} where it was asked, "
+                f"{client}'s number {number} is {_json(request)} where it was asked, "
                 f"and {taken} where it was taken"
             )
 
     def advance(self, process: str, state: dict[str, Value]) -> None:
-        """Replays the commands that a node is the first to execute, given its variables after a
-        step.
-        """
+        """Replays the commands that a node is the first to execute. `state`: its variables."""
         if process != self.process or self.entries.count(state) <= self.executed:
             return
         for v in self.entries(state, self.executed):
             self.executed += 1
-            found = command(v) if v is not None else None
-            if found:
-                self._execute(*found)
+            decoded = command(v) if v is not None else None
+            if decoded:
+                self._execute(*decoded)
 
     def _execute(self, client: Any, number: int, op: Any, args: list[Any]) -> None:
         self.commands += 1
         last = self.sessions.get(client)
-        if number <= last[0] if last else number <= 0 or began(client) < self.floor:
+        if last:
+            is_stale = number <= last[0]
+        else:
+            is_stale = number <= 0 or began(client) < self.floor
+        if is_stale:
             return
         self.sessions.pop(client, None)
         self.sessions[client] = number, self.commands
@@ -271,9 +268,7 @@ class Clients:
 
 
 def began(session: str) -> int:
-    """The number of commands that had been executed when the session NAME@N began; 0 without an
-    N.
-    """
+    """How many commands had been executed when the session NAME@N began; 0 without an N."""
     executed = session.rpartition("@")[2]
     return (
         int(executed) if executed.isascii() and executed.isdecimal() and len(executed) < 20 else 0

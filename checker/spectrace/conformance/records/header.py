@@ -1,6 +1,6 @@
 """The first line of a record, which describes the run.
 
-An error in it is a Mistake with its place, as no line can be checked.
+An error in it is a UsageError with its place, as no line can be checked.
 """
 
 from __future__ import annotations
@@ -39,20 +39,20 @@ class HeaderFields(msgspec.Struct):
 def instance_of(model: Model, about: LogLine) -> Instance:
     """The instance that was run.
 
-    Call this first: it checks the types of the fields.  Raises UsageError, BindError.
+    Call this first: it checks the types of the fields. Raises UsageError, BindError.
     """
     check_format(about.data, about.place)
     try:
         fields = msgspec.convert(about.data, HeaderFields)
     except msgspec.ValidationError as why:
-        raise _damaged(about, str(why)) from None
+        raise _damage_error(about, str(why)) from None
     if fields.spec != model.name:
         raise UsageError(f"{about.place}: this is a run of {fields.spec}, not of {model.name}")
     model = model_as_recorded(model, about.data, about.file)
     try:
         sizes = json.dumps(sizes_from_json(model, fields.sizes))
     except ValueError:
-        raise _damaged(about, "`sizes` has a text where the spec needs a number") from None
+        raise _damage_error(about, "`sizes` has a text where the spec needs a number") from None
     try:
         return _bound(
             Same(model), fields.instance if fields.instance in model.instances else None, sizes
@@ -63,12 +63,12 @@ def instance_of(model: Model, about: LogLine) -> Instance:
 
 @lru_cache(maxsize=4)
 def _bound(model: Same[Model], name: str | None, sizes: str) -> Instance:
-    """Binds an instance; cached, as many records share it.  `sizes`: as JSON."""
+    """Binds an instance; cached, as many records share it. `sizes`: as JSON."""
     return bind_local(model.it, name, json.loads(sizes))
 
 
 def nodes_of(about: LogLine, reader: PlainReader) -> dict[str, RecordedNode]:
-    """The nodes of the run, by name.  Raises UsageError."""
+    """The nodes of the run, by name. Raises UsageError."""
     identity_types = {a.process: dict(a.params).get("self") for a in reader.instance.actions}
     nodes = {}
     for name, (process, identity) in about.data["nodes"].items():
@@ -79,7 +79,7 @@ def nodes_of(about: LogLine, reader: PlainReader) -> dict[str, RecordedNode]:
                 reader.read(t, identity) if (t := identity_types.get(process)) else None,
             )
         except NotAValue as why:
-            raise _damaged(about, f"the identity of {name} in `nodes`: {why}") from None
+            raise _damage_error(about, f"the identity of {name} in `nodes`: {why}") from None
     return nodes
 
 
@@ -99,7 +99,7 @@ def clients_of(about: LogLine, reader: PlainReader) -> Clients:
         until = clients.entries.until
         part = clients.entries.part
         if not isinstance(log, Seq) or (until is not None and not isinstance(own.get(until), Int)):
-            raise _damaged(
+            raise _damage_error(
                 about,
                 "`service` should name a sequence (`log`) and a number (`until`) of "
                 f"{clients.process}",
@@ -107,7 +107,7 @@ def clients_of(about: LogLine, reader: PlainReader) -> Clients:
         if part is not None and not (
             isinstance(log.elem, Record) and 0 <= part < len(log.elem.fields)
         ):
-            raise _damaged(
+            raise _damage_error(
                 about,
                 f"the entries of `{clients.entries.log}` have no field number {part} (`part` of "
                 "`service`)",
@@ -115,7 +115,7 @@ def clients_of(about: LogLine, reader: PlainReader) -> Clients:
     return clients
 
 
-def _damaged(about: LogLine, why: str) -> UsageError:
+def _damage_error(about: LogLine, why: str) -> UsageError:
     return UsageError(f"{about.place}: the first line of this record is damaged: {why}")
 
 

@@ -1,5 +1,5 @@
 """Reads the lines of a record and tolerates truncated ones: a node that is killed while writing
-leaves half a line, and after its restart it may continue on the same line.  All other lines must be
+leaves half a line, and after its restart it may continue on the same line. All other lines must be
 JSON objects.
 """
 
@@ -23,10 +23,10 @@ def last_object(raw: bytes) -> dict[str, Any] | None:
     """
     for text in (raw, raw[at:] if (at := raw.rfind(RECORDER_START)) > 0 else b""):
         try:
-            found = msgspec.json.decode(text)
+            value = msgspec.json.decode(text)
         except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
             continue
-        return found if isinstance(found, dict) else None
+        return value if isinstance(value, dict) else None
     return None
 
 
@@ -51,7 +51,9 @@ class RecordLines:
                     if isinstance(data, dict):
                         yield LogLine(self.log.name, number, data)
                     elif not raw.isspace() and not raw.startswith(b'{"'):
-                        raise UsageError(f"{self.log.name}:{number}: this is no line of a record")
+                        raise UsageError(
+                            f"{self.log.name}:{number}: this is not a line of a record"
+                        )
         except (OSError, EOFError) as why:
             raise UsageError(
                 f"{self.log.name}: {getattr(why, 'strerror', None) or why}".lower()

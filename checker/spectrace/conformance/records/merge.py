@@ -1,8 +1,8 @@
 """Merges the records of several nodes by time, with each message sent before it is received.
 
-All nodes run on one machine, so their times are comparable.  Unlike vector clocks, this also works
-for records that begin in the middle of a run.  A node numbers its messages consecutively after each
-start, so the number of its last message tells whether a given message has been sent yet.  Files are
+All nodes run on one machine, so their times are comparable. Unlike vector clocks, this also works
+for records that begin in the middle of a run. A node numbers its messages consecutively after each
+start, so the number of its last message tells whether a given message has been sent yet. Files are
 streamed.
 """
 
@@ -27,12 +27,12 @@ class Stream:
         self.head = self._next()
 
     def _next(self) -> LogLine | None:
-        found = next(self.lines, None)
-        if found and self.node is None and isinstance(node := found.data.get("node"), str):
+        following = next(self.lines, None)
+        if following and self.node is None and isinstance(node := following.data.get("node"), str):
             self.node = node
-            if found.data.get("event") == "resume":  # it sent messages before its record begins
-                self.last = _pair(found.data.get("sent"))
-        return found
+            if following.data.get("event") == "resume":  # it sent messages before its record begins
+                self.last = _pair(following.data.get("sent"))
+        return following
 
     def take(self) -> LogLine:
         """Removes and returns the next line."""

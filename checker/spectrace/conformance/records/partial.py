@@ -3,7 +3,7 @@ began late.
 
 Each node then begins with a `resume` line with its state, and its later steps are checked as usual.
 What depends on the missing part is not checked: ghost variables, and the properties that use ghosts
-or ask which messages were sent.  A message from the missing part is taken as its receiver reports
+or ask which messages were sent. A message from the missing part is taken as its receiver reports
 it, and over a reliable network only once.
 """
 
@@ -84,7 +84,7 @@ class EarlierMessages:
         )
 
     def take(self, mid: str, source: str, once: bool) -> bool:
-        """Notes that a message was received.  False if it cannot have been sent before its sender's
+        """Notes that a message was received. False if it cannot have been sent before its sender's
         record begins, or if it was received before and may be received only `once`.
         """
         node, _, rest = mid.rpartition(".")

@@ -1,4 +1,4 @@
-"""Validates records of `spectrace run` without a binding.  `replay` checks the lines."""
+"""Validates records of `spectrace run` without a binding. `replay` checks the lines."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def first_line(lines: Iterable[LogLine]) -> LogLine | None:
 
 @dataclass
 class RecordResult:
-    """The result for a record.  `place`, `line`: of the rejected line.  `counts`, `actions`: the
+    """The result for a record. `place`, `line`: of the rejected line. `counts`, `actions`: the
     number of lines for each kind of event, and for each action.
     """
 
@@ -64,9 +64,9 @@ class RecordResult:
 def order_lines(logs: Sequence[Iterable[LogLine]]) -> Ordering:
     """The order of the lines in a record, or in those of several nodes."""
     order = OrderSection("clock" if len(logs) > 1 else "file", clock="clock")
-    found = Ordering(Binding("<record>", "", order=order), FieldCompiler())
-    found.forgets = True  # `Replay` checks the clocks
-    return found
+    ordering = Ordering(Binding("<record>", "", order=order), FieldCompiler())
+    ordering.forgets = True  # `Replay` checks the clocks
+    return ordering
 
 
 def read_in_order(logs: Sequence[Log]) -> tuple[LogLine, Iterator[LogEvent]]:

@@ -1,11 +1,11 @@
-"""Checks a record of `spectrace run` line by line against the spec.  Records are complete, so each
+"""Checks a record of `spectrace run` line by line against the spec. Records are complete, so each
 line is one step to check.
 
-The first line (`"event": "run"`) has the text of the spec and the sizes.  For each other line, the
+The first line (`"event": "run"`) has the text of the spec and the sizes. For each other line, the
 spec takes the same step (`follow`), and everything in the line must agree: the step is enabled; the
 received message was sent to this node with these fields (and over a reliable network not received
 before); the spec sends exactly these messages, changes these variables to these values, and
-persists the durable ones; and the vector clock advances by one.  A restarted node has its durable
+persists the durable ones; and the vector clock advances by one. A restarted node has its durable
 variables.
 """
 
@@ -119,7 +119,7 @@ class Replay(LineChecks):
         return other
 
     def position(self) -> Any:
-        """The state that decides how further lines are judged, for comparing copies."""
+        """The state that decides how further lines are checked, for comparing copies."""
         return (
             self.nodes,
             self.numbers,
@@ -136,7 +136,7 @@ class Replay(LineChecks):
     # ── lines ──
 
     def line(self, e: LogEvent) -> None:
-        """Checks one line.  Raises LineRejected, or Mistake if it does not belong to a record."""
+        """Checks one line. Raises LineRejected, or UsageError if it does not belong to a record."""
         line = e.lines[0]
         d = line.data
         if is_header(line):
@@ -237,7 +237,7 @@ class Replay(LineChecks):
         """A client sends a request or gets an answer."""
         if str(d.get("client") or d.get("node")) in self.nodes:
             raise LineRejected(
-                "behaviour", f"{d.get('client') or d.get('node')} is a node, and no client"
+                "behaviour", f"{d.get('client') or d.get('node')} is a node, not a client"
             )
         if (
             self.simulated
@@ -315,7 +315,7 @@ class Replay(LineChecks):
         before = f.state
         own = {} if starts else f.own(node.process, node.identity)
         self._check_cause(d, node, kind)
-        received = self._received(d.get("received"), node, d.get("clock"))
+        received = self._check_received(d.get("received"), node, d.get("clock"))
         whole = self._full_message(received) if received else None
         step, messages = self._take(steps, d, node, received, whole)
         if (
@@ -341,7 +341,7 @@ class Replay(LineChecks):
 
     def _unrecorded_state(self, d: dict[str, Any], node: RecordedNode) -> dict[str, Value] | None:
         """The variables in the line of a restart, if they differ from the spec's in durable
-        variables only; otherwise None.  In format 0, a node could persist a step and be killed
+        variables only; otherwise None. In format 0, a node could persist a step and be killed
         before it recorded it.
         """
         now = self.follower.own(node.process, node.identity)
@@ -425,7 +425,7 @@ class Replay(LineChecks):
             raise LineRejected("property", f"{finding.name}{text}", property=finding.name)
 
     def finish(self) -> None:
-        """Checks after the last line.  Raises LineRejected."""
+        """Checks after the last line. Raises LineRejected."""
         self._check_finding(self.follower.end())
 
     # ── the step ──
@@ -439,7 +439,7 @@ class Replay(LineChecks):
         whole: Rec | None,
     ) -> tuple[CompiledAction, list[Rec]]:
         """Takes the first of `steps` that is enabled; returns it and the messages that it sends.
-        `whole`: the received message with its receiver and sender.  Raises LineRejected if none is
+        `whole`: the received message with its receiver and sender. Raises LineRejected if none is
         enabled.
         """
         reasons: list[str] = []

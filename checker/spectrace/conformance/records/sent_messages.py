@@ -1,7 +1,7 @@
-"""The messages of a record that can still be received, by id.  There may be millions.
+"""The messages of a record that can still be received, by id. There may be millions.
 
 An id is NODE.START.NUMBER: START identifies the node's incarnation, in which messages are numbered
-consecutively.  So the messages of one start are stored in columnar arrays, without an object for
+consecutively. So the messages of one start are stored in columnar arrays, without an object for
 each id or message, and equal payloads are shared.
 """
 
@@ -31,9 +31,9 @@ class SentMessage(NamedTuple):
 
 @dataclass(slots=True, eq=False)
 class Columns:
-    """The messages of one start of a node, in the order of their numbers.  `payloads`: None for one
-    that is no longer in flight.  `kinds`: for each, a number that stands for its type and its
-    receiver.  `clocks`: their vector clocks, one after another.
+    """The messages of one start of a node, in the order of their numbers. `payloads`: None for one
+    that is no longer in flight. `kinds`: for each, a number that stands for its type and its
+    receiver. `clocks`: their vector clocks, one after another.
     """
 
     payloads: list[Payload | None] = field(default_factory=list)
@@ -109,7 +109,7 @@ class SentMessages:
         return SentMessage(start.rpartition(".")[0], target, message, payload, clock)
 
     def add(self, mid: str, target: str, message: str, payload: Payload, clock: bytes) -> None:
-        """Adds a message.  Its id follows the last one of its start.  `clock`: from `pack`."""
+        """Adds a message. Its id follows the last one of its start. `clock`: from `pack`."""
         start = mid.rpartition(".")[0]
         columns = self.by_start.get(start) or self.by_start.setdefault(start, Columns())
         if len(self.recent) >= MAX_RECENT:

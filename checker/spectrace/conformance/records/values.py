@@ -68,7 +68,7 @@ class PlainReader:
         return v.type.val if v.keyed and isinstance(v.type, types.MapOf) else v.type
 
     def read(self, t: types.Type, j: Any) -> Value:
-        """The value of type t.  Raises NotAValue."""
+        """The value of type t. Raises NotAValue."""
         try:
             return self.reader(t)(j)
         except READ_ERRORS:
@@ -78,7 +78,7 @@ class PlainReader:
             ) from None
 
     def reader(self, t: types.Type) -> Read:
-        """A function that reads values of one type.  It raises one of READ_ERRORS."""
+        """A function that reads values of one type. It raises one of READ_ERRORS."""
         known = self.readers.get(id(t))  # hashing a type is slow
         if known is None:
             known = self.readers[id(t)] = t, self._reader(t)
@@ -154,15 +154,15 @@ class PlainReader:
 
     def _bag(self, t: types.BagOf, j: list[Any]) -> Bag:
         item = self.reader(t.elem)
-        found = Bag({item(x["element"]): x["count"] for x in j})
-        return found if types.is_member(found, t) else _fail()
+        bag = Bag({item(x["element"]): x["count"] for x in j})
+        return bag if types.is_member(bag, t) else _fail()
 
     def _large_map(self, t: types.MapOf, j: dict[str, Any]) -> Map:
         keys = self.keys(t.key)
         value = self.reader(t.val)
-        vast = types.is_sparse(t)
-        pairs = {keys[x]: value(y) for x, y in j.items() if not vast or x != REST}
-        if not vast:
+        sparse = types.is_sparse(t)
+        pairs = {keys[x]: value(y) for x, y in j.items() if not sparse or x != REST}
+        if not sparse:
             return Map(pairs) if len(pairs) == types.card(t.key) else _fail()
         rest = value(j[REST])
         return Sparse(rest, pairs) if rest not in pairs.values() else _fail()

@@ -2,7 +2,7 @@
 data was made with.
 
 Stored data contains its `format`, `text` and `sizes`, so it keeps its meaning when a shipped spec
-changes.  Data of format 0 only names its spec; `format0.tar.xz` has the specs of that time, and
+changes. Data of format 0 only names its spec; `format0.tar.xz` has the specs of that time, and
 never changes.
 """
 
@@ -26,18 +26,18 @@ ARCHIVE = Path(__file__).with_name("format0.tar.xz")
 
 
 def check_format(data: Any, what: str) -> int:
-    """The format of stored data.  Raises UsageError if it is newer than this version."""
-    found = data.get("format", 0) if isinstance(data, dict) else 0
-    if type(found) is not int or found < 0:
-        raise UsageError(f"{what} has no format that is known: {found}")
-    if found > FORMAT:
+    """The format of stored data. Raises UsageError if it is newer than this version."""
+    version = data.get("format", 0) if isinstance(data, dict) else 0
+    if type(version) is not int or version < 0:
+        raise UsageError(f"{what} has an unknown format: {version}")
+    if version > FORMAT:
         hint = "use that version, or a later one"
         raise UsageError(
-            f"{what} was written by a later version of spectrace (format {found}; "
+            f"{what} was written by a later version of spectrace (format {version}; "
             f"this one knows {FORMAT})",
             hint,
         )
-    return found
+    return version
 
 
 @cache
@@ -50,11 +50,11 @@ def texts_of_format_0() -> dict[str, str]:
 def is_shipped(model: Model) -> bool:
     """Is it a spec of this installation, and not a file of the user?"""
     path = Path(model.source.name).resolve()
-    return any(path == _resolved(known) for known in shipped_specs().values())
+    return any(path == _resolve(known) for known in shipped_specs().values())
 
 
 @cache
-def _resolved(known: Path) -> Path:
+def _resolve(known: Path) -> Path:
     return known.resolve()
 
 
@@ -64,13 +64,9 @@ def text_of(name: str, data: dict[str, Any]) -> str | None:
     For format 0, `name` is a shipped spec.
     """
     text = data.get("text")
-    return (
-        text
-        if isinstance(text, str)
-        else texts_of_format_0().get(name)
-        if not data.get("format")
-        else None
-    )
+    if isinstance(text, str):
+        return text
+    return None if data.get("format") else texts_of_format_0().get(name)
 
 
 def model_as_recorded(model: Model, data: dict[str, Any], of: str) -> Model:

@@ -17,7 +17,7 @@ from spectrace.core.typed.values import Rec
 
 @dataclass(eq=False, slots=True)
 class PendingEvent:
-    """An event that was read and may happen later.  Other pending events are named by `number`."""
+    """An event that was read and may happen later. Other pending events are named by `number`."""
 
     decoded: DecodedEvent
     number: int
@@ -32,17 +32,14 @@ Waiting = tuple[PendingEvent, ...]  # in the order in which they were read
 
 @dataclass(frozen=True, eq=False)
 class KilledProcess:
-    """A process that was killed.  `state`, `in_flight`, `used`: the configuration before its
-    restart.  `restart`: the event with which it restarts.  `after`: the state after that event;
-    None if it has not restarted.
-    """
+    """A process that was killed, with the configuration before its restart."""
 
     node: Any
     state: State
     in_flight: MessagesInFlight
     used: tuple[int, ...]
-    restart: DecodedEvent
-    after: State | None
+    restart: DecodedEvent  # the event with which it restarts
+    after: State | None  # the state after that event; None if it has not restarted
     # ids of messages that its last step is known to have sent
     sent_ids: frozenset[Any] = frozenset()
     # the state after its last step, unless the restart came directly after that
@@ -64,7 +61,7 @@ class KilledProcess:
 
 @dataclass(slots=True)
 class Config:
-    """One explanation of the log so far."""
+    """A state of the spec that the log so far can lead to, with its messages and budgets."""
 
     state: State
     in_flight: MessagesInFlight
@@ -88,7 +85,7 @@ class EventProgress:
 
 @dataclass
 class RejectionNote:
-    """Why a step does not explain an event.  Only kept for a diagnosis."""
+    """Why a step does not explain an event. Only kept for a diagnosis."""
 
     # before, blocked, fault, after, sent, twice, property, received, astray, early, late, foreign
     kind: str

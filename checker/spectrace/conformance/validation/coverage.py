@@ -25,7 +25,7 @@ class Coverage:
         self.comparisons = comparisons
 
     def actions(self) -> dict[str, int]:
-        """How often each action was taken.  The handlers of one message count together."""
+        """How often each action was taken. The handlers of one message count together."""
         taken = self.result.search.statistics.actions
         out = dict[str, int]()
         for name in dict.fromkeys(a.name for a in self.result.instance.actions):
@@ -61,13 +61,11 @@ class Coverage:
             )
         )
         words |= {f for m in self.result.instance.messages.values() for f, _ in m.payload.fields}
-        words |= {b.order.node} | (
-            {b.order.clock}
-            if b.order.by == "clock"
-            else {b.order.time}
-            if b.order.by == "time"
-            else set()
-        )
+        words.add(b.order.node)
+        if b.order.by == "clock":
+            words.add(b.order.clock)
+        elif b.order.by == "time":
+            words.add(b.order.time)
         return sorted(
             p
             for p in self.result.fields
@@ -107,7 +105,7 @@ class Coverage:
         used = [k for k in self.rules.kinds if k.seen]
         if not any(k.before or k.after or k.sets or any(k.plans) for k in used):
             return [
-                "nothing was held against the spec: no event of the binding has steps to `do`, "
+                "nothing was checked against the spec: no event of the binding has steps to `do`, "
                 "and nothing is compared"
             ]
         calls = {c for k in used for plan in k.plans for item in plan for c in item.calls}
@@ -116,11 +114,11 @@ class Coverage:
             {base_name(c.action.name) for c in calls if named and _lacks_self(c)}
         )
         place = self.result.instance.model.place
-        without_room = self.result.search.properties.without_room
+        overflowed = self.result.search.properties.overflowed
         return [
             *(
                 f"{name} was not checked in every state: {f.text} ({place(f.node)})"
-                for name, f in without_room.items()
+                for name, f in overflowed.items()
             ),
             *(
                 [
@@ -149,7 +147,7 @@ class Coverage:
         out += _guards(self.guards())
         out += [f"fields that nothing reads: {', '.join(d['unread'])}"] if d["unread"] else []
         skipped = [n for n, on in d["properties"].items() if not on]
-        return out + ([f"properties not looked at: {', '.join(skipped)}"] if skipped else [])
+        return out + ([f"properties not checked: {', '.join(skipped)}"] if skipped else [])
 
 
 def _lacks_self(c: ActionCall) -> bool:

@@ -1,9 +1,8 @@
-"""Explains why no step explains an event: what blocks each candidate, what was expected, what is
-possible, and what would help.
+"""Diagnoses a rejection: what blocks each candidate step, what is enabled, and what would help.
 
 The search runs again from the last configurations and takes notes, so the reasons are those of the
-actual search.  Then small changes of the log are tried: a line removed, two lines swapped, a step
-that left no line.  Those that help are reported.
+actual search. Then small changes of the log are tried: a line removed, two lines swapped, a step
+that left no line. Those that help are reported.
 """
 
 from __future__ import annotations
@@ -34,25 +33,19 @@ Events = list[RuledEvent]
 
 @dataclass
 class Diagnosis:
-    """The explanation of a rejection.
+    """Why a log is rejected."""
 
-    `reads_as`: the rule of the binding that matches the line.  `about`: "behaviour", "order" or
-    "property".  `different`: the values in which spec and log differ.  `enabled`: steps that were
-    possible instead.  `before`: the last events of the node.  `related`: where the received message
-    was sent.  `remedies`: changes of the log that would explain the event.
-    """
-
-    place: str
-    line: dict[str, Any]
-    reads_as: str
-    about: str
-    reasons: list[str]
-    different: list[dict[str, Any]]
-    enabled: list[str]
-    before: list[str]
-    related: list[str]
-    remedies: list[str]
-    property: str | None = None
+    place: str  # file:line of the event
+    line: dict[str, Any]  # the fields of its first line
+    reads_as: str  # the rule of the binding that matches the line
+    about: str  # "behaviour", "order" or "property"
+    reasons: list[str]  # why each candidate step fails, best first
+    different: list[dict[str, Any]]  # the values in which spec and log differ
+    enabled: list[str]  # the steps that were possible instead
+    before: list[str]  # the last events of the node
+    related: list[str]  # where the received message was sent
+    remedies: list[str]  # changes of the log that would make the spec allow the event
+    property: str | None = None  # the name of the violated property
     expected: dict[str, Any] = field(default_factory=dict)
 
 
@@ -109,17 +102,17 @@ class Diagnoser:
         """Why steps do not explain the event; and the properties violated by steps that would."""
         self.search.checks_properties = False
         self.search.checks_hidden_steps = True  # reasons are about states that the spec can reach
-        notes, found = self._notes()
+        notes, reached = self._notes()
         self.search.checks_hidden_steps = False
-        if not found and any(n.kind == "property" for n in notes):
+        if not reached and any(n.kind == "property" for n in notes):
             self.search.checks_properties = False
-            _, found = self._notes()
+            _, reached = self._notes()
         self.search.checks_properties = True
         notes = [n for n in notes if n.kind != "property"]
-        if not found:
+        if not reached:
             return notes, []
         broken = [n for n in self._notes()[0] if n.kind == "property"]
-        return notes, [n for n in broken if any(n.state == c.state for c in found)] or broken
+        return notes, [n for n in broken if any(n.state == c.state for c in reached)] or broken
 
     def _notes(self) -> tuple[list[RejectionNote], list[Config]]:
         """Reruns the search on the rejected event.
@@ -138,10 +131,10 @@ class Diagnoser:
         """The configurations after these events in this very order; none if one cannot be read."""
         with suppress(UsageError):
             for e, kind in events:
-                o = self.search.decode(configs, e, kind) if configs else None
-                if o is None:
+                decoded = self.search.decode(configs, e, kind) if configs else None
+                if decoded is None:
                     return []
-                configs = self.search.happen(configs, self.decoded.setdefault(e.seq, o))
+                configs = self.search.happen(configs, self.decoded.setdefault(e.seq, decoded))
             return configs
         return []
 
@@ -173,11 +166,17 @@ class Diagnoser:
         """Pairs: what would explain the event, and whether that concerns the order."""
         event = self.stopped.event, self.stopped.kind
         after = self.stopped.ahead
-        tests = [self._swapped, self._earlier, self._freed, self._missing, self._dropped]
-        found = [x for test in tests for x in islice(test(event, after), 2)]
-        yield from found[:4]
+        tests = [
+            self._try_swap,
+            self._try_earlier,
+            self._try_free_arguments,
+            self._try_missing_step,
+            self._try_drop,
+        ]
+        remedies = [x for test in tests for x in islice(test(event, after), 2)]
+        yield from remedies[:4]
 
-    def _swapped(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
+    def _try_swap(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
         """Tries to move one of the later events before the rejected one."""
         for i, (f, kind) in enumerate(after[:8]):
             if self._explains(self.configs, [(f, kind), event], [*after[:i], *after[i + 1 :]]):
@@ -187,7 +186,7 @@ class Diagnoser:
                 )
                 return
 
-    def _earlier(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
+    def _try_earlier(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
         """Tries to move the rejected event before some of the earlier ones."""
         past = self.stopped.past
         for i in range(1, min(8, len(past)) + 1):
@@ -200,7 +199,7 @@ class Diagnoser:
                 )
                 return
 
-    def _freed(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
+    def _try_free_arguments(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
         """Tries silent steps with other arguments than [names] gives them."""
         for rule in self.search.rules.silent_rules:
             names = sorted({name for call in calls_in([rule.plan]) for name in call.named})
@@ -220,7 +219,7 @@ class Diagnoser:
                 )
                 yield f"{text}: `args = {{ {arguments} }}` allows any", False
 
-    def _missing(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
+    def _try_missing_step(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
         """Tries a step that left no line."""
         start = self.configs[0]
         for label, config in chain(
@@ -230,7 +229,7 @@ class Diagnoser:
             if broken is None and self._explains([config], [event], after):
                 yield f"a step before it that left no line: {label}", False
 
-    def _dropped(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
+    def _try_drop(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
         """Tries to leave out the rejected event."""
         # Without a restart there is no last step before it.
         configs = [
@@ -253,7 +252,7 @@ def _on_other_nodes(e: LogEvent, others: list[LogEvent]) -> bool:
 
     Not if one is from e's node, as a node logs in its own order.
     """
-    return e.node is None or all(o.node != e.node for o in others)
+    return e.node is None or all(other.node != e.node for other in others)
 
 
 def diagnose(result: LogResult, logs: list[Log]) -> Diagnosis:

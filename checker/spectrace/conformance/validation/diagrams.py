@@ -1,6 +1,4 @@
-"""A rejected log as a behaviour: the events before the rejection, with the steps of the spec that
-explain them.
-"""
+"""The diagram of a rejected log: the last events, with the steps of the spec that match them."""
 
 from __future__ import annotations
 
@@ -11,7 +9,7 @@ from pathlib import PurePath
 from typing import Any
 
 from spectrace.base.errors import UsageError
-from spectrace.conformance.events.event import LogEvent as Logged
+from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.validation.configs import Config
 from spectrace.conformance.validation.messages import MessagePattern
@@ -26,7 +24,7 @@ from spectrace.report.display import Display, StateChange
 class RejectionDiagram:
     """Draws the last events before a rejection, and the rejected one.
 
-    Where several behaviours explain the log, the values are those of one of them."""
+    If several traces match the log, the values are those of one of them."""
 
     def __init__(self, result: LogResult) -> None:
         assert result.stopped
@@ -37,8 +35,8 @@ class RejectionDiagram:
         self.processes = self.display.processes()
         self.sent: dict[Any, int] = {}  # id of a message, or the message → the event that sent it
 
-    def behaviour(self, **fields: Any) -> Diagram:
-        """The picture.  fields: other arguments of `Diagram`."""
+    def draw(self, **fields: Any) -> Diagram:
+        """The diagram. `fields` are further arguments of `Diagram`."""
         s = self.stopped
         configs = [*(p.before[0] for p in s.past), s.before[0]]
         steps = [
@@ -62,24 +60,34 @@ class RejectionDiagram:
         )
 
     def _drawn_step(
-        self, n: int, e: Logged, kind: EventRule, before: Config, after: Config | None
+        self, n: int, e: LogEvent, kind: EventRule, before: Config, after: Config | None
     ) -> DrawnStep:
-        """The event number n as a step of the picture.  after: None if nothing explains it."""
+        """Event number `n` as a step of the diagram. `after` is None for the rejected event."""
         changes = self.display.changes(before.state, after.state) if after else []
         sent = list(self._new_messages(n, e, before, after)) if after else []
         who = self._process(e, changes)
-        passed = self._received(e, before, who)
+        passed = self._received_message(e, before, who)
         name = passed.text.partition("(")[0] if passed else kind.title
+        arguments = "" if passed else self._arguments(e)
         label = (
-            f"{who + ': ' if who else ''}{kind.title}{f' {passed.text}' if passed else ''}  "
-            f"({self._place(e)})"
+            f"{who + ': ' if who else ''}{kind.title}{arguments}"
+            f"{f' {passed.text}' if passed else ''}  ({self._place(e)})"
         )
-        event = TraceEvent(who, "handler" if passed else "action", name, passed, tuple(sent))
+        event = TraceEvent(
+            who, "handler" if passed else "action", name, passed, tuple(sent), arguments
+        )
         return DrawnStep(
             label, event, tuple(changes), tuple(text for text, _ in sent), after is None
         )
 
-    def _place(self, e: Logged) -> str:
+    def _arguments(self, e: LogEvent) -> str:
+        """The values that the binding reads from an event, such as `(term = 2)`."""
+        with suppress(UsageError):
+            values = self.rules.phrase_reader.env(e)
+            return self.display.named_arguments({k: v for k, v in values.items() if k != "self"})
+        return ""
+
+    def _place(self, e: LogEvent) -> str:
         """`line 12`, with the file if there are several."""
         first = e.lines[0]
         place = f"line {first.number}"
@@ -93,31 +101,31 @@ class RejectionDiagram:
         yield self.stopped.event.lines[0]
         yield from (p.event.lines[0] for p in self.stopped.past)
 
-    def _process(self, e: Logged, changes: list[StateChange]) -> str | None:
+    def _process(self, e: LogEvent, changes: list[StateChange]) -> str | None:
         """The process that the binding names, or whose variables change; otherwise the node of the
         log.
         """
         with suppress(UsageError):
             itself = self.rules.phrase_reader.env(e).get("self")
             name = None if itself is None else self.display.value(itself)
-            found = [
+            candidates = [
                 p
                 for p in self.processes
                 if name is not None and (p == name or p.endswith(f" {name}"))
             ]
-            if len(found) == 1:
-                return found[0]
+            if len(candidates) == 1:
+                return candidates[0]
         owners = self.display.owners()
         changed = {owners.get(c.path.partition("[")[0]) for c in changes}
         (owner,) = changed if len(changed) == 1 else (None,)
-        return (
-            owner if owner in self.processes else None if e.node in (None, MISSING) else str(e.node)
-        )
+        if owner in self.processes:
+            return owner
+        return None if e.node in (None, MISSING) else str(e.node)
 
     # ── messages ──
 
     def _new_messages(
-        self, n: int, e: Logged, before: Config, after: Config
+        self, n: int, e: LogEvent, before: Config, after: Config
     ) -> Iterator[tuple[str, str | None]]:
         """What an event sends: as its lines say, or what is new in the spec's network."""
         with suppress(UsageError):
@@ -135,7 +143,9 @@ class RejectionDiagram:
             m for name in self.result.instance.messages for m in messages_in_network(world, name)
         )
 
-    def _received(self, e: Logged, before: Config, who: str | None) -> TakenMessage | None:
+    def _received_message(
+        self, e: LogEvent, before: Config, who: str | None
+    ) -> TakenMessage | None:
         with suppress(UsageError):
             got = self.rules.messages.received(e)
             if got is None or not got.patterns:
@@ -163,9 +173,11 @@ class RejectionDiagram:
 
     def _text(self, p: MessagePattern) -> str:
         m = p.whole()
-        return self.display.message(m, ends=False) if m else p.message.name
+        if m:
+            return self.display.message(m, ends=False)
+        return self.display.partial_message(p.message.name, p.known)
 
 
 def draw_rejected_log(result: LogResult, **fields: Any) -> Diagram:
-    """The picture of a rejected log."""
-    return RejectionDiagram(result).behaviour(**fields)
+    """The diagram of a rejected log."""
+    return RejectionDiagram(result).draw(**fields)

@@ -2,7 +2,7 @@
 
 A copy is made only when a message arrives again, not when it arrives first: guessing would double
 the configurations at
-each receipt.  This is exact as long as nothing but handlers reads the network.
+each receipt. This is exact as long as nothing but handlers reads the network.
 """
 
 from __future__ import annotations

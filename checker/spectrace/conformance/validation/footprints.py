@@ -1,8 +1,8 @@
 """What an event can read and write, so that orders of independent events need not all be tried.
 
-A footprint is a set of accesses.  Each names a variable (or a part of the network), the key of the
+A footprint is a set of accesses. Each names a variable (or a part of the network), the key of the
 cell if the event gives
-it, and a mode.  Footprints cover every step that the binding allows for the event, the silent ones
+it, and a mode. Footprints cover every step that the binding allows for the event, the silent ones
 before it included.
 """
 
@@ -45,7 +45,7 @@ class Access(NamedTuple):
 Footprint = frozenset[Access]
 Conflicts = dict[Mode, tuple[Mode, ...]]
 
-# For each mode, those in front of which it cannot be moved.  A send can always happen earlier.
+# For each mode, those in front of which it cannot be moved. A send can always happen earlier.
 CONFLICTS: Conflicts = {
     Mode.READ: (Mode.WRITE, Mode.TRAFFIC),
     Mode.WRITE: (Mode.READ, Mode.WRITE, Mode.TRAFFIC),
@@ -82,7 +82,7 @@ Keys = dict[str, Any]  # local name → Argument or value
 
 
 class Footprints:
-    """Computes the footprints of events.  Unless `exact`, they leave out ghosts and the removal of
+    """Computes the footprints of events. Unless `exact`, they leave out ghosts and the removal of
     discarded messages, which decide no step unless a property or a fault notices them."""
 
     def __init__(self, rules: BindingRules, exact: bool) -> None:

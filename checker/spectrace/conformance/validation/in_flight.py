@@ -1,8 +1,8 @@
 """The messages in flight, by id: a persistent map that is cheap to update, however many messages
 there are.
 
-Versions share a large base, and each has a small overlay of changes.  When the overlay grows to
-about the square root of the base's size, the two are merged.  Further copies of a message in flight
+Versions share a large base, and each has a small overlay of changes. When the overlay grows to
+about the square root of the base's size, the two are merged. Further copies of a message in flight
 are stored under `ExtraCopy` keys.
 """
 
@@ -38,7 +38,7 @@ class DiscardedId:
 
 @dataclass(frozen=True, slots=True)
 class Delivered:
-    """Stands for a message that was received and may arrive again as a duplicate.  `by`: "id",
+    """Stands for a message that was received and may arrive again as a duplicate. `by`: "id",
     "content", or "channel" for the last message of a fifo channel."""
 
     by: str
@@ -46,7 +46,7 @@ class Delivered:
 
 
 class MessagesInFlight:
-    """id → message.  Immutable.  `_sum` is the sum of the hashes of all pairs."""
+    """id → message. Immutable. `_sum` is the sum of the hashes of all pairs."""
 
     __slots__ = ("_base", "_over", "_sum")
 

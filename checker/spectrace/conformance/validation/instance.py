@@ -34,10 +34,10 @@ INSTANCE_CACHE = RecentCache[Instance]()
 def instance_for(
     model: Model, binding: Binding, logs: list[Log], reader: FieldCompiler, name: str | None = None
 ) -> Instance:
-    """The instance that the binding describes.  Raises Mistake, BindError."""
+    """The instance that the binding describes. Raises UsageError, BindError."""
     name = name or binding.instance
     if name is not None and name not in model.instances:
-        raise binding.mistake(
+        raise binding.error(
             f"{model.name} has no instance `{name}`", name, suggest_name(name, model.instances)
         )
     base = model.instances[name] if name else InstanceDecl("trace")
@@ -64,7 +64,7 @@ def instance_for(
         if why.span or not sizes:
             raise
         key = next((k for k in sizes if re.search(rf"\b{k}\b", why.text)), "[sizes]")
-        raise binding.mistake(why.text, key, why.hint) from None
+        raise binding.error(why.text, key, why.hint) from None
 
 
 def without_capacity(model: Model) -> Model:
@@ -80,19 +80,19 @@ def without_capacity(model: Model) -> Model:
 
 
 def _fault(model: Model, binding: Binding, text: str) -> FaultDecl:
-    found = re.fullmatch(
+    match = re.fullmatch(
         r"\s*(crash|stop|loss|duplication)\s*(?:\(\s*(\w+)\s*\))?\s*(?:<=\s*(\d+))?\s*", text
     )
-    if not found or (found[1] in ("crash", "stop") and not found[2]):
-        raise binding.mistake(
-            f"`{text}` is no fault", text, "for example `crash(Server) <= 10`, or `loss`"
+    if not match or (match[1] in ("crash", "stop") and not match[2]):
+        raise binding.error(
+            f"`{text}` is not a fault", text, "for example `crash(Server) <= 10`, or `loss`"
         )
-    known: Any = model.processes if found[1] in ("crash", "stop") else model.messages
-    if found[2] and found[2] not in known:
-        raise binding.mistake(
-            f"{model.name} has no `{found[2]}`", text, suggest_name(found[2], known)
+    known: Any = model.processes if match[1] in ("crash", "stop") else model.messages
+    if match[2] and match[2] not in known:
+        raise binding.error(
+            f"{model.name} has no `{match[2]}`", text, suggest_name(match[2], known)
         )
-    return FaultDecl(found[1], found[2], ir.Const(INT, int(found[3] or UNLIMITED)))
+    return FaultDecl(match[1], match[2], ir.Const(INT, int(match[3] or UNLIMITED)))
 
 
 def _sizes(
@@ -100,27 +100,27 @@ def _sizes(
 ) -> tuple[dict[str, Any], dict[str, tuple[str, ...]]]:
     sizes: dict[str, Any] = {}
     names: dict[str, tuple[str, ...]] = {}
-    found = _sizes_from_logs(binding, logs, reader)
+    derived = _sizes_from_logs(binding, logs, reader)
     for key, v in binding.sizes.items():
         if key in removed_sizes(model):
             continue
         if key not in model.sorts and key not in model.params:
             known = [*model.sorts, *model.params]
-            raise binding.mistake(
-                f"`{key}` is no sort or parameter of {model.name}", key, suggest_name(key, known)
+            raise binding.error(
+                f"`{key}` is not a sort or parameter of {model.name}", key, suggest_name(key, known)
             )
         if isinstance(v, dict):
-            v = found[key]
+            v = derived[key]
         if key in model.sorts and isinstance(v, list):
             every = [text_of(x) for x in v]
             if v is binding.sizes[key] and (
                 twice := [x for i, x in enumerate(every) if x in every[:i]]
             ):
-                raise binding.mistake(f"`{key}` has the name `{twice[0]}` twice", key)
+                raise binding.error(f"`{key}` has the name `{twice[0]}` twice", key)
             names[key] = tuple(dict.fromkeys(every)) or (f"{key}1",)
             v = len(names[key])
         elif not isinstance(v, int | bool | str):
-            raise binding.mistake(
+            raise binding.error(
                 f"`{key}` of [sizes] is a number, a list of names, or found in the trace", key
             )
         sizes[key] = v
@@ -134,7 +134,7 @@ def _sizes_from_logs(binding: Binding, logs: list[Log], reader: FieldCompiler) -
         if isinstance(v, dict):
             how = next((k for k in ("from", "max") if k in v), None)
             if how is None or set(v) - {how, "plus", "also"}:
-                raise binding.mistake(
+                raise binding.error(
                     f"the size of `{key}` is found by `from` or `max` (and `plus` or `also`)", key
                 )
             texts = v[how] if isinstance(v[how], list) else [v[how]]

@@ -1,5 +1,5 @@
 """Validates a behaviour given as a sequence of states (ITF, or a trace of TLC): each state must
-follow from the one before by the action it names, or by any action.  If the behaviour loops, the
+follow from the one before by the action it names, or by any action. If the behaviour loops, the
 step back must be possible, too, or change nothing.
 
 Variables that a file leaves out are not compared; then several states of the spec may match one of
@@ -45,7 +45,7 @@ from spectrace.report.trace import (
     states_from_itf,
 )
 
-MAX_FIRST_LINE = 1 << 20  # bytes of the first line to look at
+MAX_FIRST_LINE = 1 << 20  # bytes of the first line to inspect
 
 
 def is_itf(log: Log) -> bool:

@@ -55,7 +55,7 @@ class RestartEvent:
 
 class Lookahead:
     """`checked_from`: None if the reduction ignores properties; a rejection then only counts if no
-    property has refused a step.  Otherwise orders are kept apart for the properties, from the
+    property has refused a step. Otherwise orders are kept apart for the properties, from the
     first event at or after this position that changes what they read."""
 
     def __init__(self, rules: BindingRules, order: Ordering, checked_from: int | None) -> None:
@@ -88,10 +88,12 @@ class Lookahead:
                 self.last = e
                 with suppress(ForeignValue):  # the search ends at such an event
                     if self.rules.is_restart(e):
-                        o = self.rules.decode(e, kind)
+                        decoded = self.rules.decode(e, kind)
                         self.restarts[e.node].append(
                             RestartEvent(
-                                o, previous.get(e.node, -1), self.footprints.of_last_step(o)
+                                decoded,
+                                previous.get(e.node, -1),
+                                self.footprints.of_last_step(decoded),
                             )
                         )
                     if self.rules.unlogged and self.rules.messages.paired:
@@ -132,8 +134,8 @@ class Lookahead:
             if access.key is not ANY:  # for those that access the whole variable
                 by_key.setdefault(EVERYTHING, {}).setdefault(chain, []).append(light)
 
-    def footprint(self, o: DecodedEvent) -> Footprint:
-        footprint = self.footprints.of_event(o)
+    def footprint(self, decoded: DecodedEvent) -> Footprint:
+        footprint = self.footprints.of_event(decoded)
         if self.checked_from is None:
             return footprint
         changes = (

@@ -14,22 +14,22 @@ from spectrace.core.typed.values import Rec
 def find_matchings(
     lines: list[SentLine], sent: dict[Rec, int], complete: bool, shared: bool
 ) -> Iterator[MessagesById]:
-    """All assignments of messages to lines, each as id → message.  `sent`: message → how often it
-    was sent.  `complete`: each message must have a line.  `shared`: one message to several
+    """All assignments of messages to lines, each as id → message. `sent`: message → how often it
+    was sent. `complete`: each message must have a line. `shared`: one message to several
     receivers may have several lines.
     """
     seen: set[Any] = set()
-    for found, left in _assign(lines, sent, shared):
-        key = tuple(found.items())
+    for assignment, left in _assign(lines, sent, shared):
+        key = tuple(assignment.items())
         if key not in seen and not (complete and left):
             seen.add(key)
-            yield found
+            yield assignment
 
 
 def _assign(
     lines: list[SentLine], sent: dict[Rec, int], shared: bool
 ) -> Iterator[tuple[MessagesById, bool]]:
-    """All assignments, and whether a message is left over.  Depth first without recursion, as an
+    """All assignments, and whether a message is left over. Depth first without recursion, as an
     event may send thousands of messages.
     """
     if not lines:

@@ -2,7 +2,7 @@
 received.
 
 `[message.M]` says when an object is an M (`when`, over the fields of the object) and where its
-fields are.  By default a field has the same name, and an object is an M if its `type` (or
+fields are. By default a field has the same name, and an object is an M if its `type` (or
 `message`, `name`, `kind`) is "M".
 """
 
@@ -57,16 +57,16 @@ class AddressedMessage(Rec):
 
     @staticmethod
     def of(m: Rec, to: Identities, sender: Value) -> AddressedMessage:
-        found = AddressedMessage(m.name, m.values)
-        found.to = to
-        found.sender = sender
-        return found
+        addressed = AddressedMessage(m.name, m.values)
+        addressed.to = to
+        addressed.sender = sender
+        return addressed
 
 
 @dataclass
 class ReceivedLine:
-    """What an event says about the message it received.  `patterns`: one for each kind that it may
-    be.  `open`: it may come from outside the log.  `sender`: set only where the spec's message has
+    """What an event says about the message it received. `patterns`: one for each kind that it may
+    be. `open`: it may come from outside the log. `sender`: set only where the spec's message has
     no sender.
     """
 
@@ -78,7 +78,7 @@ class ReceivedLine:
 
 @dataclass
 class SentLine:
-    """What an event says about a message it sent.  `lost`: the sender knows that it did not arrive.
+    """What an event says about a message it sent. `lost`: the sender knows that it did not arrive.
     `to`: only where the spec's message has no receiver.
     """
 
@@ -103,7 +103,7 @@ class MessageReader:
             if name not in instance.messages:
                 known = instance.messages
                 what = f"{instance.model.name} has no message `{name}`"
-                raise binding.mistake(what, f"message.{name}", suggest_name(name, known))
+                raise binding.error(what, f"message.{name}", suggest_name(name, known))
         self.kinds = {n: self._kind(n, m) for n, m in instance.messages.items()}
         self.receiver_types = {n: self._receiver_types(n) for n in instance.messages}
         self.process_types = self._receiver_types(None)
@@ -140,7 +140,7 @@ class MessageReader:
         unknown = [k for k in given if k not in names]
         if unknown:
             have = f"it has {', '.join(names)}" if names else "it has none"
-            raise self.binding.mistake(
+            raise self.binding.error(
                 f"the message {name} has no field `{unknown[0]}`",
                 unknown[0],
                 suggest_name(unknown[0], names) or have,
@@ -223,21 +223,21 @@ class MessageReader:
 
     def _identities(self, types: set[Type], raw: Any) -> Identities:
         """The identities that a field may name, if any."""
-        found = set()
+        identities = set()
         for t in types if raw is not MISSING else ():
             with suppress(UnreadableValue):
-                found.add(self.decoder.read(t, raw))
-        return frozenset(found) or None
+                identities.add(self.decoder.read(t, raw))
+        return frozenset(identities) or None
 
     def _patterns(self, e: LogEvent, data: Any, text: str) -> list[MessagePattern]:
         if text == "missing":  # only the id identifies the message
             return [MessagePattern(m, {}) for m in self.instance.messages.values()]
         if not isinstance(data, dict):
             return []
-        found = [n for n, (when, _) in self.kinds.items() if when(data)]
-        if not found:
+        kinds = [n for n, (when, _) in self.kinds.items() if when(data)]
+        if not kinds:
             self.unknown[_title(data)] += 1
-        return [MessagePattern(self.instance.messages[n], self._known(e, n, data)) for n in found]
+        return [MessagePattern(self.instance.messages[n], self._known(e, n, data)) for n in kinds]
 
     def _known(self, e: LogEvent, name: str, data: Fields) -> dict[int, Value]:
         known = {}

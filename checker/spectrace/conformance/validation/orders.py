@@ -1,6 +1,6 @@
 """Tries the orders of events that a log leaves open.
 
-Events are read in one order.  Each happens at once or waits, and waiting events happen after later
+Events are read in one order. Each happens at once or waits, and waiting events happen after later
 ones.
 `GreedyOrder` follows a single order, in which an event waits only if nothing explains it.
 `AllOrders` is complete: it
@@ -26,7 +26,7 @@ from spectrace.conformance.validation.rules import BindingRules, DecodedEvent
 MAX_WAITING = 256  # events that wait at the same time
 MAX_GREEDY_WAIT = 4096  # events that may overtake one event in the greedy order
 STATES_PER_ORDER = 10  # `states` divided by this is the limit on the sets of waiting events
-ORDERS_AFTER_LIMIT = 16  # an incomplete search can only accept, so it goes on with few
+ORDERS_AFTER_LIMIT = 16  # an incomplete search can only accept, so it keeps few
 
 NUMBERS = count()  # of pending events; positions can repeat in the mutants of a log
 
@@ -43,7 +43,7 @@ class EventStepper(Protocol):
     position: int
     checks_properties: bool
 
-    def happen(self, configs: list[Config], o: DecodedEvent) -> list[Config]: ...
+    def happen(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]: ...
 
     def distinct(self, configs: list[Config]) -> list[Config]: ...
 
@@ -57,9 +57,11 @@ class Orders:
         self.steps = steps
         self.order = steps.order
 
-    def _pending(self, o: DecodedEvent, waiting: Iterable[PendingEvent]) -> PendingEvent:
-        earlier = {w.number for w in waiting if not self.order.may_wait(w.decoded.event, o.event)}
-        return PendingEvent(o, next(NUMBERS), predecessors=earlier)
+    def _pending(self, decoded: DecodedEvent, waiting: Iterable[PendingEvent]) -> PendingEvent:
+        earlier = {
+            w.number for w in waiting if not self.order.may_wait(w.decoded.event, decoded.event)
+        }
+        return PendingEvent(decoded, next(NUMBERS), predecessors=earlier)
 
     def _happen(
         self, configs: list[Config], event: PendingEvent, rest: Waiting, due: bool
@@ -81,37 +83,37 @@ class GreedyOrder(Orders):
         super().__init__(steps)
         self.footprints: Footprints | None = None
 
-    def advance(self, frontier: list[Config], o: DecodedEvent) -> list[Config]:
+    def advance(self, frontier: list[Config], decoded: DecodedEvent) -> list[Config]:
         waiting = frontier[0].waiting
         if frontier[-1].waiting != waiting:  # the complete search has left several orders
             frontier = [c for c in frontier if c.waiting == waiting]
         if waiting:
             first = waiting[0].decoded.event
             if (
-                o.event.time > first.deadline
+                decoded.event.time > first.deadline
                 or len(waiting) >= MAX_WAITING
-                or o.event.seq - first.seq > MAX_GREEDY_WAIT
+                or decoded.event.seq - first.seq > MAX_GREEDY_WAIT
             ):
                 self.steps.failures.note_due(waiting[0].decoded)
                 return []
-        event = self._pending(o, waiting)
+        event = self._pending(decoded, waiting)
         if not event.predecessors:
             if after := self._happen(frontier, event, waiting, False):
                 return self._resume(after)
-            if not self.may_be_helped(o):
-                self.steps.failures.note_due(o)
+            if not self.may_be_helped(decoded):
+                self.steps.failures.note_due(decoded)
                 return []
         longer = (*waiting, event)
         return [replace(c, waiting=longer) for c in frontier]
 
-    def may_be_helped(self, o: DecodedEvent) -> bool:
+    def may_be_helped(self, decoded: DecodedEvent) -> bool:
         """Could an event that has not been read yet explain this one by happening first?"""
-        if o.event.deadline != inf:
-            return o.event.deadline != -inf
+        if decoded.event.deadline != inf:
+            return decoded.event.deadline != -inf
         if self.footprints is None:
             self.footprints = Footprints(self.steps.rules, exact=False)
         return depends_on(
-            self.footprints.of_event(o), self.footprints.of_other_processes(), ENABLING
+            self.footprints.of_event(decoded), self.footprints.of_other_processes(), ENABLING
         )
 
     def _resume(self, configs: list[Config]) -> list[Config]:
@@ -145,10 +147,10 @@ class AllOrders(Orders):
         self.current: LogEvent | None = None  # the event that was read last
         self.checked_events = 0  # events read from which on the properties are checked
 
-    def advance(self, frontier: list[Config], o: DecodedEvent) -> list[Config]:
-        self.current = o.event
+    def advance(self, frontier: list[Config], decoded: DecodedEvent) -> list[Config]:
+        self.current = decoded.event
         groups = _by_waiting(frontier)
-        event = self._link(o, {w for waiting in groups for w in waiting})
+        event = self._link(decoded, {w for waiting in groups for w in waiting})
         self.checked_events += self._starts_checks(event)
         kept: Groups = {}
         reached: Groups = {}
@@ -166,13 +168,15 @@ class AllOrders(Orders):
                 self.steps.failures.note_due(waiting[0].decoded)
         return self._limit(kept | self._close(reached))
 
-    def _link(self, o: DecodedEvent, waiting: set[PendingEvent]) -> PendingEvent:
+    def _link(self, decoded: DecodedEvent, waiting: set[PendingEvent]) -> PendingEvent:
         """The new event, related to all that wait in some configuration."""
-        event = self._pending(o, waiting)
+        event = self._pending(decoded, waiting)
         if self.lookahead:
-            event.footprint = self.lookahead.footprint(o)
+            event.footprint = self.lookahead.footprint(decoded)
             event.horizon = (
-                inf if self.stays_open(o) else self.lookahead.horizon(o.event, event.footprint)
+                inf
+                if self.stays_open(decoded)
+                else self.lookahead.horizon(decoded.event, event.footprint)
             )
         for w in waiting:
             if w.number in event.predecessors:
@@ -215,7 +219,7 @@ class AllOrders(Orders):
         return set(due)
 
     def _close(self, reached: Groups) -> Groups:
-        """The configurations that may go on waiting, after any number of the waiting events."""
+        """The configurations that may keep waiting, after any number of the waiting events."""
         kept: Groups = {}
         while reached:
             longest = max(map(len, reached))

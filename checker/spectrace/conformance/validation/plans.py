@@ -2,7 +2,7 @@
 `Apply*`.
 
 `;` is a sequence, `|` a choice, `?` optional, `*` any number of times, `{n}` as often as the field
-n says (`i` then counts from 0 in the arguments).  A step is `Action`, `Process.Action`,
+n says (`i` then counts from 0 in the arguments). A step is `Action`, `Process.Action`,
 `on Message`, `crash Process`, `stop Process`, `loss`, `duplication`, or `receive`: any handler of
 the received message.
 """
@@ -29,8 +29,8 @@ from spectrace.core.typed.types import Type
 
 @dataclass(frozen=True, eq=False)
 class ActionCall:
-    """One action with its arguments: name → (type, field, the field's text).  `named`: parameters
-    that take their value from [names].  `indexed`: an argument uses the number of the round, `i`.
+    """One action with its arguments: name → (type, field, the field's text). `named`: parameters
+    that take their value from [names]. `indexed`: an argument uses the number of the round, `i`.
     `only_received`: only for the message that the event received.
     """
 
@@ -71,7 +71,7 @@ class PlanParser:
         self.messages = messages
 
     def plan(self, text: str, args: Texts, near: Any) -> list[PlanItem]:
-        """The items of a plan.  Raises UsageError."""
+        """The items of a plan. Raises UsageError."""
         used: set[str] = set()
         items = [
             self._item(part.strip(), args, used, near) for part in _split(text, ";") if part.strip()
@@ -82,7 +82,7 @@ class PlanParser:
             hint = suggest_name(unknown[0], have) or (
                 f"there are {', '.join(have)}" if have else None
             )
-            raise self.binding.mistake(
+            raise self.binding.error(
                 f"no step of `{text}` has a parameter or choice `{unknown[0]}`", near, hint
             )
         return items
@@ -122,33 +122,33 @@ class PlanParser:
         except UsageError:
             call = None
         if not isinstance(call, ast.Call) or call.args or any(k.arg is None for k in call.keywords):
-            raise self.binding.mistake(f"`{text}`: arguments are written `name = field`", near)
+            raise self.binding.error(f"`{text}`: arguments are written `name = field`", near)
         return {str(k.arg): ast.unparse(k.value) for k in call.keywords}
 
     def _actions(self, name: str, near: Any) -> list[Transition]:
         actions = self.instance.actions
         if name == "receive":
             if self.binding.receive.when == "false":
-                raise self.binding.mistake(
+                raise self.binding.error(
                     "`receive` needs a [receive] that says when a message is received", near
                 )
             return [a for a in actions if a.receive]
         process, dot, rest = name.partition(".")
-        found = [
+        candidates = [
             a
             for a in actions
             if (a.name.split("#")[0] == name and (a.kind != "action" or a.name == name))
             or (dot and a.process == process.strip() and a.name.split("#")[0] == rest.strip())
         ]
-        if not found:
+        if not candidates:
             known = sorted({a.name.split("#")[0] for a in actions})
             hint = suggest_name(name, known) or f"there are {', '.join(known)}"
             if name.split(" ")[0] in ("crash", "stop", "loss", "duplication"):
-                hint = f'declare it: `faults = ["{name.split(" ")[0]}{f"({name.split()[1]})" if " " in name else ""}"]`'
-            raise self.binding.mistake(
-                f"{self.instance.model.name} has no step `{name}`", near, hint
-            )
-        return found
+                words = name.split(" ")
+                target = f"({name.split()[1]})" if len(words) > 1 else ""
+                hint = f'declare it: `faults = ["{words[0]}{target}"]`'
+            raise self.binding.error(f"{self.instance.model.name} has no step `{name}`", near, hint)
+        return candidates
 
     def _call(
         self,
@@ -164,7 +164,7 @@ class PlanParser:
         unknown = own - set(given)
         if unknown:
             hint = f"it has {', '.join(parameters)}" if parameters else "it has none"
-            raise self.binding.mistake(
+            raise self.binding.error(
                 f"`{action.name}` has no parameter or choice `{min(unknown)}`", near, hint
             )
         used.update(given)

@@ -1,6 +1,4 @@
-"""Describes rejections: guards with their values, differences, and the steps that were possible
-instead.
-"""
+"""Describes a rejection: false guards, values that differ, and the steps that were enabled."""
 
 from __future__ import annotations
 
@@ -61,16 +59,18 @@ RANK = (
 
 @lru_cache(maxsize=8)
 def _with_other_faults(of: Same[Instance]) -> Instance:
-    """The instance with other faults instead of its own: a crash of each kind of process and the
-    loss of a message, unless it declares them already.  Each may happen once.  Raises BindError.
+    """The instance with the faults that it does not declare, instead of its own.
+
+    These are a crash of each kind of process and the loss of a message, each at most once.
+    Raises BindError.
     """
     instance = of.it
     model = instance.model
     name = instance.name
     known = {(f.kind, f.target) for f in model.instances[name].faults}
-    new = [("crash", p) for p in model.processes] + (
-        [("loss", None)] if instance.network != "set" else []
-    )
+    new: list[tuple[str, str | None]] = [("crash", p) for p in model.processes]
+    if instance.network != "set":
+        new.append(("loss", None))
     faults = tuple(m.FaultDecl(k, p, Const(INT, 1)) for k, p in new if (k, p) not in known)
     return bind(
         replace(model, instances={name: replace(model.instances[name], faults=faults)}),
@@ -90,6 +90,7 @@ class Reasons:
         self.explainer = Explainer(self.instance)
         self.source = self.instance.model.source
         self.history = MessageHistory()
+        self._event: LogEvent | None = None  # the rejected event; set by `reads_as`
 
     def describe(
         self, notes: list[RejectionNote], s: StopPoint, limit: int
@@ -99,7 +100,7 @@ class Reasons:
         different: list[dict[str, Any]] = []
         for n in notes:
             try:
-                lines = list(self._note(n, s, different))
+                lines = list(self._describe_note(n, s, different))
             except (EvaluationError, UsageError, TooManyOpenValues):
                 lines = []
             for line in lines:
@@ -108,43 +109,43 @@ class Reasons:
         unique = {(d["expression"], d["when"], str(d["spec"])): d for d in different}
         return best[:limit], list(unique.values())[:limit]
 
-    def _note(
+    def _describe_note(
         self, n: RejectionNote, s: StopPoint, different: list[dict[str, Any]]
     ) -> Iterator[str]:
         match n.kind:
             case "after" | "before":
-                yield self._differs(n, different)
+                yield self._describe_difference(n, different)
             case "blocked" if n.call and n.state:
-                yield from self._blocked(n.call, n.what[0], n.what[1], n.state)
+                yield from self._describe_blocked(n.call, n.what[0], n.what[1], n.state)
             case "fault" if n.call:
                 yield f"{self._label(n.call, n.what[0])}: {fault_text(self.instance, n.what[2])}"
             case "received":
-                yield from self._received(n)
+                yield from self._describe_missing_message(n)
             case "astray":
-                yield self._astray(n)
+                yield self._describe_wrong_endpoints(n)
             case "sent":
-                yield self._sent(n)
+                yield self._describe_sent(n)
             case "twice":
-                mid, one, other = n.what[0], *map(self.display.sent, n.what[1:])
+                mid = n.what[0]
+                one, other = map(self.display.sent, n.what[1:])
                 yield (
-                    f"the id {mid} is that of {one}, which is on its way, "
-                    f"and cannot be that of {other} as well"
+                    f"the id {mid} belongs to {one}, which is in flight, "
+                    f"so it cannot also belong to {other}"
                 )
             case "property":
-                yield self._property(n)
+                yield self._describe_violation(n)
             case "early":
                 yield s.event.clock_error or s.event.conflict
             case "foreign":
                 what = n.what.text.removeprefix(f"{s.event.place}: ")
-                yield f"{what}, though other lines have one" + (
-                    f" ({n.what.hint})" if n.what.hint else ""
-                )
+                hint = f" ({n.what.hint})" if n.what.hint else ""
+                yield f"{what}, though other lines have one{hint}"
             case "late":
                 yield "it gives the initial state, but steps have been taken already"
 
     # ── one method for each kind of note ──
 
-    def _differs(self, n: RejectionNote, different: list[dict[str, Any]]) -> str:
+    def _describe_difference(self, n: RejectionNote, different: list[dict[str, Any]]) -> str:
         comparison, want, got = n.what
         when = "after the step" if n.kind == "after" else "before the step"
         if isinstance(got, EvaluationError):
@@ -178,9 +179,7 @@ class Reasons:
         )
         return ": " + ", ".join(f"{a} = {b}" for a, b in pairs) if pairs else ""
 
-    _event: LogEvent | None = None
-
-    def _blocked(
+    def _describe_blocked(
         self, call: ActionCall, args: dict[str, Value], message: Rec | None, state: State
     ) -> Iterator[str]:
         label = self._label(call, args)
@@ -212,14 +211,19 @@ class Reasons:
         if not params:
             yield {}
             return
-        (name, t) = params[0]
+        name, t = params[0]
         rest = params[1:]
         key = base_name(name)
-        for v in ([given[key]] if is_member(given[key], t) else []) if key in given else values(t):
+        candidates: Iterable[Value]
+        if key in given:
+            candidates = [given[key]] if is_member(given[key], t) else []
+        else:
+            candidates = values(t)
+        for v in candidates:
             for env in self._params(rest, given):
                 yield {name: v, **env}
 
-    def _received(self, n: RejectionNote) -> Iterator[str]:
+    def _describe_missing_message(self, n: RejectionNote) -> Iterator[str]:
         """Why a handler, or the event as a whole, has no message to receive."""
         r, known, me = n.what
         who = f"{self._label(n.call, {})}: " if n.call else ""
@@ -238,17 +242,14 @@ class Reasons:
                     if guard
                     else "`discard`"
                 )
-                yield (
-                    f"{who}{self.display.message(useless)} was thrown away, "
-                    f"as its receiver has no use for it: {why}"
-                )
+                yield f"{who}{self.display.message(useless)} was discarded by its receiver: {why}"
                 return
         has_id = r is not None and r.id is not MISSING and self.search.rules.messages.paired
         if has_id and known is not None and not any(x.fits(known) for x in r.patterns):
-            said = " or ".join(map(self._pattern, r.patterns))
+            logged = " or ".join(map(self._pattern, r.patterns))
             yield (
-                f"{who}the id {r.id} is that of {self.display.message(known)}, "
-                f"but the log says {said}"
+                f"{who}the id {r.id} belongs to {self.display.message(known)}, "
+                f"but the log says {logged}"
             )
         elif has_id and known is not None and decl and not matches(known, decl, me, patterns):
             if known.name == decl.name:  # otherwise the handler of that message gives the reason
@@ -259,10 +260,10 @@ class Reasons:
         elif (
             (known is not None or not has_id)
             and decl
-            and (queued := self._queued(n, decl, me, patterns, known))
+            and (queued := self._find_queued(n, decl, me, patterns, known))
         ):
             yield (
-                f"{who}{self.display.message(queued)} is on its way, "
+                f"{who}{self.display.message(queued)} is in flight, "
                 "but not the first in its channel"
             )
         elif has_id and self.history.received_at and self.instance.network != "set":
@@ -271,18 +272,17 @@ class Reasons:
                 f"and {self._no_duplicate()}"
             )
         elif has_id and known is not None:
-            yield f"the message {r.id}, {self.display.message(known)}, is no longer on its way"
+            yield f"the message {r.id}, {self.display.message(known)}, is no longer in flight"
         elif has_id:
             kind = f" {self._pattern(r.patterns[0])}" if len(r.patterns) == 1 else ""
-            yield f"{who if kind else ''}no message{kind} with the id {r.id} is on its way here"
+            prefix = who if kind else ""
+            yield f"{prefix}no message{kind} with the id {r.id} is in flight to this receiver"
         else:
             assert decl
-            yield (
-                f"{who}no message {self._pattern(patterns[0]) if patterns else decl.name} is on "
-                "its way here"
-            )
+            wanted = self._pattern(patterns[0]) if patterns else decl.name
+            yield f"{who}no message {wanted} is in flight to this receiver"
 
-    def _queued(
+    def _find_queued(
         self,
         n: RejectionNote,
         decl: MessageType,
@@ -305,31 +305,23 @@ class Reasons:
             return "the faults of the instance allow no further copy here"
         return 'the network makes no copies (`faults = ["duplication"]` in the binding allows them)'
 
-    def _astray(self, n: RejectionNote) -> str:
+    def _describe_wrong_endpoints(self, n: RejectionNote) -> str:
         r, m, to, sender = n.what
-        ends = (
-            [f"was sent to {' or '.join(sorted(map(self.value, to)))}, and another receives it"]
-            if to
-            else []
-        )
-        ends += (
-            [
-                f"was sent by {self.value(m.sender)}, but the log says by "
-                f"{' or '.join(map(self.value, sender))}"
-            ]
-            if sender
-            else []
-        )
-        return f"the message {r.id}, {self.display.message(m)}, {', and '.join(ends)}"
+        mismatches = []
+        if to:
+            receivers = " or ".join(sorted(map(self.value, to)))
+            mismatches.append(f"was sent to {receivers}, but another process receives it")
+        if sender:
+            senders = " or ".join(map(self.value, sender))
+            mismatches.append(f"was sent by {self.value(m.sender)}, but the log says by {senders}")
+        return f"the message {r.id}, {self.display.message(m)}, {', and '.join(mismatches)}"
 
-    def _sent(self, n: RejectionNote) -> str:
+    def _describe_sent(self, n: RejectionNote) -> str:
         lines, sent = n.what
         spec = ", ".join(self.display.sent(m) for m in sent) or "nothing"
         log = ", ".join(" or ".join(map(self._pattern, x.patterns)) for x in lines) or "nothing"
         ids = [x.id for x in lines if x.id is not MISSING]
-        twice = next(
-            (f", where the id {i} is that of several" for i in ids if ids.count(i) > 1), ""
-        )
+        twice = next((f", where several share the id {i}" for i in ids if ids.count(i) > 1), "")
         return f"the step sends {spec} in the spec, but {log} in the log{twice}"
 
     def _pattern(self, p: Any) -> str:
@@ -339,7 +331,7 @@ class Reasons:
         ]
         return f"{p.message.name}({', '.join(inside)})"
 
-    def _property(self, n: RejectionNote) -> str:
+    def _describe_violation(self, n: RejectionNote) -> str:
         breach, _ = n.what
         p = breach.property
         assignment = ", ".join(f"{k} = {self.value(v)}" for k, v in breach.env)
@@ -350,7 +342,7 @@ class Reasons:
             return f"{who}{p.name}{case}: {fault_text(self.instance, breach.fault)}"
         return f"{who}the {p.kind} {p.name}{at} is false after it{case}"
 
-    # ── values and places ──
+    # ── values and locations ──
 
     def value(self, v: Value, t: Type | None = None) -> str:
         text = self.display.value(v, t)
@@ -386,26 +378,25 @@ class Reasons:
 
     # ── alternatives ──
 
-    def enabled(self, c: Config, e: LogEvent) -> list[str]:
-        """The steps that this process (or any, if unknown) could take: at most two for each action,
-        and one for steps that differ only in a choice.
+    def enabled(self, config: Config, e: LogEvent) -> list[str]:
+        """The steps that the process of the event (or any, if unknown) could take.
+
+        At most two for each action, and one for steps that differ only in a choice.
         """
-        found: dict[str, dict[str, str]] = {}
+        by_action: dict[str, dict[str, str]] = {}
         logged_actions = [
             a for a in self.instance.actions if a.name not in self.search.rules.unlogged_only
         ]
-        for label, _ in self.steps(c, e, logged_actions):
+        for label, _ in self.steps(config, e, logged_actions):
             name = label.split(", choosing")[0]
-            found.setdefault(name.split("(")[0], {}).setdefault(name, label)
-        shown = [label for labels in found.values() for label in list(labels.values())[:2]]
+            by_action.setdefault(name.split("(")[0], {}).setdefault(name, label)
+        shown = [label for labels in by_action.values() for label in list(labels.values())[:2]]
         return sorted(shown, key=lambda x: " receives " not in x)[:8]
 
     def steps(
-        self, c: Config, e: LogEvent, actions: Iterable[Transition] | None = None
+        self, config: Config, e: LogEvent, actions: Iterable[Transition] | None = None
     ) -> Iterator[tuple[str, Config]]:
-        """The steps that are possible in a configuration for the process of the event, each as its
-        label and the configuration after it.
-        """
+        """The enabled steps of the event's process, as (label, configuration after it)."""
         try:
             env = self.search.rules.phrase_reader.env(e)
         except UsageError:
@@ -418,13 +409,11 @@ class Reasons:
                 if "self" in env and mine and overlap(mine, names["self"].type)
                 else {}
             )
-            for message in self._messages(action, c, own.get("self")):
-                yield from self._steps(action, c, own, message)
+            for message in self._messages(action, config, own.get("self")):
+                yield from self._steps(action, config, own, message)
 
-    def faults(self, c: Config, e: LogEvent) -> Iterator[tuple[str, Config]]:
-        """The crashes and losses that are possible in a configuration, of the kinds that the
-        binding does not declare.
-        """
+    def faults(self, config: Config, e: LogEvent) -> Iterator[tuple[str, Config]]:
+        """The enabled crashes and losses of the kinds that the binding does not declare."""
         try:
             other = _with_other_faults(Same(self.instance))
             with_faults = Reasons(self.search, other)
@@ -434,19 +423,21 @@ class Reasons:
         extra = {
             v.name: v.init.value
             for v in other.vars.values()
-            if v.name not in c.state and isinstance(v.init, Const)
+            if v.name not in config.state and isinstance(v.init, Const)
         }
-        inside = replace(c, state={**c.state, **extra})
+        inside = replace(config, state={**config.state, **extra})
         for label, d in with_faults.steps(
             inside, e, [a for a in other.actions if a.kind in ("crash", "loss")]
         ):
-            yield label, replace(d, state={k: v for k, v in d.state.items() if k in c.state})
+            yield label, replace(d, state={k: v for k, v in d.state.items() if k in config.state})
 
-    def _messages(self, action: Transition, c: Config, me: Value) -> list[Rec | None]:
+    def _messages(self, action: Transition, config: Config, me: Value) -> list[Rec | None]:
         if action.receive is None:
             return [None]
         decl = self.instance.messages[action.receive.message]
-        there = self.search.delivery.in_flight(c, EventProgress(c.state), decl, MISSING, me, [])
+        there = self.search.delivery.in_flight(
+            config, EventProgress(config.state), decl, MISSING, me, []
+        )
         n = len(decl.payload.fields)
         fit = [
             m
@@ -456,35 +447,35 @@ class Reasons:
         return list(sort_elements(list(dict.fromkeys(fit))))[:4]
 
     def _steps(
-        self, action: Transition, c: Config, own: dict[str, Value], message: Rec | None
+        self, action: Transition, config: Config, own: dict[str, Value], message: Rec | None
     ) -> Iterator[tuple[str, Config]]:
         machine = self.machine
         try:
-            for count, o in enumerate(machine.outcomes(action, own, message, c.state)):
-                if o.state is None:
+            for count, outcome in enumerate(machine.outcomes(action, own, message, config.state)):
+                if outcome.state is None:
                     continue
-                state = o.state
-                if state == c.state and not o.sent:
+                state = outcome.state
+                if state == config.state and not outcome.sent:
                     continue
                 step = Step(
-                    action.name, action.kind, action.process, o.choices, message, o.sent, state
+                    action.name,
+                    action.kind,
+                    action.process,
+                    outcome.choices,
+                    message,
+                    outcome.sent,
+                    state,
                 )
-                gone = (
-                    None
-                    if message is None
-                    or self.search.delivery.set_network
-                    or not machine.network_outside
-                    else next((k for k, m in c.in_flight.items() if m == message), None)
-                )
-                in_flight = c.in_flight if gone is None else c.in_flight.changed({}, gone)
+                gone = None
+                consumes = machine.network_outside and not self.search.delivery.set_network
+                if message is not None and consumes:
+                    gone = next((k for k, m in config.in_flight.items() if m == message), None)
+                in_flight = config.in_flight if gone is None else config.in_flight.changed({}, gone)
                 yield (
-                    self.display.label(step, c.state),
-                    replace(c, state=state, in_flight=in_flight),
+                    self.display.label(step, config.state),
+                    replace(config, state=state, in_flight=in_flight),
                 )
                 if count >= 8:
                     return
         except TooManyOpenValues:
             return
-
-
-__all__ = ["Reasons"]

@@ -1,6 +1,6 @@
 """Compiles a binding for an instance: the steps that an event may stand for, and what to compare.
 
-`Rules.decode` decodes an event once, for all states that the search tries.  All expressions of the
+`Rules.decode` decodes an event once, for all states that the search tries. All expressions of the
 binding are checked here, before the first line is read.
 """
 
@@ -82,7 +82,7 @@ class EventRule:
 
 @dataclass
 class SilentRule:
-    """A [[silent]] of the binding, compiled.  Any process may take the steps of `plan`; in
+    """A [[silent]] of the binding, compiled. Any process may take the steps of `plan`; in
     `own_plan` it is the process of the next event."""
 
     silent: SilentSteps
@@ -168,7 +168,7 @@ class BindingRules:
         if binding.receive.when != "false":
             self.kinds.append(self._kind(EventSection("receive", binding.receive.when, "receive")))
         self.silent_rules = [self._silent_rule(s) for s in binding.silent]
-        self.unlogged = self._unlogged(binding.unlogged) if binding.unlogged.do else None
+        self.unlogged = self._compile_unlogged(binding.unlogged) if binding.unlogged.do else None
         logged = [p for k in self.kinds for p in k.plans] + [q.plan for q in self.silent_rules]
         self.unlogged_only = _actions(self.unlogged.plans if self.unlogged else []) - _actions(
             logged
@@ -200,7 +200,7 @@ class BindingRules:
 
     def _silent_rule(self, s: SilentSteps) -> SilentRule:
         if not s.do:
-            raise self.binding.mistake("[[silent]] needs `do`: the steps that leave no line", s.at)
+            raise self.binding.error("[[silent]] needs `do`: the steps that leave no line", s.at)
         own_plan = self.planner.plan(s.do, s.args, s.at)
         return SilentRule(s, self.reader.read(s.when), without_names(own_plan, ["self"]), own_plan)
 
@@ -220,7 +220,7 @@ class BindingRules:
         """May a last step that left no line have come before this event?"""
         return self.unlogged is not None and bool(self.unlogged.when(e.data))
 
-    def _unlogged(self, s: UnloggedSteps) -> UnloggedRule:
+    def _compile_unlogged(self, s: UnloggedSteps) -> UnloggedRule:
         texts = [s.do] if isinstance(s.do, str) else s.do
         return UnloggedRule(
             self.reader.read(s.when), [self.planner.plan(t, s.args, t) for t in texts]
@@ -231,7 +231,7 @@ class BindingRules:
         for lhs, rhs in table.items():
             as_before = isinstance(rhs, dict)
             if as_before and set(rhs) != {"update"}:
-                raise self.binding.mistake(f"`{lhs}` is a field, or {{ update = FIELD }}", lhs)
+                raise self.binding.error(f"`{lhs}` is a field, or {{ update = FIELD }}", lhs)
             text = rhs["update"] if as_before else rhs
             e, names = self.phrase_reader.expr(lhs)
             out.append(
@@ -249,7 +249,7 @@ class BindingRules:
     # ── decode an event ──
 
     def kind(self, e: LogEvent) -> EventRule | None:
-        """The rule for an event, None if it is ignored.  Raises UsageError if there is none."""
+        """The rule for an event, None if it is ignored. Raises UsageError if there is none."""
         for text, when in self.ignore:
             if when(e.data):
                 self.ignored[text] += len(e.lines)
@@ -264,7 +264,7 @@ class BindingRules:
         )
 
     def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:
-        """Decodes an event.  Raises UsageError if a field is not of the expected type."""
+        """Decodes an event. Raises UsageError if a field is not of the expected type."""
         env = self.phrase_reader.env(e)
         received = self.messages.received(e)
         sent = self.messages.sent(e) if kind.rule.sends else None
@@ -273,14 +273,14 @@ class BindingRules:
             e,
             kind,
             env,
-            self._wanted(e, kind.before, env),
-            self._wanted(e, kind.after, env),
+            self._wanted_values(e, kind.before, env),
+            self._wanted_values(e, kind.after, env),
             received,
             sent,
             sets,
         )
 
-    def _wanted(
+    def _wanted_values(
         self, e: LogEvent, comparisons: list[StateComparison], env: dict[str, Value]
     ) -> list[tuple[StateComparison, Value]]:
         out: list[tuple[StateComparison, Value]] = []

@@ -1,10 +1,10 @@
 """Searches for the configurations of a spec that explain a log, event by event.
 
 A configuration is a state of the spec, the messages in flight by their ids, the silent steps used,
-and the events that wait because they may happen later.  `happen` lets one event happen, after any
-steps that left no line; `orders.py` decides which event is next.  A first, cheap search tries such
-steps and other orders only where nothing else explains an event.  If it accepts, the log is
-accepted.  Only a thorough search with a `Lookahead` is complete.
+and the events that wait because they may happen later. `happen` lets one event happen, after any
+steps that left no line; `orders.py` decides which event is next. A first, cheap search tries such
+steps and other orders only where nothing else explains an event. If it accepts, the log is
+accepted. Only a thorough search with a `Lookahead` is complete.
 """
 
 from __future__ import annotations
@@ -106,28 +106,31 @@ class LogSearch:
         # a receipt may need the last step of a killed process
         self.expects_unsent_ids = rules.messages.paired
         # where something that footprints leave out first refused a step
-        self.first_doubt: int | None = None
+        self.first_order_sensitive: int | None = None
         self.greedy_order = GreedyOrder(self)
         self.all_orders: AllOrders | None = None
         if thorough and order.kind == "time" and not rules.binding.order.lazy:
             self.all_orders = AllOrders(self, None, lambda _: False)
 
     def look_ahead(self, lookahead: Lookahead, growing: bool, unexplained: set[int]) -> None:
-        """Makes a thorough search complete.  `growing`: more lines may be written.  Only the events
-        at the positions in `unexplained` wait for those."""
+        """Makes a thorough search complete.
+
+        If `growing`, more lines may be written. Only the events at the positions in `unexplained`
+        wait for them.
+        """
         self.lookahead = lookahead
         self.expects_unsent_ids &= growing or lookahead.has_unsent_ids()
         last = lookahead.last
 
-        def stays_open(o: DecodedEvent) -> bool:
+        def stays_open(decoded: DecodedEvent) -> bool:
             if (
                 not growing
                 or last is None
-                or last.seq - o.event.seq >= MAX_WAITING
-                or last.time > o.event.deadline
+                or last.seq - decoded.event.seq >= MAX_WAITING
+                or last.time > decoded.event.deadline
             ):
                 return False
-            return o.event.seq in unexplained and self.greedy_order.may_be_helped(o)
+            return decoded.event.seq in unexplained and self.greedy_order.may_be_helped(decoded)
 
         if self.reorders:
             self.all_orders = AllOrders(self, lookahead, stays_open)
@@ -141,65 +144,68 @@ class LogSearch:
     # ── one event ──
 
     def advance(self, frontier: list[Config], e: LogEvent, kind: EventRule) -> list[Config]:
-        """The configurations after one more event was read.  In some of them events may wait."""
-        o = self.decode(frontier, e, kind)
-        self.refuted = o is None
-        if o is None:
+        """The configurations after one more event was read. In some of them events may wait."""
+        decoded = self.decode(frontier, e, kind)
+        self.refuted = decoded is None
+        if decoded is None:
             return []
         if not self.reorders:
-            return self.happen(frontier, o)
+            return self.happen(frontier, decoded)
         if self.all_orders is None or self.is_past_lookahead():
-            return self.greedy_order.advance(frontier, o)
-        return self.all_orders.advance(frontier, o)
+            return self.greedy_order.advance(frontier, decoded)
+        return self.all_orders.advance(frontier, decoded)
 
     def decode(self, frontier: list[Config], e: LogEvent, kind: EventRule) -> DecodedEvent | None:
-        """Reads the next event.  None if it contradicts other lines or the types of the spec."""
+        """Reads the next event. None if it contradicts other lines or the types of the spec."""
         self.position = e.seq
         self.replay_left.discard(e.seq)
         try:
-            o = self.rules.decode(e, kind)
-        except ForeignValue as why:
-            self._note(RejectionNote("foreign", frontier[0], what=why))
+            decoded = self.rules.decode(e, kind)
+        except ForeignValue as error:
+            self._note(RejectionNote("foreign", frontier[0], what=error))
             return None
         if e.clock_error or e.conflict:
             self._note(RejectionNote("early", frontier[0]))
             return None
-        if o.sets:
+        if decoded.sets:
             first_steps = self.acted.values() if e.node is None else [self.acted.get(e.node, e.seq)]
-            o.late = any(position < e.seq for position in first_steps)
-        return o
+            decoded.late = any(position < e.seq for position in first_steps)
+        return decoded
 
     def finish(self, frontier: list[Config]) -> list[Config]:
         """The configurations in which all events have happened."""
         if frontier[0].waiting:
             self.failures.note_due(frontier[0].waiting[0].decoded)
-        return [c for c in frontier if not c.waiting]
+        return [config for config in frontier if not config.waiting]
 
-    def happen(self, configs: list[Config], o: DecodedEvent) -> list[Config]:
+    def happen(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]:
         """The configurations after an event, which happens before those that wait."""
         if (
             self.start_violates
-            and not o.sets
-            and all(self._violates(c, None, c.state, None) for c in configs)
+            and not decoded.sets
+            and all(self._violates(config, None, config.state, None) for config in configs)
         ):
             return []
-        if not self.thorough and (found := [d for c in configs for d in self.explain(c, o)]):
-            return self.distinct(found)
-        for start in self._starts(configs, o):
-            if found := [d for c in start for d in self.explain(c, o)]:
-                return self.distinct(found)
+        if not self.thorough:
+            successors = [d for config in configs for d in self.explain(config, decoded)]
+            if successors:
+                return self.distinct(successors)
+        for start in self._starts(configs, decoded):
+            successors = [d for config in start for d in self.explain(config, decoded)]
+            if successors:
+                return self.distinct(successors)
         return []
 
     def distinct(self, configs: list[Config]) -> list[Config]:
         """Removes duplicates.
 
-        Of configurations that differ only in what they have used up, keeps those with the least.
+        Of configurations that differ only in the budget used, keeps those that used the least.
         """
         if len(configs) < 2:
             return configs
         best = MinimalConfigs()
-        for c in configs:
-            best.add(c, c.used)
+        for config in configs:
+            best.add(config, config.used)
         return self.within_limit(best.configs())
 
     def within_limit(self, configs: list[Config]) -> list[Config]:
@@ -214,30 +220,40 @@ class LogSearch:
 
     # ── steps that left no line ──
 
-    def _starts(self, configs: list[Config], o: DecodedEvent) -> Iterator[list[Config]]:
-        """Lists of configurations in which the event may happen, the likeliest first.  A thorough
-        search has one list with all of them."""
+    def _starts(self, configs: list[Config], decoded: DecodedEvent) -> Iterator[list[Config]]:
+        """Lists of configurations in which the event may happen, the likeliest first.
+
+        A thorough search has one list with all of them.
+        """
         rules = [
-            (i, rule) for i, rule in enumerate(self.rules.silent_rules) if rule.when(o.event.data)
+            (i, rule)
+            for i, rule in enumerate(self.rules.silent_rules)
+            if rule.when(decoded.event.data)
         ]
         if not self.thorough and any(rule.own_plan is not rule.plan for _, rule in rules):
-            yield self.after_hidden_steps(configs, o, [(i, rule.own_plan) for i, rule in rules], [])
+            yield self.after_hidden_steps(
+                configs, decoded, [(i, rule.own_plan) for i, rule in rules], []
+            )
         plans = [(i, rule.plan) for i, rule in rules]
         if not self.thorough and plans:
-            yield self.after_hidden_steps(configs, o, plans, [])
+            yield self.after_hidden_steps(configs, decoded, plans, [])
         if self.thorough or self.rules.unlogged:
-            start = self.after_hidden_steps(configs, o, plans, self._restarts(configs, o))
-            yield [*start, *self._after_unlogged_sends(start, o)]
+            start = self.after_hidden_steps(
+                configs, decoded, plans, self._restarts(configs, decoded)
+            )
+            yield [*start, *self._after_unlogged_sends(start, decoded)]
 
     def after_hidden_steps(
         self,
         configs: list[Config],
-        o: DecodedEvent,
+        decoded: DecodedEvent,
         plans: SilentPlans,
         restarts: list[DecodedEvent],
     ) -> list[Config]:
-        """The configurations after any number of silent steps, and of the last steps before these
-        restarts.  Each rule has its own `run`."""
+        """The configurations after any number of silent steps and last steps before `restarts`.
+
+        Each rule has its own `run` limit.
+        """
         if not plans and not restarts:
             return configs
         notes = self.notes
@@ -245,17 +261,19 @@ class LogSearch:
         checks_properties = self.checks_properties
         self.checks_properties |= self.checks_hidden_steps
         seen = MinimalConfigs()
-        level = [(c, (0,) * len(c.used)) for c in configs]
+        level = [(config, (0,) * len(config.used)) for config in configs]
         while level and seen.size <= self.binding.states:
             steps = [
                 step
-                for c, runs in level
-                for step in self._hidden_steps(c, runs, o, plans, restarts)
+                for config, runs in level
+                for step in self._hidden_steps(config, runs, decoded, plans, restarts)
             ]
             if steps and not seen.size:
-                for c, runs in level:
-                    seen.add(c, c.used + runs)
-            level = [(c, runs) for c, runs in steps if seen.add(c, c.used + runs)]
+                for config, runs in level:
+                    seen.add(config, config.used + runs)
+            level = [
+                (config, runs) for config, runs in steps if seen.add(config, config.used + runs)
+            ]
         self.checks_properties = checks_properties
         if notes is not None:  # of such steps, a diagnosis only needs the violations
             notes += [note for note in self.notes or () if note.kind == "property"]
@@ -269,40 +287,47 @@ class LogSearch:
 
     def _hidden_steps(
         self,
-        c: Config,
+        config: Config,
         runs: Counts,
-        o: DecodedEvent,
+        decoded: DecodedEvent,
         plans: SilentPlans,
         restarts: list[DecodedEvent],
     ) -> Iterator[tuple[Config, Counts]]:
         for i, plan in plans:
             limits = self.rules.silent_rules[i].silent
-            if c.used[i] >= limits.limit or runs[i] >= limits.run:
+            if config.used[i] >= limits.limit or runs[i] >= limits.run:
                 continue
-            for p in self._run_quietly(c, plan, o):
-                if p.state is not c.state:
-                    in_flight = self.delivery.with_traffic(c.in_flight, p)
+            for progress in self._run_quietly(config, plan, decoded):
+                if progress.state is not config.state:
+                    in_flight = self.delivery.with_traffic(config.in_flight, progress)
                     yield (
-                        replace(c, state=p.state, in_flight=in_flight, used=_plus_one(c.used, i)),
+                        replace(
+                            config,
+                            state=progress.state,
+                            in_flight=in_flight,
+                            used=_plus_one(config.used, i),
+                        ),
                         _plus_one(runs, i),
                     )
         for restart in restarts:
-            if last_step_before(c, restart) is None:
-                yield from ((d, runs) for d in self._last_steps(c, restart))
+            if last_step_before(config, restart) is None:
+                yield from ((d, runs) for d in self._last_steps(config, restart))
 
-    def _last_steps(self, c: Config, restart: DecodedEvent) -> Iterator[Config]:
+    def _last_steps(self, config: Config, restart: DecodedEvent) -> Iterator[Config]:
         assert self.rules.unlogged
         consumes = self.machine.network_outside and not self.delivery.set_network
         for plan in self.rules.unlogged.plans:
-            for p in self._run_quietly(c, plan, restart):
-                in_flight = self.delivery.with_traffic(c.in_flight, p)
-                consumed = c.consumed + p.received if consumes else ()
+            for progress in self._run_quietly(config, plan, restart):
+                in_flight = self.delivery.with_traffic(config.in_flight, progress)
+                consumed = config.consumed + progress.received if consumes else ()
                 if self._keeps_last_states():
-                    killed = with_last_step(c, restart, p.state)
+                    killed = with_last_step(config, restart, progress.state)
                 else:
-                    sent = self._with_all_ids(p.sent) if self.expects_unsent_ids else ()
-                    killed = with_bare_last_step(c, restart, sent)
-                yield Config(p.state, in_flight, c.used, c.waiting, killed, consumed)
+                    sent = self._with_all_ids(progress.sent) if self.expects_unsent_ids else ()
+                    killed = with_bare_last_step(config, restart, sent)
+                yield Config(
+                    progress.state, in_flight, config.used, config.waiting, killed, consumed
+                )
 
     def _keeps_last_states(self) -> bool:
         if not self.expects_unsent_ids or self.rules.unlogged is None:
@@ -320,23 +345,27 @@ class LogSearch:
                 copies[m] *= sum(map(card, self.rules.messages.receiver_types[m.name])) or 1
         return tuple(copies.elements())
 
-    def _restarts(self, configs: list[Config], o: DecodedEvent) -> list[DecodedEvent]:
-        """The restarts whose last steps are to be tried before an event.  Those of other processes
-        can be put off unless the event may depend on one."""
-        own = [o] if self.rules.is_restart(o.event) else []
+    def _restarts(self, configs: list[Config], decoded: DecodedEvent) -> list[DecodedEvent]:
+        """The restarts whose last steps must be tried before an event.
+
+        Those of other processes can be postponed unless the event may depend on one.
+        """
+        own = [decoded] if self.rules.is_restart(decoded.event) else []
         if self.lookahead is None or not self.lookahead.restarts:
             return own
         waiting = {w.decoded.event.seq for w in configs[0].waiting}
         coming = self.lookahead.coming_restarts(
-            max(self.position, self.replay_end), waiting | self.replay_left | {o.event.seq}
+            max(self.position, self.replay_end), waiting | self.replay_left | {decoded.event.seq}
         )
-        others = [restart for restart in coming if restart.decoded.event.node != o.event.node]
+        others = [restart for restart in coming if restart.decoded.event.node != decoded.event.node]
         if not others:
             return own
-        message_id = o.received.id if o.received else MISSING
+        message_id = decoded.received.id if decoded.received else MISSING
         may_be_unsent = self.expects_unsent_ids and message_id is not MISSING
-        lacks_message = may_be_unsent and any(c.in_flight.get(message_id) is None for c in configs)
-        footprint = self.lookahead.footprints.of_event(o)
+        lacks_message = may_be_unsent and any(
+            config.in_flight.get(message_id) is None for config in configs
+        )
+        footprint = self.lookahead.footprints.of_event(decoded)
         matters = lacks_message or any(
             depends_on(footprint, restart.footprint) for restart in others
         )
@@ -344,156 +373,180 @@ class LogSearch:
             return own + [restart.decoded for restart in others]
         return own
 
-    def _after_unlogged_sends(self, configs: list[Config], o: DecodedEvent) -> list[Config]:
+    def _after_unlogged_sends(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]:
         """The configurations in which a killed process has sent the id that an event receives."""
         unlogged = self.rules.unlogged
-        if unlogged is None or o.received is None or not self.expects_unsent_ids:
+        if unlogged is None or decoded.received is None or not self.expects_unsent_ids:
             return []
         notes = self.notes
         self.notes = None
         outside = self.machine.network_outside
-        found = [
+        successors = [
             d
-            for c in configs
-            for d in after_unlogged_send(c, o, unlogged, self._run_quietly, self._explain, outside)
+            for config in configs
+            for d in after_unlogged_send(
+                config, decoded, unlogged, self._run_quietly, self._explain, outside
+            )
         ]
         self.notes = notes
-        return found
+        return successors
 
     def _run_quietly(
-        self, c: Config, plan: list[PlanItem], o: DecodedEvent
+        self, config: Config, plan: list[PlanItem], decoded: DecodedEvent
     ) -> Iterator[EventProgress]:
         try:
-            yield from self._run_plan(c, EventProgress(c.state), plan, 0, o, True)
-        except TooManyInstances as why:
+            yield from self._run_plan(config, EventProgress(config.state), plan, 0, decoded, True)
+        except TooManyInstances as error:
             if not self.thorough:
                 raise
-            self.statistics.cut = why.text
+            self.statistics.cut = error.text
 
     # ── explanations ──
 
-    def explain(self, c: Config, o: DecodedEvent) -> Iterator[Config]:
-        """All ways in which an event can have happened in a configuration."""
-        if not self.rules.is_restart(o.event):
-            yield from self._explain(c, o)
+    def explain(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
+        """The configurations that an event can lead to from `c`."""
+        if not self.rules.is_restart(decoded.event):
+            yield from self._explain(config, decoded)
         elif self._keeps_last_states():
-            yield from (replace(d, killed=with_restart(c, o, d.state)) for d in self._explain(c, o))
+            yield from (
+                replace(d, killed=with_restart(config, decoded, d.state))
+                for d in self._explain(config, decoded)
+            )
         else:
-            yield from (replace(d, killed=with_bare_restart(c, o)) for d in self._explain(c, o))
+            yield from (
+                replace(d, killed=with_bare_restart(config, decoded))
+                for d in self._explain(config, decoded)
+            )
 
-    def _explain(self, c: Config, o: DecodedEvent) -> Iterator[Config]:
-        if o.sets:
-            yield from self._set_initial(c, o)
+    def _explain(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
+        if decoded.sets:
+            yield from self._set_initial(config, decoded)
             return
-        if not self._compare(c, o.before, o, c.state, "before"):
+        if not self._compare(config, decoded.before, decoded, config.state, "before"):
             return
-        if o.received and o.received.patterns and not self.delivery.fits(c, o):
+        if (
+            decoded.received
+            and decoded.received.patterns
+            and not self.delivery.fits(config, decoded)
+        ):
             return
-        for plan in o.kind.plans:
-            for p in self._run_plan(c, EventProgress(c.state), plan, 0, o, False):
-                if not self._compare(c, o.after, o, p.state, "after"):
+        for plan in decoded.kind.plans:
+            for progress in self._run_plan(
+                config, EventProgress(config.state), plan, 0, decoded, False
+            ):
+                if not self._compare(config, decoded.after, decoded, progress.state, "after"):
                     continue
-                for in_flight in self.delivery.after(c, o, p):
+                for in_flight in self.delivery.after(config, decoded, progress):
                     yield Config(
-                        p.state,
-                        self.delivery.with_traffic(in_flight, p),
-                        c.used,
-                        c.waiting,
-                        c.killed,
-                        c.consumed,
+                        progress.state,
+                        self.delivery.with_traffic(in_flight, progress),
+                        config.used,
+                        config.waiting,
+                        config.killed,
+                        config.consumed,
                     )
 
-    def _set_initial(self, c: Config, o: DecodedEvent) -> Iterator[Config]:
-        if o.late:
-            self._note(RejectionNote("late", c))
+    def _set_initial(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
+        if decoded.late:
+            self._note(RejectionNote("late", config))
             return
-        state = c.state
-        for s, v in o.sets:
-            state = put(self.machine, state, s.path, o.env, v)
-        if self._compare(c, o.after, o, state, "after") and not self._violates(
-            c, None, state, None
+        state = config.state
+        for s, v in decoded.sets:
+            state = put(self.machine, state, s.path, decoded.env, v)
+        if self._compare(config, decoded.after, decoded, state, "after") and not self._violates(
+            config, None, state, None
         ):
             self.start_violates = False
-            yield replace(c, state=state)
+            yield replace(config, state=state)
 
     def _compare(
         self,
-        c: Config,
+        config: Config,
         wanted: list[tuple[StateComparison, Value]],
-        o: DecodedEvent,
+        decoded: DecodedEvent,
         state: State,
         kind: str,
     ) -> bool:
         for comparison, want in wanted:
             try:
-                got = self.machine.value(comparison.expr, o.env, state)
+                got = self.machine.value(comparison.expr, decoded.env, state)
                 due = (
-                    self.machine.value(comparison.expr, o.env, c.state) if want is MISSING else want
+                    self.machine.value(comparison.expr, decoded.env, config.state)
+                    if want is MISSING
+                    else want
                 )
             except EvaluationError as fault:
-                self._note(RejectionNote(kind, c, None, state, (comparison, want, fault)))
+                self._note(RejectionNote(kind, config, None, state, (comparison, want, fault)))
                 return False
             if got != due:
-                self._note(RejectionNote(kind, c, None, state, (comparison, want, got)))
+                self._note(RejectionNote(kind, config, None, state, (comparison, want, got)))
                 return False
             comparison.seen += 1
         return True
 
     def _run_plan(
         self,
-        c: Config,
-        p: EventProgress,
+        config: Config,
+        progress: EventProgress,
         plan: list[PlanItem],
         at: int,
-        o: DecodedEvent,
+        decoded: DecodedEvent,
         quiet: bool,
     ) -> Iterator[EventProgress]:
-        """All ways through a plan from item `at` on.  `quiet`: the steps left no line, so they need
-        not match the messages of the event.
+        """All executions of a plan from item `at` on.
+
+        `quiet` steps left no line, so they need not match the messages of the event.
         """
         if at == len(plan):
-            if quiet or p.taken or not self._must_take(plan, o):
-                yield p
+            if quiet or progress.taken or not self._must_take(plan, decoded):
+                yield progress
             return
         item = plan[at]
         if item.kind in ("?", "*"):
-            yield from self._run_plan(c, p, plan, at + 1, o, quiet)
-        for r in (
-            self._repeat(c, p, item, o, quiet)
-            if item.kind == "*"
-            else self._run_rounds(c, p, item, o, quiet)
-        ):
-            yield from self._run_plan(c, r, plan, at + 1, o, quiet)
+            yield from self._run_plan(config, progress, plan, at + 1, decoded, quiet)
+        run = self._repeat if item.kind == "*" else self._run_rounds
+        for r in run(config, progress, item, decoded, quiet):
+            yield from self._run_plan(config, r, plan, at + 1, decoded, quiet)
 
     def _run_rounds(
-        self, c: Config, p: EventProgress, item: PlanItem, o: DecodedEvent, quiet: bool
+        self,
+        config: Config,
+        progress: EventProgress,
+        item: PlanItem,
+        decoded: DecodedEvent,
+        quiet: bool,
     ) -> list[EventProgress]:
-        rows = [p]
-        for i in range(self._rounds(item, o)):
-            rows = [r for q in rows for r in self._calls(c, q, item, i, o, quiet)]
+        rows = [progress]
+        for i in range(self._rounds(item, decoded)):
+            rows = [r for q in rows for r in self._calls(config, q, item, i, decoded, quiet)]
             if len(rows) > 1:
-                rows = list({self._progress_key(r, o, quiet): r for r in rows}.values())
-                rows = self._as_reported(rows, o, quiet) or rows[:MAX_KEPT]
+                rows = list({self._progress_key(r, decoded, quiet): r for r in rows}.values())
+                rows = self._as_reported(rows, decoded, quiet) or rows[:MAX_KEPT]
             if not rows:
                 break
         return rows
 
     def _repeat(
-        self, c: Config, p: EventProgress, item: PlanItem, o: DecodedEvent, quiet: bool
+        self,
+        config: Config,
+        progress: EventProgress,
+        item: PlanItem,
+        decoded: DecodedEvent,
+        quiet: bool,
     ) -> Iterator[EventProgress]:
         """The results of one or more rounds of `A*`, until a round brings nothing new."""
         rounds_differ = any(call.indexed for call in item.calls)
-        seen = {self._progress_key(p, o, quiet)}
-        rows = [p]
+        seen = {self._progress_key(progress, decoded, quiet)}
+        rows = [progress]
         for i in range(self.binding.repeat + 1):
             after = {
-                self._progress_key(r, o, quiet): r
+                self._progress_key(r, decoded, quiet): r
                 for q in rows
-                for r in self._calls(c, q, item, i, o, quiet)
+                for r in self._calls(config, q, item, i, decoded, quiet)
             }
             new = [r for key, r in after.items() if rounds_differ or key not in seen]
             seen.update(after)
-            rows = self._as_reported(new, o, quiet)
+            rows = self._as_reported(new, decoded, quiet)
             if not rows:
                 yield from new[:MAX_KEPT]  # for the diagnosis
                 return
@@ -503,26 +556,32 @@ class LogSearch:
             f"more than {self.binding.repeat} rounds of `*` (`repeat` in the binding)"
         )
 
-    def _progress_key(self, p: EventProgress, o: DecodedEvent, quiet: bool) -> Any:
-        """Equal for two results of steps from which the event goes on in the same way."""
-        counts_matter = not quiet and o.sent is not None and not self.delivery.set_network
-        sent = frozenset(p.sent.items() if counts_matter else p.sent)
+    def _progress_key(self, progress: EventProgress, decoded: DecodedEvent, quiet: bool) -> Any:
+        """A key that is equal for partial executions of an event that continue alike."""
+        counts_matter = not quiet and decoded.sent is not None and not self.delivery.set_network
+        sent = frozenset(progress.sent.items() if counts_matter else progress.sent)
         received = (
-            frozenset(Counter(p.received).items())
-            if p.received and not self.delivery.set_network
+            frozenset(Counter(progress.received).items())
+            if progress.received and not self.delivery.set_network
             else None
         )
-        return tuple(p.state.values()), sent, p.taken, frozenset(p.discarded), received
+        return (
+            tuple(progress.state.values()),
+            sent,
+            progress.taken,
+            frozenset(progress.discarded),
+            received,
+        )
 
     def _as_reported(
-        self, rows: list[EventProgress], o: DecodedEvent, quiet: bool
+        self, rows: list[EventProgress], decoded: DecodedEvent, quiet: bool
     ) -> list[EventProgress]:
         """Drops the candidates that sent more messages than the log reports."""
-        if quiet or o.sent is None or not self.binding.send.complete:
+        if quiet or decoded.sent is None or not self.binding.send.complete:
             return rows
-        lines = o.line_counts
+        lines = decoded.line_counts
         for m in {m for r in rows for m in r.sent} - lines.keys():
-            lines[m] = sum(any(p.fits(m) for p in line.patterns) for line in o.sent)
+            lines[m] = sum(any(p.fits(m) for p in line.patterns) for line in decoded.sent)
         return [
             r
             for r in rows
@@ -531,104 +590,130 @@ class LogSearch:
             )
         ]
 
-    def _rounds(self, item: PlanItem, o: DecodedEvent) -> int:
+    def _rounds(self, item: PlanItem, decoded: DecodedEvent) -> int:
         if item.kind == "n":
-            n = item.count(o.event.data) if item.count else MISSING
+            n = item.count(decoded.event.data) if item.count else MISSING
             if not isinstance(n, int):
                 raise UsageError(
-                    f"{o.event.place}: the number of steps is missing, or not a number"
+                    f"{decoded.event.place}: the number of steps is missing, or not a number"
                 )
             return n
         return 1
 
-    def _must_take(self, plan: list[PlanItem], o: DecodedEvent) -> bool:
+    def _must_take(self, plan: list[PlanItem], decoded: DecodedEvent) -> bool:
         """Must this plan receive the message of the event?"""
-        return o.received is not None and any(
+        return decoded.received is not None and any(
             call.action.receive for item in plan for call in item.calls
         )
 
     def _calls(
-        self, c: Config, p: EventProgress, item: PlanItem, i: int, o: DecodedEvent, quiet: bool
+        self,
+        config: Config,
+        progress: EventProgress,
+        item: PlanItem,
+        i: int,
+        decoded: DecodedEvent,
+        quiet: bool,
     ) -> Iterator[EventProgress]:
         for call in item.calls:
-            if call.only_received and not self.delivery.handles(call, o):
+            if call.only_received and not self.delivery.handles(call, decoded):
                 continue
             try:
-                args = self._arguments(o, call, i)
-            except ForeignValue as why:  # another step may not need this field
-                self._note(RejectionNote("foreign", c, what=why))
+                args = self._arguments(decoded, call, i)
+            except ForeignValue as error:  # another step may not need this field
+                self._note(RejectionNote("foreign", config, what=error))
                 continue
             ways = 0
-            for message, state in self.delivery.receivable(c, p, call, args, o, quiet):
-                q = p if state is p.state else replace(p, state=state)
-                for found in self._step(
-                    c, q, call, self.delivery.with_receiver(args, message), message
+            for message, state in self.delivery.receivable(
+                config, progress, call, args, decoded, quiet
+            ):
+                q = progress if state is progress.state else replace(progress, state=state)
+                for stepped in self._step(
+                    config, q, call, self.delivery.with_receiver(args, message), message
                 ):
                     ways += 1
-                    yield found
-            received = None if quiet else o.received
+                    yield stepped
+            received = None if quiet else decoded.received
             if (
                 self.lookahead
                 and self.machine.discarding
-                and self.delivery.wants_discarded(c, p.state, call, args, received)
+                and self.delivery.wants_discarded(config, progress.state, call, args, received)
             ):
-                self._doubt()
-            if received is None or p.taken or (ways and received.id is not MISSING):
+                self._note_order_sensitivity()
+            if received is None or progress.taken or (ways and received.id is not MISSING):
                 continue
-            if self.delivery.discarded_message(c, p.state, call, args, received) is not None:
+            if (
+                self.delivery.discarded_message(config, progress.state, call, args, received)
+                is not None
+            ):
                 # the message was discarded
-                yield replace(p, taken=True, actions=(*p.actions, call.action.name))
+                yield replace(progress, taken=True, actions=(*progress.actions, call.action.name))
 
-    def _arguments(self, o: DecodedEvent, call: ActionCall, i: int) -> dict[str, Value]:
-        known = o.args.setdefault(call, [])
+    def _arguments(self, decoded: DecodedEvent, call: ActionCall, i: int) -> dict[str, Value]:
+        known = decoded.args.setdefault(call, [])
         if not call.indexed:
             i = 0
         while len(known) <= i:
-            known.append(self.rules.arguments(o, call, len(known)))
+            known.append(self.rules.arguments(decoded, call, len(known)))
         return known[i]
 
     def _step(
         self,
-        c: Config,
-        p: EventProgress,
+        config: Config,
+        progress: EventProgress,
         call: ActionCall,
         args: dict[str, Value],
         message: Rec | None,
     ) -> Iterator[EventProgress]:
-        taken = p.taken or message is not None
-        received = p.received if message is None else (*p.received, message)
+        taken = progress.taken or message is not None
+        received = progress.received if message is None else (*progress.received, message)
         ways = 0
         try:
-            for out in self.machine.outcomes(call.action, args, message, p.state):
+            for out in self.machine.outcomes(call.action, args, message, progress.state):
                 ways += 1
                 if out.state is None:
-                    self._note(RejectionNote("fault", c, call, p.state, (args, message, out.fault)))
-                    self._doubt()
+                    self._note(
+                        RejectionNote(
+                            "fault", config, call, progress.state, (args, message, out.fault)
+                        )
+                    )
+                    self._note_order_sensitivity()
                     if out.fault and is_overflow(out.fault):
                         self.statistics.cut = fault_text(self.instance, out.fault)
                     continue
                 state = out.state
-                if not self._violates(c, p.state, state, call):
+                if not self._violates(config, progress.state, state, call):
                     self._count(call, out)
                     sent = (
-                        {**p.sent, **{m: p.sent.get(m, 0) + out.sent.count(m) for m in out.sent}}
+                        {
+                            **progress.sent,
+                            **{m: progress.sent.get(m, 0) + out.sent.count(m) for m in out.sent},
+                        }
                         if out.sent
-                        else p.sent
+                        else progress.sent
                     )
                     discarded = (
-                        (*p.discarded, *self.machine.discarded(p.state, state, out.sent))
+                        (
+                            *progress.discarded,
+                            *self.machine.discarded(progress.state, state, out.sent),
+                        )
                         if self.machine.discarding
                         else ()
                     )
                     yield EventProgress(
-                        state, sent, taken, (*p.actions, call.action.name), discarded, received
+                        state,
+                        sent,
+                        taken,
+                        (*progress.actions, call.action.name),
+                        discarded,
+                        received,
                     )
-        except TooManyOpenValues as why:
+        except TooManyOpenValues as error:
             raise TooManyInstances(
-                f"{self.binding.file}: {why}", f"give it: `args = {{ {why.name} = … }}`"
+                f"{self.binding.file}: {error}", f"give it: `args = {{ {error.name} = … }}`"
             ) from None
         if not ways:
-            self._note(RejectionNote("blocked", c, call, p.state, (args, message)))
+            self._note(RejectionNote("blocked", config, call, progress.state, (args, message)))
 
     def _count(self, call: ActionCall, out: ActionOutcome) -> None:
         self.statistics.actions[call.action.name] = (
@@ -636,17 +721,17 @@ class LogSearch:
         )
 
     def _violates(
-        self, c: Config, before: State | None, after: State, call: ActionCall | None
+        self, config: Config, before: State | None, after: State, call: ActionCall | None
     ) -> bool:
         breach = self.properties.breach(before, after) if self.checks_properties else None
         if breach:
-            self._doubt()
-            self._note(RejectionNote("property", c, call, after, (breach, before)))
+            self._note_order_sensitivity()
+            self._note(RejectionNote("property", config, call, after, (breach, before)))
         return breach is not None
 
-    def _doubt(self) -> None:
-        if self.first_doubt is None:
-            self.first_doubt = self.position
+    def _note_order_sensitivity(self) -> None:
+        if self.first_order_sensitive is None:
+            self.first_order_sensitive = self.position
 
     def _note(self, note: RejectionNote) -> None:
         if self.notes is not None:
@@ -654,25 +739,33 @@ class LogSearch:
 
 
 class MinimalConfigs:
-    """A set of configurations, without those that have only used up more than another."""
+    """A set of configurations that drops those that only differ by a larger use of budgets."""
 
     def __init__(self) -> None:
         self.by_key: dict[Any, list[tuple[Config, Counts]]] = {}
         self.size = 0
 
-    def add(self, c: Config, used: Counts) -> bool:
+    def add(self, config: Config, used: Counts) -> bool:
         """False if the configuration is not needed."""
-        key = tuple(c.state.values()), c.in_flight, c.waiting, tuple(g.key for g in c.killed)
+        key = (
+            tuple(config.state.values()),
+            config.in_flight,
+            config.waiting,
+            tuple(g.key for g in config.killed),
+        )
         equal = self.by_key.setdefault(key, [])
-        if any(_uses_at_most(other, (c, used)) for other in equal):
+        if any(_uses_at_most(other, (config, used)) for other in equal):
             return False
         self.size -= len(equal)
-        equal[:] = [*(other for other in equal if not _uses_at_most((c, used), other)), (c, used)]
+        equal[:] = [
+            *(other for other in equal if not _uses_at_most((config, used), other)),
+            (config, used),
+        ]
         self.size += len(equal)
         return True
 
     def configs(self) -> list[Config]:
-        return [c for equal in self.by_key.values() for c, _ in equal]
+        return [config for equal in self.by_key.values() for config, _ in equal]
 
 
 def _uses_at_most(a: tuple[Config, Counts], b: tuple[Config, Counts]) -> bool:

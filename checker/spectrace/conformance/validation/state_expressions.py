@@ -52,7 +52,7 @@ class StatePath:
 
 @dataclass
 class BoundName:
-    """A name defined in the binding, with its type.  `want` reads the field that it stands for, and
+    """A name defined in the binding, with its type. `want` reads the field that it stands for, and
     `text` is that field as the binding writes it.
     """
 
@@ -88,7 +88,7 @@ class StateExpressionReader:
     def _name(self, name: str, text: str, reader: FieldCompiler) -> BoundName:
         kind, equals, want = (part.strip() for part in text.partition("="))
         if not equals or want.startswith("="):
-            raise self.binding.mistake(f"`{name}` of [names] is `TYPE = FIELD`, not `{text}`", text)
+            raise self.binding.error(f"`{name}` of [names] is `TYPE = FIELD`, not `{text}`", text)
         t = self.type(kind, text)
         self.model_types[name] = t
         return BoundName(self.binder.type(t), reader.read(want, text), want)
@@ -102,7 +102,7 @@ class StateExpressionReader:
                 return make(self.type(text[4:-1].strip(), near))
         types = {**self.instance.model.types, "bool": BOOL, "int": INT}
         if text not in types:
-            raise self.binding.mistake(
+            raise self.binding.error(
                 f"{self.instance.model.name} has no type `{text}`", near, suggest_name(text, types)
             )
         return types[text]
@@ -110,30 +110,30 @@ class StateExpressionReader:
     def expr(self, text: str) -> tuple[Expr, frozenset[str]]:
         """An expression over the state, and the names of the binding that it uses.
 
-        Raises Mistake.
+        Raises UsageError.
         """
         try:
-            found = self.phrases.read(text, "property", self.binding.file, self.model_types)
+            phrase = self.phrases.read(text, "property", self.binding.file, self.model_types)
             env = {n: x.type for n, x in self.names.items()}
-            e = self.binder.expr(found, env)
+            e = self.binder.expr(phrase, env)
         except SpecErrors as why:
             d = why.diagnostics[0]
             hint = d.hint or (f"expected {d.expected}" if d.expected else None)
-            raise self.binding.mistake(f"`{text}`: {d.message}", text, hint) from None
+            raise self.binding.error(f"`{text}`: {d.message}", text, hint) from None
         except TypeMismatch as why:
-            raise self.binding.mistake(f"`{text}`: {why}", text) from None
+            raise self.binding.error(f"`{text}`: {why}", text) from None
         return e, free_names(e) & frozenset(self.names)
 
     def condition(self, text: str) -> tuple[Expr, frozenset[str]]:
         e, names = self.expr(text)
         if e.type != BOOL:
-            raise self.binding.mistake(
+            raise self.binding.error(
                 f"`{text}` is a {show(e.type)}, and should be a condition", text
             )
         return e, names
 
     def path(self, text: str) -> StatePath:
-        """A place in the state.  Raises Mistake."""
+        """A place in the state. Raises UsageError."""
         e, _ = self.expr(text)
         steps: list[Expr | str] = []
         inner = e
@@ -148,7 +148,7 @@ class StateExpressionReader:
                 case Fit():
                     inner = inner.value
                 case _:
-                    raise self.binding.mistake(f"`{text}` is no variable or part of one", text)
+                    raise self.binding.error(f"`{text}` is not a variable or part of one", text)
         return StatePath(inner.var, tuple(reversed(steps)), e.type, text)
 
     def env(self, e: LogEvent) -> dict[str, Value]:

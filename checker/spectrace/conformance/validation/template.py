@@ -1,7 +1,7 @@
-"""Writes a first binding for a log, as a commented TOML file; with a spec, it guesses the meaning
-of fields from their names.
+"""Writes a first binding for a log, as a commented TOML file.
 
-Guesses are comments, or marked with `?`.
+With a spec, it guesses the meaning of fields from their names. Guesses are comments, or marked
+with `?`.
 """
 
 from __future__ import annotations
@@ -31,23 +31,20 @@ IDS = ("mid", "msg_id", "message_id", "msgId", "id")
 RECEIVE_EVENT = re.compile(r"recv|receive[sd]?|deliver(?:s|ed)?|handle[sd]?|receiv", re.I)
 RESTART_EVENT = re.compile(r"restart|recover|reboot", re.I)
 DEFAULT_NUMBER = 100  # a value for parameters that the log does not give
-# lines read; values listed per field; values kept per field
-MAX_LINES = 200_000
-MAX_LISTED = 12
-MAX_REMEMBERED = 48
+MAX_LINES = 200_000  # lines that are read
+MAX_LISTED = 12  # values listed per field
+MAX_REMEMBERED = 48  # values kept per field
 
 
 @dataclass
 class SentFields:
-    """How lines report sent messages: the field with the list, its items, and their fields for
-    receiver, message and id.
-    """
+    """How lines report sent messages."""
 
-    path: str
-    rows: list[dict[str, Any]]
-    to: str
-    message: str | None
-    id: str | None
+    path: str  # the field with the list of messages
+    rows: list[dict[str, Any]]  # the items of all these lists
+    to: str  # the field of an item with the receiver
+    message: str | None  # the field with the content
+    id: str | None  # the field with the id
 
 
 HEADER = "meta"  # the kind of the first line that `spectrace extract` writes
@@ -77,7 +74,7 @@ class FieldStatistics:
             self.rows.append(line.data)
             self._add("", line.data)
         if not self.n:
-            raise UsageError(f"{log.name}: there are no lines in it")
+            raise UsageError(f"{log.name}: there are no lines to read")
         often = [
             p
             for p in self.count
@@ -203,69 +200,63 @@ def _text(x: Any) -> str:
 
 
 def make_template(file: str, model: Model | None) -> str:
-    """The text of a binding for a log.  Raises UsageError."""
-    f = FieldStatistics(Log(file))
+    """The text of a binding for a log. Raises UsageError."""
+    stats = FieldStatistics(Log(file))
     parts = [
-        _head(f, file, model),
-        _fields(f),
-        _sizes(f, model),
-        _order(f),
-        _after_section(f, model),
-        _messages(f, model),
+        _head(stats, file, model),
+        _fields(stats),
+        _sizes(stats, model),
+        _order(stats),
+        _after_section(stats, model),
+        _messages(stats, model),
     ]
-    parts.append(_events(f, model))
+    parts.append(_events(stats, model))
     return "\n".join(x for part in parts for x in part) + "\n"
 
 
-def _head(f: FieldStatistics, file: str, model: Model | None) -> list[str]:
+def _head(stats: FieldStatistics, file: str, model: Model | None) -> list[str]:
     top = [
-        f"# Made from {f.n:,} lines of {file}. Lines with ? are guesses; "
+        f"# Made from {stats.n:,} lines of {file}. Lines with ? are guesses; "
         "`spectrace docs validate` explains the format."
     ]
-    crashing = [f'"crash({p}) <= 10"' for p in _crashing(f, model)] if model else []
+    crashing = [f'"crash({p}) <= 10"' for p in _crashing(stats, model)] if model else []
     faults = [f"faults = [{', '.join(crashing)}]  # ?"] if crashing else []
-    ignored = [f"""ignore = ["ev == '{HEADER}'"]"""] if f.header else []
+    ignored = [f"""ignore = ["ev == '{HEADER}'"]"""] if stats.header else []
     return [*top, f'spec = "{model.name}"' if model else '# spec = "NAME"', *faults, *ignored, ""]
 
 
-def _crashing(f: FieldStatistics, model: Model) -> list[str]:
+def _crashing(stats: FieldStatistics, model: Model) -> list[str]:
     """The processes of nodes that restart in the log."""
-    known = {_normalized(n): n for n, p in model.processes.items() if p.ident is None}
+    known = {_normalize(n): n for n, p in model.processes.items() if p.ident is None}
     other = [n for n, p in model.processes.items() if p.ident is not None]
     rows = [
         r
-        for r in f.rows
-        if f.event and isinstance(ev := _at(r, f.event), str) and RESTART_EVENT.match(ev)
+        for r in stats.rows
+        if stats.event and isinstance(ev := _at(r, stats.event), str) and RESTART_EVENT.match(ev)
     ]
-    nodes = {_normalized(str(_at(r, f.node))) for r in rows} if f.node else set()
+    nodes = {_normalize(str(_at(r, stats.node))) for r in rows} if stats.node else set()
     return sorted({p for n in nodes for p in ([known[n]] if n in known else other)})
 
 
-def _fields(f: FieldStatistics) -> list[str]:
+def _fields(stats: FieldStatistics) -> list[str]:
     out = [f"# {'field':30} {'lines':>8}  values"]
-    for p, n in sorted(f.count.items()):
-        seen = f.values[p]
-        shown = (
-            ", ".join(seen)
-            if 0 < len(seen) <= MAX_LISTED
-            else ", ".join([*list(seen)[:3], "…"])
-            if seen
-            else ""
-        )
+    for p, n in sorted(stats.count.items()):
+        seen = stats.values[p]
+        shown = ", ".join(seen if len(seen) <= MAX_LISTED else [*list(seen)[:3], "…"])
         out.append(
-            f"# {p:30} {n:>8,}  {' or '.join(f.kinds[p])}{': ' + shown[:90] if shown else ''}"
+            f"# {p:30} {n:>8,}  {' or '.join(stats.kinds[p])}{': ' + shown[:90] if shown else ''}"
         )
     return [*out, ""]
 
 
-def _sizes(f: FieldStatistics, model: Model | None) -> list[str]:
+def _sizes(stats: FieldStatistics, model: Model | None) -> list[str]:
     out = ["[sizes]"]
-    singles = _single_processes(f, model)
+    singles = _single_processes(stats, model)
     for name in model.sorts if model else []:
-        close = _similar_field(name, f)
-        source = f.node if name in model.processes and f.node else close  # type: ignore[union-attr]
-        if source and source == f.node and singles:
-            others = [n for n in f.words(source) if n not in singles]
+        close = _similar_field(name, stats)
+        source = stats.node if name in model.processes and stats.node else close  # type: ignore[union-attr]
+        if source and source == stats.node and singles:
+            others = [n for n in stats.words(source) if n not in singles]
             out.append(f"{name} = {_text(others)}  # ?")
         else:
             out.append(
@@ -274,28 +265,28 @@ def _sizes(f: FieldStatistics, model: Model | None) -> list[str]:
                 else f"{name} = 1  # ? how many; or their names"
             )
     for name, param in model.params.items() if model else ():
-        close = _similar_field(name.removeprefix("max_"), f, MESSAGES) or _similar_field(
-            name.removeprefix("max_"), f
+        close = _similar_field(name.removeprefix("max_"), stats, MESSAGES) or _similar_field(
+            name.removeprefix("max_"), stats
         )
-        most = f"len({close})" if close and f.kinds[close]["list"] else close
+        most = f"len({close})" if close and stats.kinds[close]["list"] else close
         if most and isinstance(param.type, types.Int):
             out.append(f'{name} = {{ max = "{most}", plus = 1 }}  # ?')
         else:
             needed = f"{name} = {_some_value(param.type)}  # ? the log does not say it"
             out.append(needed if param.default is None else f"# {name} = …")
     process = _self_process(model)
-    node = f.node or (_similar_field(process, f) if process else None)
-    which = f"{node} if {node} not in {_listed(singles)} else null" if singles else node
-    names = (
-        [f'self = "{process} = {which}"' + ("" if f.node and not singles else "  # ?")]
-        if process and node
-        else []
-    )
-    names += _parameters(f, model) if model else []
+    node = stats.node or (_similar_field(process, stats) if process else None)
+    which = f"{node} if {node} not in {_format_list(singles)} else null" if singles else node
+    names = []
+    if process and node:
+        guess = "" if stats.node and not singles else "  # ?"
+        names.append(f'self = "{process} = {which}"{guess}')
+    if model:
+        names += _parameters(stats, model)
     return [*out, *(["", "[names]", *names] if names else []), ""]
 
 
-def _parameters(f: FieldStatistics, model: Model) -> list[str]:
+def _parameters(stats: FieldStatistics, model: Model) -> list[str]:
     """The parameters of global actions, with fields of similar names.
 
     An argument without a field is tried with all values.
@@ -303,46 +294,44 @@ def _parameters(f: FieldStatistics, model: Model) -> list[str]:
     out: dict[str, str] = {}
     for a in model.actions:
         for name, t in [] if a.process or a.receive else [(base_name(n), t) for n, t in a.params]:
-            found = _field_of(name, t, f)
+            source = _field_of(name, t, stats)
             kind = (t.name or "int") if isinstance(t, types.Int) else types.show(t)
             out.setdefault(
-                name, f'{name} = "{kind} = {found}"  # ?' if found else f'# {name} = "{kind} = …"'
+                name, f'{name} = "{kind} = {source}"  # ?' if source else f'# {name} = "{kind} = …"'
             )
     return list(out.values())
 
 
-def _field_of(name: str, t: types.Type, f: FieldStatistics) -> str | None:
+def _field_of(name: str, t: types.Type, stats: FieldStatistics) -> str | None:
     """The field for a parameter: one with its name, else with the name of its type, else with a
     similar name or, for a name of one letter, with that first letter.
     """
     like = [
         p
-        for p in f.count
-        if p not in ("i", "at", "ts") and p.isidentifier() and _fits(f.kinds[p], t)
+        for p in stats.count
+        if p not in ("i", "at", "ts") and p.isidentifier() and _fits(stats.kinds[p], t)
     ]
     kind = types.show(t)
     same = (
-        [p for p in like if _normalized(p) == _normalized(kind)]
+        [p for p in like if _normalize(p) == _normalize(kind)]
         if not isinstance(t, types.Sort)
         else []
     )
     first = sorted(p for p in like if len(name) == 1 and p[0] == name)
-    return (
-        name
-        if name in like
-        else next(iter([*same, *first]), _similar_field(name, f) if len(name) > 1 else None)
-    )
+    if name in like:
+        return name
+    if same or first:
+        return [*same, *first][0]
+    return _similar_field(name, stats) if len(name) > 1 else None
 
 
 def _some_value(t: types.Type) -> str:
     """A value for a parameter without a default."""
-    return (
-        "false"
-        if isinstance(t, types.Bool)
-        else _text(t.members[0])
-        if isinstance(t, types.Enum)
-        else str(DEFAULT_NUMBER)
-    )
+    if isinstance(t, types.Bool):
+        return "false"
+    if isinstance(t, types.Enum):
+        return _text(t.members[0])
+    return str(DEFAULT_NUMBER)
 
 
 def _self_process(model: Model | None) -> str | None:
@@ -350,74 +339,74 @@ def _self_process(model: Model | None) -> str | None:
     return next((p for p in model.processes if p in model.sorts), None) if model else None
 
 
-def _single_processes(f: FieldStatistics, model: Model | None) -> list[str]:
+def _single_processes(stats: FieldStatistics, model: Model | None) -> list[str]:
     """Nodes that are named like singleton processes.
 
     These have no identity, so `self` does not apply to them.
     """
     single = {
-        _normalized(n) for n, p in (model.processes if model else {}).items() if p.ident is None
+        _normalize(n) for n, p in (model.processes if model else {}).items() if p.ident is None
     }
-    return [n for n in (f.words(f.node) if f.node else ()) if _normalized(n) in single]
+    return [n for n in (stats.words(stats.node) if stats.node else ()) if _normalize(n) in single]
 
 
-def _listed(words: list[str]) -> str:
+def _format_list(words: list[str]) -> str:
     return "[" + ", ".join(f"'{w}'" for w in words) + "]"
 
 
-def _order(f: FieldStatistics) -> list[str]:
+def _order(stats: FieldStatistics) -> list[str]:
     by = (
-        ['by = "clock"', f'clock = "{f.clock}"']
-        if f.clock
+        ['by = "clock"', f'clock = "{stats.clock}"']
+        if stats.clock
         else ['by = "file"  # or "clock", "pairs", "time"']
     )
-    return ["[order]", *by, *([f'node = "{f.node}"'] if f.node else []), ""]
+    return ["[order]", *by, *([f'node = "{stats.node}"'] if stats.node else []), ""]
 
 
-def _after_section(f: FieldStatistics, model: Model | None) -> list[str]:
+def _after_section(stats: FieldStatistics, model: Model | None) -> list[str]:
     """The variables of the spec, with fields of similar names or the same values."""
     out = ["[after]"]
     written = dict[str, dict[str, str]]()
-    singles = _single_processes(f, model)
+    singles = _single_processes(stats, model)
     for name, v in (model.vars if model else {}).items():
         if v.ghost:
             continue
         left = f"{name}[self]" if v.process and v.process in model.sorts else name  # type: ignore[union-attr]
-        close, t = (
-            _similar_field(name, f, MESSAGES),
-            v.type.val if isinstance(v.type, types.MapOf) else v.type,
-        )
+        close = _similar_field(name, stats, MESSAGES)
+        t = v.type.val if isinstance(v.type, types.MapOf) else v.type
         # `self` does not stand for its process
         other = left != name and v.process != _self_process(model)
-        if close and (other or not _fits(f.kinds[close], t if left != name else v.type)):
+        if close and (other or not _fits(stats.kinds[close], t if left != name else v.type)):
             close = None
         if isinstance(t, types.Enum):
-            close = close or _field_with_members(f, t.members)
-            same = {_normalized(m): m for m in t.members}
+            close = close or _field_with_members(stats, t.members)
+            same = {_normalize(m): m for m in t.members}
             others = {
-                w: same[_normalized(w)]
-                for w in (f.words(close) if close else [])
-                if _normalized(w) in same and w not in t.members
+                w: same[_normalize(w)]
+                for w in (stats.words(close) if close else [])
+                if _normalize(w) in same and w not in t.members
             }
             written.setdefault(t.name, {}).update(others)
         whose = next(
-            (n for n in singles if v.process and _normalized(n) == _normalized(v.process)), None
+            (n for n in singles if v.process and _normalize(n) == _normalize(v.process)), None
         )
         if (
             close
             and whose
-            and f.kinds[close].total()
-            > sum(_at(r, f.node or "") == whose for r in f.rows if _at(r, close) is not None)
+            and stats.kinds[close].total()
+            > sum(
+                _at(r, stats.node or "") == whose for r in stats.rows if _at(r, close) is not None
+            )
         ):
-            close = f"{close} if {f.node} == '{whose}' else missing"
+            close = f"{close} if {stats.node} == '{whose}' else missing"
         out.append(f'"{left}" = "{close}"  # ?' if close else f'# "{left}" = "…"')
     single = {
-        _normalized(n): n for n, p in (model.processes if model else {}).items() if p.ident is None
+        _normalize(n): n for n, p in (model.processes if model else {}).items() if p.ident is None
     }
     written |= {
-        single[_normalized(w)]: {w: single[_normalized(w)]}
-        for w in _single_processes(f, model)
-        if w != single[_normalized(w)]
+        single[_normalize(w)]: {w: single[_normalize(w)]}
+        for w in _single_processes(stats, model)
+        if w != single[_normalize(w)]
     }
     for t_name, others in written.items():
         rows = [f'{_text(w)} = "{m}"' for w, m in others.items()]
@@ -443,41 +432,43 @@ def _fits(kinds: Counter[str], t: types.Type) -> bool:
     return kinds.keys() <= able
 
 
-def _field_with_members(f: FieldStatistics, members: tuple[str, ...]) -> str | None:
+def _field_with_members(stats: FieldStatistics, members: tuple[str, ...]) -> str | None:
     """The field whose values are mostly members of an enumeration."""
-    known = {_normalized(m) for m in members}
+    known = {_normalize(m) for m in members}
     hits = {
-        p: [_normalized(w) in known for w in f.words(p)]
-        for p in f.count
-        if p not in (f.node, f.event)
+        p: [_normalize(w) in known for w in stats.words(p)]
+        for p in stats.count
+        if p not in (stats.node, stats.event)
     }
     best = max(hits, key=lambda p: sum(hits[p]), default=None)
     return best if best and sum(hits[best]) > 1 and 2 * sum(hits[best]) >= len(hits[best]) else None
 
 
-def _messages(f: FieldStatistics, model: Model | None) -> list[str]:
+def _messages(stats: FieldStatistics, model: Model | None) -> list[str]:
     """The sections for sent and received messages."""
     if not model or not model.messages:
         return []
-    return _sent_and_received(f, model) if f.sent else _receive_section(f, model)
+    return _sent_and_received(stats, model) if stats.sent else _receive_section(stats, model)
 
 
-def _sent_and_received(f: FieldStatistics, model: Model) -> list[str]:
+def _sent_and_received(stats: FieldStatistics, model: Model) -> list[str]:
     """[send] and [receive] for lines that list what they sent, as `EventLog` writes them."""
-    s = f.sent
+    s = stats.sent
     assert s
     bodies = (
         [x[s.message] for x in s.rows if isinstance(x.get(s.message), dict)] if s.message else []
     )
     with_message = [
-        p for p in f.count if f.kinds[p]["object"] and "." not in p and p not in (f.clock, *CLOCKS)
+        p
+        for p in stats.count
+        if stats.kinds[p]["object"] and "." not in p and p not in (stats.clock, *CLOCKS)
     ]
     inside = max(
         with_message,
-        key=lambda p: len(_message_kinds([_at(r, p) for r in f.rows if _at(r, p)], model)[1]),
+        key=lambda p: len(_message_kinds([_at(r, p) for r in stats.rows if _at(r, p)], model)[1]),
         default=None,
     )
-    received = [x for r in f.rows if inside and isinstance(x := r.get(inside), dict)]
+    received = [x for r in stats.rows if inside and isinstance(x := r.get(inside), dict)]
     kind, hits = _message_kinds(bodies + received, model)
     payload = inside if inside and _message_kinds(received, model)[1] else None
     out = ["[send]", f'each = "get({s.path}, [])"', 'as = "s"']
@@ -488,20 +479,17 @@ def _sent_and_received(f: FieldStatistics, model: Model) -> list[str]:
         f'to = "s.{s.to}"',
     ]
     out += [f'id = "s.{s.id}"'] if s.id else []
-    out += [
-        "",
-        "[receive]",
-        f'when = "{f"has({s.id})" if s.id else " or ".join(f"{f.event} == {ev}" for ev in f.receiving)}"'.replace(
-            '""', '"'
-        ),
-    ]
+    when = (
+        f"has({s.id})" if s.id else " or ".join(f"{stats.event} == {ev}" for ev in stats.receiving)
+    )
+    out += ["", "[receive]", f'when = "{when}"'.replace('""', '"')]
     out += [
         f'message = "{payload}"'
         if payload
         else 'message = "missing"  # nothing but the id says which'
     ]
     out += [f'id = "{s.id}"'] if s.id else []
-    source = _best_named([p for p in f.count if "." not in p], SENDERS)
+    source = _best_named([p for p in stats.count if "." not in p], SENDERS)
     out += [f'from = "{source}"'] if source else []
     return [*out, *_message_sections(bodies + received, kind, hits, model), ""]
 
@@ -510,14 +498,14 @@ def _message_kinds(messages: list[Any], model: Model) -> tuple[str | None, dict[
     """The field that names the kind of a message, and which of its values is which message of the
     spec.
     """
-    called = {_normalized(n): n for n in model.messages}
-    found: dict[str, dict[str, str]] = {}
+    called = {_normalize(n): n for n in model.messages}
+    by_field: dict[str, dict[str, str]] = {}
     for m in messages:
         for field, value in m.items():
-            if isinstance(value, str) and _normalized(value) in called:
-                found.setdefault(field, {})[value] = called[_normalized(value)]
-    best = max(found, key=lambda field: (len(found[field]), field in KINDS), default=None)
-    return best, found[best] if best else {}
+            if isinstance(value, str) and _normalize(value) in called:
+                by_field.setdefault(field, {})[value] = called[_normalize(value)]
+    best = max(by_field, key=lambda field: (len(by_field[field]), field in KINDS), default=None)
+    return best, by_field[best] if best else {}
 
 
 def _message_sections(
@@ -526,83 +514,92 @@ def _message_sections(
     """A section for each kind of message, with fields of similar names."""
     out = []
     for word, name in hits.items():
-        out += ["", f"[message.{name}]", f"when = {_quoted(f'{kind} == {_text(word)}')}"]
+        out += ["", f"[message.{name}]", f"when = {_quote(f'{kind} == {_text(word)}')}"]
         have = dict.fromkeys(k for m in messages if m.get(str(kind)) == word for k in m)
         for n, _ in model.messages[name].payload.fields:
-            close = next((k for k in have if _normalized(k) == _normalized(n)), None)
-            out += [] if n in have else [f'{n} = "{close}"  # ?' if close else f'# {n} = "…"']
+            close = next((k for k in have if _normalize(k) == _normalize(n)), None)
+            if n not in have:
+                out.append(_field_guess(n, close))
     return out
 
 
-def _quoted(text: str) -> str:
-    return f'"{text}"' if '"' not in text else f"'{text}'" if "'" not in text else _text(text)
+def _field_guess(name: str, field: str | None) -> str:
+    return f'{name} = "{field}"  # ?' if field else f'# {name} = "…"'
 
 
-def _receive_section(f: FieldStatistics, model: Model) -> list[str]:
+def _quote(text: str) -> str:
+    if '"' not in text:
+        return f'"{text}"'
+    return f"'{text}'" if "'" not in text else _text(text)
+
+
+def _receive_section(stats: FieldStatistics, model: Model) -> list[str]:
     """[receive] for lines with an object whose field names a message of the spec."""
-    called = {_normalized(n): n for n in model.messages}
-    found = [
+    called = {_normalize(n): n for n in model.messages}
+    candidates = [
         (p, hits)
-        for p in f.count
-        if "." in p and (hits := [w for w in f.words(p) if _normalized(w) in called])
+        for p in stats.count
+        if "." in p and (hits := [w for w in stats.words(p) if _normalize(w) in called])
     ]
-    if not found:
+    if not candidates:
         return []
-    path, hits = max(found, key=lambda x: len(x[1]))
+    path, hits = max(candidates, key=lambda x: len(x[1]))
     where, kind = path.rsplit(".", 1)
-    inside = [p.removeprefix(where + ".") for p in f.count if p.startswith(where + ".")]
-    arrivals = [ev.replace('"', "'") for ev in f.events() if RECEIVE_EVENT.match(ev.strip('"'))]
-    when = f"{f.event} in [{', '.join(arrivals)}]" if arrivals else f"has({where})"
+    inside = [p.removeprefix(where + ".") for p in stats.count if p.startswith(where + ".")]
+    arrivals = [ev.replace('"', "'") for ev in stats.events() if RECEIVE_EVENT.match(ev.strip('"'))]
+    when = f"{stats.event} in [{', '.join(arrivals)}]" if arrivals else f"has({where})"
     doubt = "" if arrivals else " if such lines receive it; what they send belongs into [send]"
     out = [
         "[receive]",
         f'when = "{when}"  # ?{doubt}',
         f'message = "{where}"',
-        *_sender(f, where, inside),
+        *_sender(stats, where, inside),
     ]
     for w in hits:
-        out += ["", f"[message.{called[_normalized(w)]}]", f"when = \"{kind} == '{w}'\""]
-        for n, _ in model.messages[called[_normalized(w)]].payload.fields:
+        out += ["", f"[message.{called[_normalize(w)]}]", f"when = \"{kind} == '{w}'\""]
+        for n, _ in model.messages[called[_normalize(w)]].payload.fields:
             close = next(
-                (p for p in inside if _normalized(p.rsplit(".", 1)[-1]) == _normalized(n)), None
+                (p for p in inside if _normalize(p.rsplit(".", 1)[-1]) == _normalize(n)), None
             )
-            out += [] if n in inside else [f'{n} = "{close}"  # ?' if close else f'# {n} = "…"']
+            if n not in inside:
+                out.append(_field_guess(n, close))
     return [*out, ""]
 
 
-def _sender(f: FieldStatistics, where: str, inside: list[str]) -> list[str]:
+def _sender(stats: FieldStatistics, where: str, inside: list[str]) -> list[str]:
     """The field that may name the sender: in the message, or else in the line."""
     own = _best_named(inside, SENDERS)
     if own:
         return [f"# from = '{where}" + "".join(f'["{x}"]' for x in own.split(".")) + "'"]
     other = _best_named(
-        [p for p in f.count if not p.startswith(where + ".") and not f.kinds[p]["object"]], SENDERS
+        [p for p in stats.count if not p.startswith(where + ".") and not stats.kinds[p]["object"]],
+        SENDERS,
     )
     return ["# from = '_" + "".join(f'["{x}"]' for x in other.split(".")) + "'"] if other else []
 
 
-def _events(f: FieldStatistics, model: Model | None) -> list[str]:
+def _events(stats: FieldStatistics, model: Model | None) -> list[str]:
     """A rule for each kind of event, with actions and handlers of similar names."""
     out: list[str] = []
     steps: dict[str, str] = {}
-    arrivals = bool(f.receiving)
+    arrivals = bool(stats.receiving)
     received = "receive" if not model or model.messages else ""
     for a in model.actions if model else []:
-        steps[_normalized(a.receive.message if a.receive else a.name)] = (
+        steps[_normalize(a.receive.message if a.receive else a.name)] = (
             "receive" if a.receive else a.name
         )
-    for ev, n in f.events().most_common():
-        when = f"{f.event} == {ev}".replace('"', "'")
+    for ev, n in stats.events().most_common():
+        when = f"{stats.event} == {ev}".replace('"', "'")
         # further guesses would multiply the states that explain a log
-        named = steps.get(_normalized(ev), "receive") != "receive"
-        close = [_normalized(ev)] if named else get_close_matches(_normalized(ev), steps, 3, 0.5)
+        named = steps.get(_normalize(ev), "receive") != "receive"
+        close = [_normalize(ev)] if named else get_close_matches(_normalize(ev), steps, 3, 0.5)
         do = " | ".join(dict.fromkeys(steps[c] for c in close))
-        if ev in f.receiving:
+        if ev in stats.receiving:
             do = received
         elif arrivals:
             do = " | ".join(x for x in do.split(" | ") if x != "receive")
-        if model and _normalized(ev) not in steps and RESTART_EVENT.match(ev.strip('"')):
-            do = " | ".join(f"crash {p}" for p in _crashing(f, model))
+        if model and _normalize(ev) not in steps and RESTART_EVENT.match(ev.strip('"')):
+            do = " | ".join(f"crash {p}" for p in _crashing(stats, model))
         out += [
             "[[event]]",
             f"# {n:,} lines",
@@ -610,7 +607,7 @@ def _events(f: FieldStatistics, model: Model | None) -> list[str]:
             f'do = "{do}"  # ?' if do else '# do = "…"',
             "",
         ]
-    if not f.event:
+    if not stats.event:
         out += ["[[event]]", 'when = "true"', '# do = "…"', ""]
     if steps and model:
         every = sorted({a.name for a in model.actions})
@@ -618,17 +615,17 @@ def _events(f: FieldStatistics, model: Model | None) -> list[str]:
     return out
 
 
-def _similar_field(name: str, f: FieldStatistics, excluded: tuple[str, ...] = ()) -> str | None:
+def _similar_field(name: str, stats: FieldStatistics, excluded: tuple[str, ...] = ()) -> str | None:
     """The field with the most similar name, ignoring fields nested in one of `excluded`."""
     ends: dict[str, str] = {}
-    for p in sorted(f.count, key=lambda p: p.count("."), reverse=True):
+    for p in sorted(stats.count, key=lambda p: p.count("."), reverse=True):
         if all(part.isidentifier() for part in p.split(".")) and not set(p.split(".")[:-1]) & {
             *excluded
         }:
-            ends[_normalized(p.rsplit(".", 1)[-1])] = p
-    found = get_close_matches(_normalized(name), ends, 1, 0.75)
-    if found:
-        return ends[found[0]]
+            ends[_normalize(p.rsplit(".", 1)[-1])] = p
+    matches = get_close_matches(_normalize(name), ends, 1, 0.75)
+    if matches:
+        return ends[matches[0]]
     return next(
         (
             p
@@ -639,5 +636,5 @@ def _similar_field(name: str, f: FieldStatistics, excluded: tuple[str, ...] = ()
     )
 
 
-def _normalized(name: str) -> str:
+def _normalize(name: str) -> str:
     return "".join(c for c in name.lower() if c.isalnum())

@@ -1,8 +1,7 @@
-"""Validates a log against a spec with a binding.  The verdict is accept, reject with a diagnosis,
-or inconclusive at a limit.
+"""Validates a log against a spec, using a binding.
 
-The cheap search streams the log, and keeps only the frontier and the last events.  If it fails, the
-log is read again by a complete search.  The verdict is reject only if no limit has cut that search.
+The cheap search streams the log, and keeps only the frontier and the last events. If it fails, a
+complete search reads the log again. The verdict is reject only if that search reached no limit.
 """
 
 from __future__ import annotations
@@ -57,42 +56,34 @@ class PastEvent:
 
 @dataclass
 class StopPoint:
-    """Where the search stopped: the event that nothing explains, the configurations `before` it,
-    and the events before (`past`) and after it (`later`) as they were read.  `ahead`: the next
-    events that have not happened in these configurations.
-    """
+    """Where the search stopped."""
 
-    event: LogEvent
+    event: LogEvent  # the rejected event
     kind: EventRule
-    before: list[Config]
-    past: list[PastEvent]
-    ahead: list[tuple[LogEvent, EventRule]]
-    later: list[tuple[LogEvent, EventRule]]
+    before: list[Config]  # the configurations before it
+    past: list[PastEvent]  # the events that were read before it
+    ahead: list[tuple[LogEvent, EventRule]]  # the next events that have not happened in `before`
+    later: list[tuple[LogEvent, EventRule]]  # the events that were read after it
     search: LogSearch
 
 
 @dataclass
 class LogResult:
-    """The result of a validation.  verdict: "accept", "reject", "inconclusive".
+    """The result of a validation."""
 
-    events: how many were read and not ignored.  explained: how many of these are explained.
-    explanations: the number of configurations at the end.  thorough: the second, thorough search
-    gave the verdict.  why: the limit that made it inconclusive.
-    """
-
-    verdict: str
+    verdict: str  # "accept", "reject" or "inconclusive"
     instance: Instance
     binding: Binding
     rules: BindingRules
     search: LogSearch
     lines: int = 0
-    events: int = 0
-    explained: int = 0
-    explanations: int = 0
+    events: int = 0  # read and not ignored
+    explained: int = 0  # how many of these the spec allows
+    explanations: int = 0  # the number of configurations at the end
     stopped: StopPoint | None = None
-    thorough: bool = False
+    thorough: bool = False  # the second, thorough search gave the verdict
     seconds: float = 0.0
-    why: str = ""
+    why: str = ""  # the limit that made it inconclusive
     interrupted: bool = False  # the user interrupted while the log was being followed
     diagnosis: Any = None
     warnings: list[str] = field(default_factory=list)
@@ -121,7 +112,7 @@ class Validation:
         self.phrases = Phrases(self.instance.model)
         for name in binding.skip:
             if name not in {p.name for p in self.instance.properties}:
-                raise binding.mistake(f"{model.name} has no property `{name}`", name)
+                raise binding.error(f"{model.name} has no property `{name}`", name)
 
     def follow(self, on: bool) -> None:
         """Whether to wait for more lines at the end of the logs."""
@@ -129,8 +120,9 @@ class Validation:
             log.follow = on and not log.interrupted
 
     def run(self, follow: bool = False) -> LogResult:
-        """The verdict.  With `follow`, waits for more lines until the log is rejected or the user
-        interrupts.  Raises UsageError for an unreadable log or binding.
+        """Validates the logs. Raises UsageError for an unreadable log or binding.
+
+        With `follow`, waits for more lines until the log is rejected or the user interrupts.
         """
         self.following = follow
         started = time.perf_counter()
@@ -155,7 +147,7 @@ class Validation:
                 return first
             growing = self._is_growing()
             result = self._search(True, lookahead)
-            doubt = result.search.first_doubt
+            doubt = result.search.first_order_sensitive
             if (
                 result.verdict == "reject"
                 and doubt is not None
@@ -168,9 +160,10 @@ class Validation:
                 return result
 
     def _search_with_properties(self, doubt: int) -> LogResult:
-        """Tries the orders that differ only for properties.  These are many, so the properties are
-        first checked only from the position of the first violation on.  That can only accept
-        more.
+        """Tries the orders that differ only for properties.
+
+        These are many, so properties are first checked only from the position of the first
+        violation on. That can only accept more.
         """
         result = self._search(True, self._lookahead(doubt))
         if result.verdict == "accept" and doubt > 0:
@@ -242,15 +235,13 @@ class Validation:
         past = deque[PastEvent]()
         events = self.events(search, result)
         for e, kind in events:
-            found = search.advance(frontier, e, kind)
+            successors = search.advance(frontier, e, kind)
             if search.delivery.needs_network:
                 return result
             past.append(PastEvent(e, kind, frontier))
-            if not found:
+            if not successors:
                 self.follow(False)
-                return self._rejected(
-                    result, list(past), list(islice(_readable(events), READ_AHEAD))
-                )
+                return self._reject(result, list(past), list(islice(_readable(events), READ_AHEAD)))
             first_open = search.failures.first_open if search.reorders else e.seq
             while len(past) > DIAGNOSIS_EVENTS and past[DIAGNOSIS_EVENTS].event.seq <= first_open:
                 past.popleft()
@@ -258,18 +249,21 @@ class Validation:
                 search.acted.setdefault(e.node, e.seq)
             kind.seen += 1
             result.explained += 1
-            frontier = found
+            frontier = successors
         search.frontier = search.finish(frontier)
         if not search.frontier:
             result.explained -= 1
-            return self._rejected(result, list(past), [])
+            return self._reject(result, list(past), [])
         result.explanations = len(search.frontier)
         return result
 
-    def _rejected(
+    def _reject(
         self, result: LogResult, read: list[PastEvent], unread: list[tuple[LogEvent, EventRule]]
     ) -> LogResult:
-        """`read`: the last events; all but one of them are counted as explained so far."""
+        """Fills in the result of a rejection.
+
+        `read` holds the last events. All but one of them are counted as explained so far.
+        """
         search = result.search
         last = read[-1]
         cause = None if search.refuted else search.failures.cause()
@@ -301,7 +295,7 @@ class Validation:
         return result
 
     def start(self, search: LogSearch) -> list[Config]:
-        """The configurations before the first event.  An identity parameter may be any identity."""
+        """The configurations before the first event. An identity parameter may be any identity."""
         used = (0,) * len(search.rules.silent_rules)
         limit = self.binding.states
         states = list(islice(start_states(with_free_parameters(self.instance)), limit + 1))
@@ -313,10 +307,10 @@ class Validation:
             search.statistics.cut = (
                 f"{text}, so its parameters were taken to be the first identities"
             )
-        found = [Config(layer_large_maps(s), MessagesInFlight(), used) for s in states]
-        valid = [c for c in found if search.properties.breach(None, c.state) is None]
+        initial = [Config(layer_large_maps(s), MessagesInFlight(), used) for s in states]
+        valid = [c for c in initial if search.properties.breach(None, c.state) is None]
         search.start_violates = not valid
-        return valid or found
+        return valid or initial
 
     def events(self, search: LogSearch, result: LogResult) -> Iterator[tuple[LogEvent, EventRule]]:
         """The events that are not ignored."""
@@ -329,7 +323,7 @@ class Validation:
                 yield e, kind
         if not result.lines:
             raise UsageError(
-                f"{', '.join(log.name for log in self.logs)}: there are no lines in it"
+                f"{', '.join(log.name for log in self.logs)}: there are no lines to read"
             )
 
 
@@ -362,9 +356,11 @@ def _readable(events: Iterator[tuple[LogEvent, EventRule]]) -> Iterator[tuple[Lo
 
 
 def find_binding(spec: str, traces: list[str]) -> str:
-    """The binding for a trace: `binding.toml`, or one named after the spec, in the trace's folder
-    or the two above; otherwise the one shipped for the spec.  Another binding in the same folder
-    wins if its `lines` match the trace.  Raises UsageError.
+    """Finds the binding for a trace. Raises UsageError.
+
+    It is `binding.toml`, or one named after the spec, in the trace's folder or the two above;
+    otherwise the one shipped for the spec. Another binding in the same folder wins if its `lines`
+    match the trace.
     """
     name = Path(spec).stem.split("/")[-1]
     for trace in traces:

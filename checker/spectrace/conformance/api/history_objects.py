@@ -1,0 +1,166 @@
+"""Chooses the sequential objects for a history, and splits it into independent subhistories."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from spectrace.base.errors import UsageError
+from spectrace.conformance.events.expressions import MISSING
+from spectrace.conformance.objects.fields import possible_actions
+from spectrace.conformance.objects.histories import (
+    ClientOperation,
+    are_transactions,
+)
+from spectrace.conformance.objects.initial_values import InitialValues
+from spectrace.conformance.objects.key_text import format_key, format_value
+from spectrace.conformance.objects.linearize import (
+    Subhistory,
+)
+from spectrace.conformance.objects.queue import without_unobserved
+from spectrace.conformance.objects.spec_object import (
+    OBJECTS,
+    SpecObject,
+    has_operation,
+    identity_name,
+)
+from spectrace.conformance.objects.store import NAME, StoreObject, components
+from spectrace.conformance.objects.transactions import kind
+from spectrace.core.typed.model import Model
+from spectrace.loading.api import load, model_of
+from spectrace.loading.instances import locating_errors
+
+READ_TYPES = {"counter": int, "element_set": list}  # the type that a read of these objects returns
+QUEUE = "fifo_queue"
+
+
+def _find_matching_object(operations: list[ClientOperation]) -> str | None:
+    """The name of a shipped object that has all these operations and matches their results; None if
+    there is none.
+    """
+    names = {operation.f for operation in operations}
+    if any(kind(f) == "txn" for f in names):
+        return NAME
+    candidates = [n for n in OBJECTS if all(has_operation(load(n), f) for f in names)]
+    read = [
+        operation.answer
+        for operation in operations
+        if operation.known
+        and "read" in possible_actions(operation.f)
+        and operation.answer not in (None, MISSING)
+    ]
+    # Without writes, only the type of the values read identifies the object.
+    if not {"write", "cas"} & {n for f in names for n in possible_actions(f)}:
+        candidates = [
+            n for n in candidates if all(isinstance(x, READ_TYPES.get(n, object)) for x in read)
+        ]
+    empty = any(operation.answer == "" for operation in operations) and not any(
+        operation.given == "" for operation in operations
+    )
+    return (
+        "append_register"
+        if empty and "append_register" in candidates
+        else next(iter(candidates), None)
+    )
+
+
+def choose_objects(
+    operations: list[ClientOperation],
+    spec: str | Path | Model | None,
+    instance: str | None,
+    whole: bool,
+    initial: InitialValues,
+) -> list[tuple[SpecObject | StoreObject, dict[str, list[ClientOperation]]]]:
+    """The objects, each with its operations on each key, or on each group of keys that transactions
+    connect.
+    """
+    if spec in (None, NAME) and are_transactions(operations):
+        for operation in operations:
+            operation.f = operation.f if kind(operation.f) == "txn" else "txn"
+    spec = spec or _find_matching_object(operations)
+    if spec == NAME:
+        store = StoreObject(operations, initial.everywhere, initial.keys)
+        operations = list(filter(store.matters, operations))
+        connected = [operations] if whole else components(store, operations)
+        return [(store, {store.names(g): g for g in connected})]
+    groups: dict[str, list[ClientOperation]] = {}
+    for operation in operations:
+        groups.setdefault("" if whole else format_value(operation.key), []).append(operation)
+    if spec is not None or not operations:
+        return [(_load_object(spec or OBJECTS[0], operations, instance, initial), groups)]
+    # each key is an object of its own, perhaps of another kind
+    by_object: dict[str, dict[str, list[ClientOperation]]] = {}
+    for k, group in groups.items():
+        by_object.setdefault(_find_matching_object(group) or _object_by_names(group), {})[k] = group
+    return [
+        (
+            _load_object(n, [operation for g in gs.values() for operation in g], instance, initial),
+            gs,
+        )
+        for n, gs in by_object.items()
+    ]
+
+
+def _load_object(
+    spec: str | Path | Model,
+    operations: list[ClientOperation],
+    instance: str | None,
+    initial: InitialValues,
+) -> SpecObject:
+    model = model_of(spec)
+    with locating_errors(model, given=True):
+        obj = SpecObject(model, operations, instance, initial.values)
+    obj.is_queue = instance is None and model.actions == load(QUEUE).actions
+    return obj
+
+
+def _object_by_names(operations: list[ClientOperation]) -> str:
+    """The first shipped object that has these operations, whatever their results.
+
+    Raises UsageError.
+    """
+    names = list(dict.fromkeys(operation.f for operation in operations))
+    for name in OBJECTS:
+        if all(has_operation(load(name), f) for f in names):
+            return name
+    new = next(
+        (
+            operation
+            for operation in operations
+            if not any(has_operation(load(n), operation.f) for n in OBJECTS)
+        ),
+        operations[0],
+    )
+    told = ", ".join(
+        f"`{n}`" for n in ([new.f] if new.f in names and new is not operations[0] else names)
+    )
+    hint = (
+        "--object takes a spec whose global actions are the operations, "
+        "see `spectrace docs linearizable`"
+    )
+    raise UsageError(f"{new.at.place}: no shipped object has {told}{format_key(new.key)}", hint)
+
+
+def make_subhistories(
+    obj: SpecObject | StoreObject, groups: dict[str, list[ClientOperation]], initial: InitialValues
+) -> dict[str, Subhistory]:
+    if isinstance(obj, StoreObject):
+        if initial.anything:
+            raise UsageError(
+                "--any-initial is for single operations, not for transactions",
+                "--initial KEY=VALUE gives the initial values",
+            )
+        return {k: Subhistory(obj, group) for k, group in groups.items()}
+    parts = {}
+    for k, group in groups.items():
+        value = initial.of(group[0].key)
+        if obj.is_queue and value is MISSING:
+            group = without_unobserved(
+                group,
+                {operation.f for operation in group if "enqueue" in possible_actions(operation.f)},
+                identity_name,
+            )
+        if value is MISSING and initial.anything:
+            parts[k] = Subhistory(obj, group, obj.anything(group))
+        else:
+            parts[k] = Subhistory(obj, group, None if value is MISSING else obj.starting(value))
+    return parts

@@ -1,0 +1,53 @@
+"""The values that the keys of a history have at the start."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from spectrace.conformance.events.expressions import MISSING
+from spectrace.conformance.objects.json_values import canonical
+
+Json = bool | int | float | str | Sequence[object] | Mapping[object, object]
+
+
+@dataclass(frozen=True)
+class InitialValues:
+    """The initial values: `everywhere` is the default, and `keys` has values for single keys."""
+
+    everywhere: Any = MISSING
+    keys: tuple[tuple[Any, Any], ...] = ()
+
+    anything: bool = False  # other keys may hold anything
+
+    @staticmethod
+    def of_json(x: Json | None, anything: bool = False) -> InitialValues:
+        """Reads the argument `initial`: one value for every key, or a dict of values by key, in
+        which None stands for all other keys.
+        """
+        if not isinstance(x, Mapping):
+            return (
+                InitialValues(anything=anything)
+                if x is None
+                else InitialValues(canonical(x), (), anything)
+            )
+        return InitialValues(
+            canonical(x[None]) if None in x else MISSING,
+            tuple((k, canonical(v)) for k, v in x.items() if k is not None),
+            anything,
+        )
+
+    @property
+    def given(self) -> bool:
+        return self.everywhere is not MISSING or bool(self.keys) or self.anything
+
+    @property
+    def values(self) -> tuple[Any, ...]:
+        return tuple(v for _, v in self.keys) + (
+            () if self.everywhere is MISSING else (self.everywhere,)
+        )
+
+    def of(self, key: Any) -> Any:
+        """The value under a key. The key 1 is also found as "1", and the other way round."""
+        return next((v for k, v in self.keys if k == key or str(k) == str(key)), self.everywhere)
