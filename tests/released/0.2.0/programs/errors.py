@@ -13,8 +13,8 @@ for call, name in (
     try:
         call()
     except getattr(spectrace, name) as error:
-        print(name, int(error.exit), isinstance(error, "Error"), bool(error.text))
+        print(name, int(error.exit), isinstance(error, spectrace.Error), bool(error.text))
 
 print(
-    issubclass(spectrace.Unable, "Error"), issubclass(spectrace.Unanswered, spectrace.Error)
+    issubclass(spectrace.Unable, spectrace.Error), issubclass(spectrace.Unanswered, spectrace.Error)
 )
