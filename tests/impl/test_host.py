@@ -205,7 +205,7 @@ def test_a_file_of_another_node_is_refused(content: bytes, tmp_path: Path) -> No
         {**types, "who": Sort("P", 3)},
         {**types, "more": Int(0, 1)},
     ):
-        with pytest.raises(DiskError, match="other variables"):
+        with pytest.raises(DiskError, match="different variables"):
             Disk(path, other)
 
 

@@ -226,7 +226,7 @@ def without_a_restart(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
 @pytest.mark.parametrize(
     ("change", "about", "said"),
     [
-        (without_a_write, "message", "nobody has sent"),
+        (without_a_write, "message", "no node has sent"),
         (forgetting, "state", "after the step in the spec, but none in the log"),
         (another_vote, "state", "`vote` is Vote("),
         (handled_twice, "behaviour", "`bal > promised` is false"),
@@ -328,7 +328,7 @@ def late_index(lines: list[dict[str, Any]], **wanted: Any) -> int:
         ),
         ({"event": "return", "result": True}, {"number": 1}, "has not asked number 1 here"),
         ({"event": "return"}, {"node": "client9"}, "has not asked number"),
-        ({"event": "return"}, {"node": "Server1"}, "is a node, and no client"),
+        ({"event": "return"}, {"node": "Server1"}, "is a node, not a client"),
         ({"event": "invoke"}, {"number": 1}, "comes first"),
         ({"event": "invoke", "op": "put"}, {"op": "get"}, "the store has no such operation"),
         ({"event": "invoke", "op": "put"}, {"args": ["a", "never"]}, "where it was asked, and"),

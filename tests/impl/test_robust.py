@@ -170,7 +170,7 @@ def test_foreign_modules_are_not_imported(tmp_path: Path) -> None:
         "500ms",
     ]
     command += ["--nodes", "1"]
-    path = os.pathsep.join([str(tmp_path), str(ROOT)])
+    path = os.pathsep.join([str(tmp_path), str(ROOT / "checker"), str(ROOT / "impl")])
     done = subprocess.run(
         command,
         cwd=tmp_path,

@@ -203,7 +203,7 @@ class RunFile:
         """`base` with the settings of the file. Raises UsageError."""
         timers = self.data.get("timers", {})
         if not isinstance(timers, Mapping) or not isinstance(self.data.get("sizes", {}), Mapping):
-            raise self.file.mistake(
+            raise self.file.error(
                 "`timers` and `sizes` are tables",
                 None,
                 'for example [timers] and Timeout = "150ms..300ms"',
@@ -212,7 +212,7 @@ class RunFile:
         try:
             sizes = validate_sizes(self.model, self.data.get("sizes", {}))
         except Error as why:
-            raise self.file.mistake(why.text.removeprefix("-D "), "sizes", why.hint) from None
+            raise self.file.error(why.text.removeprefix("-D "), "sizes", why.hint) from None
         return replace(
             self.base,
             timers={
@@ -245,7 +245,7 @@ class RunFile:
                 f'for example {name} = "50ms", "50ms..100ms", "eager" or '
                 f'{{ after = "150ms..300ms", resets = ["{every[-1]}"] }}'
             )
-            raise self.file.mistake(f"{name}: this is not a timer", name, hint)
+            raise self.file.error(f"{name}: this is not a timer", name, hint)
         self._check_names(dict.fromkeys(map(str, resets)), every, "action")
         return Timer(low, high, tuple(resets), each=each)
 
@@ -253,7 +253,7 @@ class RunFile:
         given = self.data.get(key, [])
         names = [given] if isinstance(given, str) else given
         if not isinstance(names, list) or not all(isinstance(n, str) for n in names):
-            raise self.file.mistake(f"{key}: this is neither a name nor a list of names", key)
+            raise self.file.error(f"{key}: this is neither a name nor a list of names", key)
         self._check_names(
             dict.fromkeys(names), allowed, "action" if key != "one_machine" else "process"
         )
@@ -262,7 +262,7 @@ class RunFile:
     def _check_names(self, given: Mapping[str, Any], allowed: Any, what: str) -> None:
         for name in given:
             if name not in allowed:
-                raise self.file.mistake(
+                raise self.file.error(
                     f"there is no {what} `{name}`",
                     name,
                     suggest_name(name, allowed) or f"there are {', '.join(allowed)}",
