@@ -7,6 +7,7 @@ from __future__ import annotations
 import ast
 import random
 import re
+import sys
 from pathlib import Path
 from typing import Any
 
@@ -310,7 +311,10 @@ def test_a_slow_regular_expression_is_stopped(monkeypatch: pytest.MonkeyPatch) -
 @pytest.mark.parametrize(
     "pattern", ["(", "a{99999999999}", "(" * 3000 + ")" * 3000, "*", "(?P<a>x)(?P<a>y)"]
 )
-def test_an_invalid_regular_expression(pattern: str) -> None:
+def test_an_invalid_regular_expression(pattern: str, request: pytest.FixtureRequest) -> None:
+    limit = sys.getrecursionlimit()
+    request.addfinalizer(lambda: sys.setrecursionlimit(limit))
+    sys.setrecursionlimit(1000)  # other tests raise it, and then the deep pattern is valid
     with pytest.raises(UsageError, match="regular expression"):
         FieldCompiler().read(f"matches(text, '{pattern}')")
     assert (

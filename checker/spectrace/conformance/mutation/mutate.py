@@ -224,7 +224,7 @@ class Mutation:
         ] = []  # for each validator with cheap copies: one before each event, one at the end
 
     def first_rejected(self) -> LogEvent | None:
-        """None if the original is accepted, otherwise the event that nothing explains."""
+        """None if the original is accepted, otherwise the rejected event."""
         for validator in self.make():
             checkpoints = [validator.copy()]
             bad = None

@@ -31,7 +31,7 @@ class Validator(Protocol):
     cheap_copies: bool  # a copy can be kept for every event of the log
 
     def take(self, e: LogEvent) -> bool:
-        """Takes an event; False if nothing explains it."""
+        """Takes an event; False if it is rejected."""
 
     def end(self) -> bool:
         """Can the log end here?"""

@@ -2,7 +2,7 @@
 
 Events are read in one order. Each happens at once or waits, and waiting events happen after later
 ones.
-`GreedyOrder` follows a single order, in which an event waits only if nothing explains it.
+`GreedyOrder` follows a single order, in which an event waits only if it cannot happen now.
 `AllOrders` is complete: it
 keeps a configuration for every set of waiting events that a later event could make necessary.
 """
