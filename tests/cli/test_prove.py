@@ -153,7 +153,7 @@ def test_a_behaviour_and_a_counterexample_to_induction_of_different_sizes(cli, t
     assert (found["cti"]["sizes"], found["cti"]["reachable"]) == ({"Node": 1}, False)
     assert found["cti"]["trace"][0]["state"]["odd"] is True
     said = cli("prove", path, "--unbounded").out
-    assert "violated: Never — a shortest behaviour to it has 3 steps, at Node = 2" in said
+    assert "violated: Never (shortest counterexample: 3 steps), at Node = 2" in said
 
 
 def test_a_proof_does_not_claim_that_a_reachable_property_is_reached(prove, tmp_path):
@@ -281,7 +281,7 @@ def test_a_search_that_stops_early_does_not_say_unreachable(prove):
 
 
 def test_a_limit_before_the_first_state_leaves_reachability_unknown(prove, monkeypatch):
-    monkeypatch.setattr("spectrace.proving.induction._limits", lambda _: Limits(time_limit=1e-9))
+    monkeypatch.setattr("spectrace.proving.reachability._limits", lambda _: Limits(time_limit=1e-9))
     found = prove("lock.spec")
     assert found.code == 15 and "whether the first state is reachable was not checked" in found.out
 

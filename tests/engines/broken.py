@@ -255,29 +255,29 @@ def excluded(u: Unbounded, e: Event) -> str | None:
             else "the start"
         )
     before = list(c.equals_state(u.state, u.net, e.before))
-    judged = {
+    expected = {
         x.name: (u.good[x.name], bool(_truth_value(x.expr, e.where, e.before)))
         for x in e.where.properties
         if x.name in u.good
     }
-    for x in (x for x, _ in e.where.asked() if x.name not in judged and x.name not in u.unread):
-        judged[x.name] = (
+    for x in (x for x, _ in e.where.asked() if x.name not in expected and x.name not in u.unread):
+        expected[x.name] = (
             u.defined.get(x.name, TRUE),
             _truth_value(x.expr, e.where, e.before) is not None,
         )
     steps = [i for i, s in enumerate(u.steps) if s.name == e.action]
-    ways = [w for i in steps for w in u.ways[i][e.after is None]]
-    for w in ways:
-        said = [*before, *(_literal(*j) for j in judged.values()), *w.guards]
+    paths = [w for i in steps for w in u.paths[i][e.after is None]]
+    for w in paths:
+        said = [*before, *(_literal(*j) for j in expected.values()), *w.guards]
         if e.after is not None:
             said += c.equals_state(w.state, w.net, e.after)
             said += [_literal(u._afterwards(n, w), t) for n, t in _of_step(e)]
         if c.possible(said):
             return None
-    for name, (f, true) in judged.items():
+    for name, (f, true) in expected.items():
         if not c.possible([*before, _literal(f, true)]):
             return f"that {name} is {true}"
-    if not any(c.possible([*before, *w.guards]) for w in ways):
+    if not any(c.possible([*before, *w.guards]) for w in paths):
         return f"that {e.action} happens"
     return f"what {e.action} does, or that {_of_step(e)} of it"
 

@@ -40,12 +40,12 @@ def _one_range(w: World, t: Type, original: Any = World.sort) -> Any:
 def _nothing_sent(
     r: SymbolicExecutor,
     s: Any,
-    way: Any,
+    path: Any,
     env: Any,
     old: Any,
     original: Any = SymbolicExecutor._sent,
 ) -> Any:
-    return original(r, s, replace(way, net=old), env, old)
+    return original(r, s, replace(path, net=old), env, old)
 
 
 def _first_bit(row: Row, var: str, t: Type, v: Any, original: Any = Row.changes) -> Iterator[Any]:
@@ -71,7 +71,7 @@ ANY_SIZE = {
         2,
         (
             (SymbolicExecutor, "durable", lambda *_: True),
-            (SymbolicExecutor, "_reset", lambda _, __, way: [way]),
+            (SymbolicExecutor, "_reset", lambda _, __, path: [path]),
         ),
     ),
     "every number fits": Defect(9, ((Theory, "in_range", lambda *_: TRUE),)),

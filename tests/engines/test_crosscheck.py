@@ -23,7 +23,7 @@ from spectrace.cli import app
 from spectrace.engines.smt.bits import negation
 from spectrace.engines.smt.template import Template
 from spectrace.proving.induction import Settings
-from spectrace.proving.lemmas.find import explored
+from spectrace.proving.lemmas.find import sample_states
 
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
 
@@ -82,7 +82,7 @@ def test_skipped_parts_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
         0,
         [],
     )
-    assert "0 actions (the others take too long to write) in 80 reachable states" in str(
+    assert "0 actions (the others take too long to encode) in 80 reachable states" in str(
         found.lines(instance)[0]
     )
     monkeypatch.setattr(Template, "_rules_and_faults", rules)
@@ -111,7 +111,7 @@ def test_no_time_for_machine_code(monkeypatch: pytest.MonkeyPatch) -> None:
     assert (found.states, found.chosen) == (0, 0)
     assert "not cross-checked: the time or memory limit" in str(found.lines(instance)[0])
     assert found.data(None)["agrees"] is None
-    assert explored(instance, Settings(), 100, 10.0) == ([], True, False)
+    assert sample_states(instance, Settings(), 100, 10.0) == ([], True, False)
 
 
 def test_agreement_is_reported() -> None:

@@ -11,7 +11,7 @@ import pytest
 import spectrace
 from spectrace.base.deadline import TimeLimitExceeded
 from spectrace.base.errors import BindError, UnsupportedError
-from spectrace.proving import induction
+from spectrace.proving import induction, reachability
 from spectrace.proving.any_size import AttemptAny
 
 
@@ -125,9 +125,9 @@ def test_an_error_during_precompilation_prints_no_traceback(
         raise BindError("no such size")
 
     instance = spectrace.bind(write(tmp_path, "var x: bool = false\n"))
-    monkeypatch.setattr(induction, "explore_with", fail)
-    end = time.perf_counter() + induction.KILLABLE_FROM
-    induction.precompile(instance, induction.Settings(end=end))
+    monkeypatch.setattr(reachability, "explore_with", fail)
+    end = time.perf_counter() + reachability.KILLABLE_FROM
+    reachability.precompile(instance, induction.Settings(end=end))
     assert capfd.readouterr().err == ""
 
 
@@ -155,8 +155,8 @@ instance one: expect holds
 """
     _, claim, *rest = str(prove(write(tmp_path, text), method="bmc")).splitlines()
     assert claim.startswith("holds: Typed — ")
-    assert any("not looked at: Ends" in line for line in rest)
-    assert any("not looked at: twice" in line for line in rest)
+    assert any("not checked: Ends" in line for line in rest)
+    assert any("not checked: twice" in line for line in rest)
 
 
 def test_the_first_condition_of_steps_follows_on_restart_at_any_size(tmp_path: Path) -> None:

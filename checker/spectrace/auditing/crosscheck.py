@@ -1,5 +1,4 @@
-"""`check --crosscheck`: evaluates a sample of the reachable states with the solver's terms and with
-the machine code.
+"""`check --crosscheck`: compares the solver's terms with the machine code on reachable states.
 
 Each operator has an implementation for both, so a bug in one shows as a disagreement.
 """
@@ -19,9 +18,8 @@ from spectrace.report import text as report
 from spectrace.report.crosscheck import CrossCheck
 from spectrace.sizing.exploring import explore_with
 
-# how many states are compared; how many are explored to sample them from
-SAMPLE = 200
-EXPLORED = 200_000
+SAMPLE = 200  # how many states are compared
+EXPLORED = 200_000  # how many states are explored to sample them from
 ENCODING_SECONDS = 5.0  # for building the solver's terms
 SECONDS = 10.0  # for the whole comparison
 
@@ -36,69 +34,67 @@ def _crosscheck(instance: Instance) -> CrossCheck:
     from spectrace.engines.smt.terms import TooLarge
 
     started = time.perf_counter()
-    found = CrossCheck()
+    summary = CrossCheck()
     end = started + SECONDS
     try:
         with enforce_deadline(end):
-            _compare(instance, found, end)
+            _compare(instance, summary, end)
     except TimeLimitExceeded:
-        if not found.states:
-            found.why_not = (
+        if not summary.states:
+            summary.why_not = (
                 f"{report.format_seconds(SECONDS)} were not enough to encode the instance and "
                 "compare one state"
             )
     except TooLarge as why:
-        found.why_not = f"the solver cannot represent this instance: {why}"
+        summary.why_not = f"the solver cannot represent this instance: {why}"
     except UnsupportedError as why:
-        found.why_not = str(why)
-    found.seconds = time.perf_counter() - started
-    return found
+        summary.why_not = str(why)
+    summary.seconds = time.perf_counter() - started
+    return summary
 
 
-def _compare(instance: Instance, found: CrossCheck, end: float) -> None:
-    from spectrace.engines.native.evaluator import NativeEvaluator as Native
-    from spectrace.engines.native.evaluator import sample_states
-    from spectrace.engines.smt.evaluator import NotAState
-    from spectrace.engines.smt.evaluator import SymbolicEvaluator as Solver
+def _compare(instance: Instance, summary: CrossCheck, end: float) -> None:
+    from spectrace.engines.native.evaluator import NativeEvaluator, sample_states
+    from spectrace.engines.smt.evaluator import NotAState, SymbolicEvaluator
 
-    solver = Solver(instance, time.perf_counter() + ENCODING_SECONDS)
+    solver = SymbolicEvaluator(instance, time.perf_counter() + ENCODING_SECONDS)
     program = solver.template.program
     actions = solver.actions
-    found.properties = len({p.name for p in program.predicates[: solver.predicates]})
-    found.actions = actions
-    found.left_out = solver.predicates < len(program.predicates) or actions < len(program.actions)
-    if found.left_out and not (found.properties or actions):
+    summary.properties = len({p.name for p in program.predicates[: solver.predicates]})
+    summary.actions = actions
+    summary.left_out = solver.predicates < len(program.predicates) or actions < len(program.actions)
+    if summary.left_out and not (summary.properties or actions):
         raise TimeLimitExceeded
     with explore_with(
         instance, Limits(max_states=EXPLORED, time_limit=seconds_left(end)), False
     ) as (exploration, result):
         states = list(sample_states(exploration, result.distinct_states, SAMPLE))
-        found.chosen = len(states)
+        summary.chosen = len(states)
         if not states and result.stopped_by:
-            found.why_not = "the time or memory limit was reached before any state was explored"
+            summary.why_not = "the time or memory limit was reached before any state was explored"
             return
-        native = Native(exploration)
+        native = NativeEvaluator(exploration)
         for state in states:
             by_native = native(state)
             try:
                 by_solver = solver(_with_fixed_parameters(instance, state), end)
             except NotAState:
-                found.states += 1
-                found.disagreements.append(
+                summary.states += 1
+                summary.disagreements.append(
                     ("the solver's encoding cannot represent a reachable state", state)
                 )
                 continue
-            found.states += 1
+            summary.states += 1
             for p, a, b in zip(program.predicates, by_native.hits, by_solver.hits, strict=False):
                 what = f"{p.name} {'has no value' if p.kind == 'fault' else 'is hit'}"
-                _note(found, what, a, b, state)
+                _record_difference(summary, what, a, b, state)
             if actions:
                 for action, a, b in zip(
                     program.actions, by_native.enabled, by_solver.enabled, strict=True
                 ):
-                    _note(found, f"{action.name} is enabled", a, b, state)
-                _note(
-                    found,
+                    _record_difference(summary, f"{action.name} is enabled", a, b, state)
+                _record_difference(
+                    summary,
                     "some action has an evaluation error",
                     by_native.faulty,
                     by_solver.faulty,
@@ -114,10 +110,12 @@ def _with_fixed_parameters(instance: Instance, state: State) -> State:
     return {variable: rename_identities(value, names) for variable, value in state.items()}
 
 
-def _note(found: CrossCheck, what: str, native: bool, solver: bool, state: State) -> None:
+def _record_difference(
+    summary: CrossCheck, what: str, native: bool, solver: bool, state: State
+) -> None:
     if native != solver:
-        said = ("the native code", "the solver") if native else ("the solver", "the native code")
-        found.disagreements.append((f"{what}, says {said[0]}; {said[1]} says no", state))
+        engines = ("the native code", "the solver") if native else ("the solver", "the native code")
+        summary.disagreements.append((f"{what}, says {engines[0]}; {engines[1]} says no", state))
 
 
 __all__ = ["crosscheck"]

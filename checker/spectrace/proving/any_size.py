@@ -1,5 +1,6 @@
-"""Proofs for all sizes.  Refuted queries are checked at small sizes, where `meaning` can replay a
-counterexample.
+"""Proofs for all sizes.
+
+Refuted queries are checked at small sizes, where the reference interpreter can replay them.
 
 Invariant: the final answer "refuted" means that there is a counterexample at the reported sizes.
 If no small instance confirms a model of the solver, the answer is "unknown".
@@ -40,20 +41,17 @@ from spectrace.engines.smt.unbounded.induction import Unbounded, encode, initial
 from spectrace.engines.smt.unbounded.small import Small
 from spectrace.proving.induction import (
     Attempt,
-    Proof,
-    Settings,
     ask_all,
-    counterexample,
-    examine_counterexample,
     stages,
     start_timeout,
     widen_for_initial_values,
 )
+from spectrace.proving.proof import Proof, Settings
+from spectrace.proving.reachability import examine_counterexample, search_counterexample
 from spectrace.proving.sizes import name_sizes, open_sizes, small_instances
 
-# seconds: for one attempt at a query; for all counterexamples at small sizes
-TIMEOUT = 10.0
-SMALL_SECONDS = 30.0
+TIMEOUT = 10.0  # seconds for one attempt at a query
+SMALL_SECONDS = 30.0  # for the whole search for counterexamples at small sizes
 # seconds for one query at a small size, and for the rest of that search after its first
 # counterexample
 SMALL_TIMEOUT = 5.0
@@ -93,8 +91,8 @@ class AttemptAny(Attempt):
 def prove_any(
     instance: Instance, settings: Settings, progress: Callable[[Answered], None] | None = None
 ) -> Proof:
-    """Proves a model for any size.  Raises Refused."""
-    return AttemptAny(instance, settings, progress).whole()
+    """Proves a model for any size. Raises NotEncodable."""
+    return AttemptAny(instance, settings, progress).run()
 
 
 def search_unread(proof: Proof) -> None:
@@ -106,7 +104,7 @@ def search_unread(proof: Proof) -> None:
         partial = {x.name for x in lower(proof.instance).predicates if x.kind == "fault"}
         if {STEP_BOUND, *partial}.isdisjoint(proof.unread):
             return
-        report = counterexample(proof.instance, proof.settings)
+        report = search_counterexample(proof.instance, proof.settings)
         if report and report.result.error_kind is not ErrorKind.NETWORK_FULL:
             proof.found = report
 
@@ -144,7 +142,7 @@ def _find_counterexample(proof: Proof, encoded: Unbounded) -> None:
     """Looks for counterexamples of unproved queries, at small sizes and in the given instance."""
     if not _open_queries(proof):
         return
-    for small, q, induction, finite in _refuted(proof, encoded):
+    for small, q, induction, finite in _refute_at_small_sizes(proof, encoded):
         if proof.cti is None:
             proof.cti = find(
                 induction, finite, cap_timeout(proof.settings.end, SMALL_TIMEOUT) or SMALL_TIMEOUT
@@ -162,7 +160,7 @@ def _find_counterexample(proof: Proof, encoded: Unbounded) -> None:
 
 
 def prepare(instance: Instance, settings: Settings) -> tuple[Proof, Unbounded]:
-    """A proof without answers yet, and its encoding.  Raises Refused."""
+    """A proof without answers yet, and its encoding. Raises NotEncodable."""
     settings = replace(settings, timeout=settings.timeout or TIMEOUT, deadlock=False)
     proof = Proof(instance, settings, None, [], [])  # type: ignore[arg-type]
     decl = instance.model.instances.get(instance.name, InstanceDecl(instance.name))
@@ -186,11 +184,11 @@ def _open_queries(proof: Proof) -> list[Query]:
 
     START has its own search.
     """
-    found = [a.query for a in (*proof.status("refuted"), *proof.status("unknown"))]
-    return [q for q in found if q not in proof.confirmed and q.kind != START]
+    unproved = [a.query for a in (*proof.status("refuted"), *proof.status("unknown"))]
+    return [q for q in unproved if q not in proof.confirmed and q.kind != START]
 
 
-def _refuted(
+def _refute_at_small_sizes(
     proof: Proof, encoded: Unbounded
 ) -> Iterator[tuple[Instance, Query, Induction, Query]]:
     """Yields (instance, query, encoding of the instance, query in that encoding) for each query
@@ -210,13 +208,11 @@ def _refuted(
             if time.perf_counter() > end:
                 return
             finite = _finite_query(q, encoded, induction)
-            status = (
-                induction.ask(finite, cap_timeout(proof.settings.end, SMALL_TIMEOUT)).status
-                if finite
-                else "proved"
-            )
+            if finite is None:
+                continue
+            status = induction.ask(finite, cap_timeout(proof.settings.end, SMALL_TIMEOUT)).status
             decided &= status == "proved"
-            if finite and status == "refuted":
+            if status == "refuted":
                 yield small, q, induction, finite
                 end = min(end, time.perf_counter() + SMALL_TIMEOUT)
         if decided:
@@ -225,7 +221,7 @@ def _refuted(
 
 def _explore(proof: Proof) -> None:
     """Looks for a counterexample from an initial state in the given instance, by native search."""
-    proof.found = counterexample(proof.instance, proof.settings)
+    proof.found = search_counterexample(proof.instance, proof.settings)
 
 
 def _settle(proof: Proof) -> None:

@@ -65,7 +65,7 @@ class Claim:
 
 @dataclass(frozen=True)
 class ProofAudit(AuditSummary):
-    """The summary of the audit of a proof.  The counts are sums over all instances."""
+    """The summary of the audit of a proof. The counts are sums over all instances."""
 
     sizes: list[Sizes] = field(default_factory=list)
     """The sizes and numeric parameters of each instance that was searched."""
@@ -93,7 +93,7 @@ class ProofAudit(AuditSummary):
 def audit_claim(
     claim: Claim, budget: Budget, end: float | None, max_memory: int | None
 ) -> ProofAudit:
-    """Tries to refute a claim before the time `end`.  Raises AuditError."""
+    """Tries to refute a claim before the time `end`. Raises AuditError."""
     units = budget.units(claim.queries * SECONDS_PER_QUERY)
     searches: list[ClaimSearch] = []
     stopped_by = None
@@ -131,7 +131,7 @@ class ClaimSearch(ReferenceSearch):
         self.walks = 0
 
     def run(self) -> None:
-        """Ends when the instance is explored or the budget is spent.  Raises Refuted."""
+        """Ends when the instance is explored or the budget is spent. Raises Refuted."""
         random = Random(SEED)
         with suppress(WorkLimitExceeded), self.meter.running():
             self.search(pause_at=BREADTH_FIRST_SHARE * self.meter.limit)

@@ -16,7 +16,7 @@ from spectrace.core.typed.values import Bag
 from spectrace.engines.results import State, Verdict
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.plan import Answered
-from spectrace.proving.induction import Label, Proof
+from spectrace.proving.proof import Proof, Reachability
 from spectrace.report import liveness, text
 from spectrace.report.trace import JsonEncoder
 
@@ -278,7 +278,7 @@ def _has_duplicate_messages(instance: Instance, state: State) -> bool:
     return False
 
 
-def _format_reachability(label: Label) -> str:
+def _format_reachability(label: Reachability) -> str:
     if label.why_not:
         return f"whether the first state is reachable was not checked: {label.why_not}"
     states = text.format_count(label.states, "state")

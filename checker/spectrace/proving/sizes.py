@@ -33,7 +33,7 @@ def small_instances(model: Model, given: Instance) -> Iterator[Instance]:
     """Instances of `model` with the switches and faults of `given` in which the assumptions hold.
 
     First come the smallest sizes, the second smallest and the third smallest, then those of
-    `given`, then other combinations.  Raises NoInitialValue, with a hint that names the sizes."""
+    `given`, then other combinations. Raises NoInitialValue, with a hint that names the sizes."""
     numbers = [name for name, param in model.params.items() if isinstance(param.type, Int)]
     candidates = {name: _candidates(given, name) for name in (*model.sorts, *numbers)}
     tried: list[Sizes] = []

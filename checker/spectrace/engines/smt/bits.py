@@ -11,13 +11,13 @@ from typing import TypeAlias
 import z3
 
 from spectrace.engines.smt import direct
-from spectrace.engines.smt.direct import CONTEXT_ADDRESS, boolean, connected
+from spectrace.engines.smt.direct import CONTEXT_ADDRESS, boolean, connect
 
 Bit: TypeAlias = "bool | z3.BoolRef"
 
 
 def all_of(bits: Iterable[Bit]) -> Bit:
-    """Are all true?  Stops at the first constant False."""
+    """Are all true? Stops at the first constant False."""
     terms: dict[int, z3.BoolRef] = {}
     for b in bits:
         if isinstance(b, bool):
@@ -27,11 +27,11 @@ def all_of(bits: Iterable[Bit]) -> Bit:
             terms[b.ast.value] = b
     if len(terms) <= 1:
         return next(iter(terms.values()), True)
-    return connected(direct.make_and, terms)
+    return connect(direct.make_and, terms)
 
 
 def any_of(bits: Iterable[Bit]) -> Bit:
-    """Is any true?  Stops at the first constant True."""
+    """Is any true? Stops at the first constant True."""
     terms: dict[int, z3.BoolRef] = {}
     for b in bits:
         if isinstance(b, bool):
@@ -41,7 +41,7 @@ def any_of(bits: Iterable[Bit]) -> Bit:
             terms[b.ast.value] = b
     if len(terms) <= 1:
         return next(iter(terms.values()), False)
-    return connected(direct.make_or, terms)
+    return connect(direct.make_or, terms)
 
 
 def negation(a: Bit) -> Bit:
@@ -90,7 +90,7 @@ def chosen(c: Bit, a: Bit, b: Bit) -> Bit:
 
 
 def exactly_one(bits: list[Bit]) -> Bit:
-    """Exactly one of these is true.  A ladder encoding: as many terms as bits."""
+    """Exactly one of these is true. A ladder encoding: as many terms as bits."""
     seen: Bit = False
     clash: list[Bit] = []
     for b in bits:

@@ -1,7 +1,7 @@
 """Bounded model checking: are there counterexamples of 0, 1, 2, … steps?
 
 The queries come in the order of a breadth-first search, so the first violation is the one that a
-search reports.  All steps but the last must change the state, as in every shortest counterexample.
+search reports. All steps but the last must change the state, as in every shortest counterexample.
 If no behaviour of this kind has more steps, all have been checked, and the properties hold.
 """
 
@@ -31,7 +31,7 @@ from spectrace.engines.replay import (
 )
 from spectrace.engines.results import Finding, Progress, Result, State, Trace, Verdict
 from spectrace.engines.smt.bits import all_of, both, negation
-from spectrace.engines.smt.cti import named
+from spectrace.engines.smt.cti import find_property
 from spectrace.engines.smt.initial import check_initial_values
 from spectrace.engines.smt.order import Order
 from spectrace.engines.smt.plan import NO_START
@@ -70,7 +70,8 @@ class Bmc:
         self.bad_steps = [b for b in t.bad_steps if b.when is not False]
         self.solver = z3.SolverFor("QF_FD")
         self.witnesses: dict[str, Trace] = {}
-        self.length = self.literals = 0
+        self.length = 0  # the number of steps in the solver's path
+        self.literals = 0  # the number of assumption literals so far
         self.cut = False  # does the bound exclude a reachable state?
         self.relation = z3.And([term(b) for b in t.relation])
         self.order = Order(t)
@@ -82,64 +83,64 @@ class Bmc:
 
         Verdict.HOLDS only if no behaviour has more steps.
         """
-        done = -1
-        stopped = None
-        found = None
-        complete = False
+        checked_depth = -1
+        stopped_by: str | None = "depth"
+        finding = None
         try:
             with enforce_deadline(self.end):
                 if not check_initial_values(self.template.program, cap_timeout(self.end, None)):
                     raise Stopped
                 for n in range(depth + 1):
-                    found = self._level(n)
-                    if found or not self._sat():
-                        complete = not found
+                    finding = self._check_level(n)
+                    if finding:
+                        stopped_by = "event"
                         break
-                    self._look_for_witnesses(n)
-                    done = n
+                    if not self._sat():  # no behaviour has n steps
+                        stopped_by = None
+                        break
+                    self._find_witnesses(n)
+                    checked_depth = n
                     if progress:
                         progress(Progress(0, 0, 0, n, time.perf_counter() - self.started, 0))
         except (Stopped, TimeLimitExceeded):
-            stopped = "time"
+            stopped_by = "time"
         except MemoryLimitExceeded:
-            stopped = "memory"
+            stopped_by = "memory"
         except KeyboardInterrupt:
-            stopped = "interrupt"
-        stopped = stopped or ("event" if found else None if complete else "depth")
-        return self._result(done, stopped, found)
+            stopped_by = "interrupt"
+        return self._build_result(checked_depth, stopped_by, finding)
 
     # one level
 
-    def _level(self, n: int) -> BmcFinding | None:
-        """The first violation after n steps.  If there is none, asserts that state n is within the
-        bound and differs from the one before.
+    def _check_level(self, n: int) -> BmcFinding | None:
+        """Returns the first violation after n steps, if there is one.
+
+        Then asserts that state n is within the bound and differs from the one before.
         """
         t = self.template
         if n == INDUCTIVE_AT:
             self._drop_inductive()
-        goes = z3.And(t.at(t.inside, n), t.at(t.changes, n - 1) if self._extend(n - 1) else True)
-        self.cut = self.cut or (
-            t.inside is not True and self._sat(self._literal_for(t.at(negation(t.inside), n)))
-        )
-        asked = [(b, z3.And(goes, t.at(b.when, n))) for b in self.bad_states]
-        if n:
-            asked += [
-                (b, t.at(both(b.when, t.moves), n - 1)) for b in self.bad_steps if b.rank == "step"
-            ]
-        asked += [
-            (b, z3.And(goes, t.at(both(b.when, t.moves), n)))
-            for b in self.bad_steps
-            if b.rank != "step" and self._extend(n)
-        ]
-        found = self._first(asked, n)
-        self.solver.add(goes)
-        return found
+        inside = t.at(t.inside, n)
+        changes = t.at(t.changes, n - 1) if self._extend(n - 1) else True
+        advances = z3.And(inside, changes)
+        if not self.cut and t.inside is not True:
+            self.cut = self._sat(self._literal_for(t.at(negation(t.inside), n)))
+        candidates = [(bad, z3.And(advances, t.at(bad.when, n))) for bad in self.bad_states]
+        for bad in self.bad_steps:  # step properties are about the step into state n
+            if n and bad.rank == "step":
+                candidates.append((bad, t.at(both(bad.when, t.moves), n - 1)))
+        for bad in self.bad_steps:  # evaluation errors are about a step from it
+            if bad.rank != "step":
+                self._extend(n)
+                candidates.append((bad, z3.And(advances, t.at(both(bad.when, t.moves), n))))
+        finding = self._first(candidates, n)
+        self.solver.add(advances)
+        return finding
 
     def _drop_inductive(self) -> None:
-        """Drops violations that no step from a good state reaches: they need not be checked at
-        greater lengths.
+        """Stops checking the violations that no step from a good state reaches.
 
-        All violations are candidates at first.  Those that occur in a model are taken off the list,
+        All violations are candidates at first. Those that occur in a model are taken off the list,
         until there is no model.
         """
         t = self.template
@@ -147,10 +148,10 @@ class Bmc:
         solver.set("max_conflicts", MAX_CONFLICTS)
         if self.end is not None:
             solver.set("timeout", max(1, int(seconds_left(self.end) * 1000)))
-        fine = all_of([t.is_state, t.inside, *(negation(b.when) for b in self.bad_states)])
-        solver.add(t.at(fine, 0), t.at(self.relation, 0))
-        goes = z3.And(t.at(t.changes, 0), t.at(t.inside, 1))
-        bad = {b: z3.And(goes, t.at(b.when, 1)) for b in self.bad_states}
+        good = all_of([t.is_state, t.inside, *(negation(b.when) for b in self.bad_states)])
+        solver.add(t.at(good, 0), t.at(self.relation, 0))
+        advances = z3.And(t.at(t.changes, 0), t.at(t.inside, 1))
+        bad = {b: z3.And(advances, t.at(b.when, 1)) for b in self.bad_states}
         bad |= {b: t.at(both(b.when, t.moves), 0) for b in self.bad_steps}
         while bad:
             solver.add(z3.Or(list(bad.values())))  # implies the disjunctions before it
@@ -176,23 +177,23 @@ class Bmc:
             self.length = n + 1
         return n >= 0
 
-    def _first(self, asked: list[tuple[Bad, z3.BoolRef]], n: int) -> BmcFinding | None:
+    def _first(self, candidates: list[tuple[Bad, z3.BoolRef]], n: int) -> BmcFinding | None:
         """The violation to report.
 
         If there is none, their negations are asserted, which helps with the next level.
         """
-        if not asked:
+        if not candidates:
             return None
-        some = self._literal_for(z3.Or([x for _, x in asked]))
-        if not self._sat(some):
-            self.solver.add(z3.Not(some), *(z3.Not(x) for _, x in asked))
+        any_violation = self._literal_for(z3.Or([x for _, x in candidates]))
+        if not self._sat(any_violation):
+            self.solver.add(z3.Not(any_violation), *(z3.Not(x) for _, x in candidates))
             return None
-        for b, x in sorted(asked, key=lambda a: (Finding.RANKS[a[0].rank], a[0].index)):
+        for b, x in sorted(candidates, key=lambda a: (Finding.RANKS[a[0].rank], a[0].index)):
             if self._sat(self._literal_for(x)):
                 return BmcFinding(b, *self._path(n))
         raise AssertionError("a disjunction is satisfiable, but none of its parts")
 
-    def _look_for_witnesses(self, n: int) -> None:
+    def _find_witnesses(self, n: int) -> None:
         for name, bit in self.template.reachable.items():
             if (
                 name not in self.witnesses
@@ -203,10 +204,10 @@ class Bmc:
 
     # the solver
 
-    def _sat(self, *asked: z3.BoolRef) -> bool:
+    def _sat(self, *assumptions: z3.BoolRef) -> bool:
         if self.end is not None:
             self.solver.set("timeout", max(1, int(seconds_left(self.end) * 1000)))
-        answer = self.solver.check(*asked)
+        answer = self.solver.check(*assumptions)
         if answer == z3.unknown:
             if self.solver.reason_unknown() in ("interrupted", "interrupted from keyboard"):
                 raise KeyboardInterrupt
@@ -222,19 +223,13 @@ class Bmc:
 
     def _path(self, n: int) -> tuple[list[State], list[int]]:
         """The states of the path in the model, and the actions taken."""
-        t = self.template
         model = self.solver.model()
-        actions = []
-        for i in range(n):
-            chosen = (
-                r for r, s in zip(t.rules, t.selected(i), strict=True) if z3.is_true(model.eval(s))
-            )
-            actions.append(next(chosen).action)
-        return [t.state(model, i) for i in range(n + 1)], actions
+        actions = [self.template.action_taken(model, i) for i in range(n)]
+        return [self.template.state(model, i) for i in range(n + 1)], actions
 
     # the result
 
-    def _result(self, depth: int, stopped: str | None, found: BmcFinding | None) -> Result:
+    def _build_result(self, depth: int, stopped: str | None, finding: BmcFinding | None) -> Result:
         total = time.perf_counter() - self.started
         result = Result(Verdict.UNKNOWN, engine="smt", depth=depth, stopped_by=stopped)
         result.exhaustive = stopped is None and not self.cut
@@ -245,8 +240,8 @@ class Bmc:
         }
         result.witnesses = {n: len(t) for n, t in self.witnesses.items()}
         result.witness_traces = self.witnesses
-        if found:
-            return self._report(result, found)
+        if finding:
+            return self._confirm(result, finding)
         if stopped is not None:
             return result
         missing = [n for n in self.template.reachable if n not in self.witnesses]
@@ -263,31 +258,29 @@ class Bmc:
             )
         return result.with_(verdict=Verdict.HOLDS)
 
-    def _report(self, result: Result, f: BmcFinding) -> Result:
-        """The result for a violation, confirmed by replay in `meaning`.  Raises Disagreement."""
-        trace = replay_trace(self.instance, f.states, f.actions)
-        last = f.states[-1]
-        prop = named(self.instance, f.bad.property)
-        if f.bad.rank == "deadlock":
-            agreed = is_deadlock(self.instance, last)
-            result = result.with_(verdict=Verdict.DEADLOCK, trace=trace)
-        elif f.bad.rank == "fault":
-            found = find_errors(self.instance, last, prop)
-            agreed = bool(found)
-            place = None
-            if f.bad.site and f.bad.site.span:
-                place = self.instance.model.place(f.bad.site)  # type: ignore[arg-type]
-            same_place = [error for error in found if error.place == place]
-            if found:
-                result = result.with_error((same_place or found)[0], trace)
+    def _confirm(self, result: Result, finding: BmcFinding) -> Result:
+        """Replays a violation in the reference interpreter. Raises Disagreement."""
+        bad = finding.bad
+        trace = replay_trace(self.instance, finding.states, finding.actions)
+        last = finding.states[-1]
+        prop = find_property(self.instance, bad.property)
+        if bad.rank == "deadlock":
+            if is_deadlock(self.instance, last):
+                return result.with_(verdict=Verdict.DEADLOCK, trace=trace)
+        elif bad.rank == "fault":
+            errors = find_errors(self.instance, last, prop)
+            location = None
+            if bad.site and bad.site.span:
+                location = self.instance.model.place(bad.site)  # type: ignore[arg-type]
+            if errors:
+                error = next((error for error in errors if error.place == location), errors[0])
+                return result.with_error(error, trace)
         else:
             assert prop
-            states = [last] if prop.kind != "step" else f.states[-2:]
-            agreed = evaluate_property(self.instance, prop, *states) is False
-            result = result.with_(verdict=Verdict.VIOLATED, property=prop.name, trace=trace)
-        if not agreed:
-            raise Disagreement(f"the solver's {f.bad.rank} {f.bad.property or ''} does not replay")
-        return result
+            states = finding.states[-2:] if prop.kind == "step" else [last]
+            if evaluate_property(self.instance, prop, *states) is False:
+                return result.with_(verdict=Verdict.VIOLATED, property=prop.name, trace=trace)
+        raise Disagreement(f"the solver's {bad.rank} {bad.property or ''} does not replay")
 
 
 def check(
@@ -304,15 +297,15 @@ def check(
     try:
         with enforce_deadline(None if time_limit is None else started + time_limit):
             search = Bmc(instance, deadlock, time_limit)
-    except (TimeLimitExceeded, MemoryLimitExceeded) as over:
+    except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
         spent = time.perf_counter() - started
         seconds = {"compile": spent, "explore": 0.0, "total": spent}
-        why = "memory" if isinstance(over, MemoryLimitExceeded) else "time"
+        stopped_by = "memory" if isinstance(limit, MemoryLimitExceeded) else "time"
         return Result(
             Verdict.UNKNOWN,
             engine="smt",
             depth=-1,
-            stopped_by=why,
+            stopped_by=stopped_by,
             exhaustive=False,
             seconds=seconds,
         )

@@ -1,7 +1,7 @@
 """States as rows of Booleans: encodes symbolic values of any type as bits, and decodes them.
 
 Invariants: unused bits are false (the payload of none, items beyond the length of a sequence, empty
-slots); a row satisfies the `rules` exactly if it encodes a value.  So equal rows are equal values,
+slots); a row satisfies the `rules` exactly if it encodes a value. So equal rows are equal values,
 and equal values have equal rows up to the order of slots.
 """
 
@@ -97,7 +97,7 @@ class CellReader:
         return self._next(on) if t == types.BOOL else self._cases(list(types.values(t)), on)
 
     def _cases(self, keys: list[Any], on: Bit) -> OneHot:
-        """A one-hot value.  Two cases need only one bit, and a single case none."""
+        """A one-hot value. Two cases need only one bit, and a single case none."""
         if len(keys) <= 1:
             return OneHot(dict.fromkeys(keys, True))
         if len(keys) == 2:
@@ -141,8 +141,8 @@ def _length(there: list[Bit]) -> OneHot:
 
 @dataclass
 class Row:
-    """Bits for some variables, their kinds, and the state that they encode.  spans: the positions
-    of each variable's bits.  rules, order, origin: as collected by `CellReader`.
+    """Bits for some variables, their kinds, and the state that they encode. spans: the positions
+    of each variable's bits. rules, order, origin: as collected by `CellReader`.
     """
 
     bits: list[Any]

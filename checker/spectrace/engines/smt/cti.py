@@ -1,9 +1,9 @@
-"""The smallest counterexample to induction (CTI), as states of the spec, replayed by `meaning`.
+"""Finds the smallest counterexample to induction (CTI), and replays it.
 
 Smallest means the fewest facts in the first state (elements of sets, options that are not none,
-true booleans); ties go to the earliest values of enums and numbers.  Invariant: by `meaning`, the
-last step or state shows the failure, and the states that the query assumes to be good satisfy all
-lemmas and invariants.
+true booleans); ties go to the earliest values of enums and numbers. The reference interpreter
+confirms that the last step or state shows the failure, and that the states in the induction
+hypothesis satisfy all lemmas and invariants.
 """
 
 from __future__ import annotations
@@ -32,15 +32,12 @@ from spectrace.engines.smt.plan import Query
 
 @dataclass(frozen=True)
 class Cti:
-    """trace: starts in a state that satisfies the query's hypothesis.
-
-    minimal: no counterexample has fewer facts.
-    """
+    """A counterexample to induction."""
 
     query: Query
-    trace: Trace
-    minimal: bool
-    fault: LocatedError | None = None
+    trace: Trace  # starts in a state that satisfies the query's hypothesis
+    minimal: bool  # whether no counterexample has fewer facts
+    fault: LocatedError | None = None  # the evaluation error in the last state
 
 
 class Minimiser:
@@ -59,18 +56,14 @@ class Minimiser:
         self.model: z3.ModelRef | None = None
 
     def smallest(self) -> tuple[z3.ModelRef | None, bool]:
-        """(a model, is it known to be the smallest?)  The model is None if the solver found none in
-        time.
-        """
+        """A model (None if there was no time), and whether it is known to be the smallest."""
         if not self._sat():
             return None, False
         minimal = (
             self._minimise_facts()
             and self._prefer_false(self.facts)
             and self._prefer_false(self.others)
-        )
-        minimal = minimal and self._prefer_false(
-            self.induction.template.selected(self.induction.k - 1)
+            and self._prefer_false(self.induction.template.selected(self.induction.k - 1))
         )
         return self.model, minimal
 
@@ -86,13 +79,13 @@ class Minimiser:
             self.model = self.solver.model()
         return None if answer == z3.unknown else bool(answer == z3.sat)
 
-    def _true(self, b: z3.BoolRef) -> bool:
+    def _is_true(self, b: z3.BoolRef) -> bool:
         assert self.model is not None
         return bool(z3.is_true(self.model.eval(b, model_completion=True)))
 
     def _minimise_facts(self) -> bool:
         """Minimises the number of facts, and asserts it."""
-        while n := sum(map(self._true, self.facts)):
+        while n := sum(map(self._is_true, self.facts)):
             fewer = z3.Bool(f"fewer than {n}")
             self.solver.add(z3.Implies(fewer, z3.PbLe([(b, 1) for b in self.facts], n - 1)))
             answer = self._sat(fewer)
@@ -107,7 +100,7 @@ class Minimiser:
     def _prefer_false(self, bits: list[z3.BoolRef]) -> bool:
         """Makes as many bits false as possible, from the last to the first."""
         for b in reversed(bits):
-            answer = not self._true(b) or self._sat(z3.Not(b))
+            answer = not self._is_true(b) or self._sat(z3.Not(b))
             if answer is None:
                 return False
             self.solver.add(z3.Not(b) if answer else b)
@@ -115,64 +108,61 @@ class Minimiser:
 
 
 def find(induction: Induction, query: Query, seconds: float = 10.0) -> Cti | None:
-    """The smallest counterexample that can be found in this time.  Raises Disagreement (a bug)."""
+    """The smallest counterexample that can be found in this time. Raises Disagreement (a bug)."""
     model, minimal = Minimiser(induction, query, seconds).smallest()
     if model is None:
         return None
-    t = induction.template
+    template = induction.template
     k = induction.k
-    last = {p.INITIALLY: 0, p.IMPLIED: 0, p.PRESERVED: k, p.STEP: k}.get(query.kind, k - 1)
-    states = [t.state(model, i) for i in range(last + 1)]
-    chosen = [
-        [r.action for r, s in zip(t.rules, t.selected(i), strict=True) if z3.is_true(model.eval(s))]
-        for i in range(last)
-    ]
-    trace = replay_steps(induction.instance, states, [c[0] for c in chosen])
-    return _replayed(induction, Cti(query, trace, minimal))
+    length = {p.INITIALLY: 0, p.IMPLIED: 0, p.PRESERVED: k, p.STEP: k}.get(query.kind, k - 1)
+    states = [template.state(model, i) for i in range(length + 1)]
+    actions = [template.action_taken(model, i) for i in range(length)]
+    trace = replay_steps(induction.instance, states, actions)
+    return _confirm(induction.instance, Cti(query, trace, minimal))
 
 
-def _replayed(induction: Induction, cti: Cti) -> Cti:
-    """The counterexample with its fault, if the definition confirms it.  Raises Disagreement."""
-    instance = induction.instance
-    q = cti.query
-    states = [cti.trace.initial, *(s.state for s in cti.trace.steps)]
-    prop = named(instance, q.target)
-    good = (
-        states[:-1]
-        if q.kind in (p.PRESERVED, p.STEP)
-        else []
-        if q.kind in (p.INITIALLY, p.IMPLIED)
-        else states
-    )
-    for s in good:
-        for held in _hypothesis(instance):
-            if evaluate_property(instance, held, s) is not True:
-                raise Disagreement(f"{held.name} should hold before the step, but does not")
-    found = find_errors(instance, states[-1], None) if q.kind == p.FAULT else []
-    match q.kind:
-        case p.FAULT:
-            agreed = bool(found)
-        case p.DEADLOCK:
-            agreed = is_deadlock(instance, states[-1])
-        case p.STEP:
-            agreed = (
-                prop is not None
-                and evaluate_property(instance, prop, states[-2], states[-1]) is not True
-            )
-        case p.DEFINED:
-            agreed = prop is not None and not isinstance(
-                evaluate_property(instance, prop, states[-1]), bool
-            )
-        case _:
-            agreed = prop is not None and evaluate_property(instance, prop, states[-1]) is not True
-    if not agreed:
+def _confirm(instance: Instance, cti: Cti) -> Cti:
+    """Checks a counterexample with the reference interpreter, and adds its error, if it has one.
+
+    Raises Disagreement.
+    """
+    query = cti.query
+    states = [cti.trace.initial, *(step.state for step in cti.trace.steps)]
+    if query.kind in (p.PRESERVED, p.STEP):
+        assumed_states = states[:-1]
+    elif query.kind in (p.INITIALLY, p.IMPLIED):
+        assumed_states = []
+    else:
+        assumed_states = states
+    for state in assumed_states:
+        for lemma in _hypothesis(instance):
+            if evaluate_property(instance, lemma, state) is not True:
+                raise Disagreement(f"{lemma.name} should hold before the step, but does not")
+
+    prop = find_property(instance, query.target)
+    errors = []
+    if query.kind == p.FAULT:
+        errors = find_errors(instance, states[-1], None)
+        confirmed = bool(errors)
+    elif query.kind == p.DEADLOCK:
+        confirmed = is_deadlock(instance, states[-1])
+    elif prop is None:
+        confirmed = False
+    elif query.kind == p.STEP:
+        confirmed = evaluate_property(instance, prop, states[-2], states[-1]) is not True
+    elif query.kind == p.DEFINED:
+        confirmed = not isinstance(evaluate_property(instance, prop, states[-1]), bool)
+    else:
+        confirmed = evaluate_property(instance, prop, states[-1]) is not True
+    if not confirmed:
         raise Disagreement(
-            f"the solver refutes {q.kind} {q.target or ''}, the reference interpreter does not"
+            f"the solver refutes {query.kind} {query.target or ''}, "
+            "the reference interpreter does not"
         )
-    return Cti(q, cti.trace, cti.minimal, found[0] if found else None)
+    return Cti(query, cti.trace, cti.minimal, errors[0] if errors else None)
 
 
-def named(instance: Instance, name: str | None) -> Property | None:
+def find_property(instance: Instance, name: str | None) -> Property | None:
     """The property of this name; `bound` and `terminal` count as properties.
 
     For a refinement it is an expression that has an error wherever one of its mappings has."""

@@ -1,7 +1,11 @@
 """Functions of Z3's C interface that take and return addresses as numbers.
 
-z3py converts and checks every argument and result in Python, which takes ten times as long as Z3
-needs for a small term.  These functions check nothing, and work only in the main context.
+z3py converts and checks every argument and result in Python, which takes much longer than Z3 needs
+to build a small term, and an encoding consists of very many small terms. These functions check
+nothing, and work only in the main context.
+
+They rely on private parts of z3py: where `z3core` keeps its C functions, and the attributes of a
+term. That is why pyproject.toml has an upper bound on the version of z3-solver.
 """
 
 from __future__ import annotations
@@ -22,7 +26,7 @@ ADDRESS = "Q" if ctypes.sizeof(c_void_p) == 8 else "I"  # the type code of an ar
 
 
 def _c_function(name: str, result: Any, *params: Any) -> Any:
-    """The C function that a z3py function wraps.  Its first parameter is the context."""
+    """The C function that a z3py function wraps. Its first parameter is the context."""
     function = getattr(z3core, name).__defaults__[0].f
     return ctypes.PYFUNCTYPE(result, c_void_p, *params)(ctypes.cast(function, c_void_p).value or 0)
 
@@ -45,9 +49,7 @@ _BOOL = z3.BoolSort()
 
 
 class Boolean(z3.BoolRef):  # type: ignore[misc]
-    """A Boolean term that is released without the checks of z3py, which take longer than making
-    it.
-    """
+    """A Boolean term that is released without z3py's checks, which cost more than building it."""
 
     def __del__(
         self, release: Any = _c_function("Z3_dec_ref", None, c_void_p), here: int = CONTEXT_ADDRESS
@@ -58,11 +60,12 @@ class Boolean(z3.BoolRef):  # type: ignore[misc]
 
 def operator(address: int) -> int:
     """The operator of an application."""
-    return _declaration_kind(CONTEXT_ADDRESS, _declaration(CONTEXT_ADDRESS, address))  # type: ignore[no-any-return]
+    kind: int = _declaration_kind(CONTEXT_ADDRESS, _declaration(CONTEXT_ADDRESS, address))
+    return kind
 
 
-def held(kind: Any, address: int | None) -> Any:
-    """The term at an address, as an object of this class of z3py."""
+def wrap(kind: Any, address: int | None) -> Any:
+    """Wraps the term at an address in the z3py class `kind`, and takes a reference to it."""
     if address is None:
         raise z3.Z3Exception(
             z3core.Z3_get_error_msg(CONTEXT.ref(), z3core.Z3_get_error_code(CONTEXT.ref()))
@@ -70,11 +73,13 @@ def held(kind: Any, address: int | None) -> Any:
     _hold(CONTEXT_ADDRESS, address)
     ast = z3.Ast.__new__(z3.Ast)
     term = object.__new__(kind)
-    ast.value, term.ast, term.ctx = address, ast, CONTEXT
+    ast.value = address
+    term.ast = ast
+    term.ctx = CONTEXT
     return term
 
 
-boolean: Callable[[int | None], z3.BoolRef] = partial(held, Boolean)
+boolean: Callable[[int | None], z3.BoolRef] = partial(wrap, Boolean)
 
 
 def variable(name: str) -> z3.BoolRef:
@@ -84,15 +89,11 @@ def variable(name: str) -> z3.BoolRef:
 
 def formula(address: int) -> z3.BoolRef:
     """Like `boolean`, for a term that may be a quantifier."""
-    return held(
-        z3.QuantifierRef
-        if node_kind(CONTEXT_ADDRESS, address) == z3.Z3_QUANTIFIER_AST
-        else Boolean,
-        address,
-    )
+    is_quantifier = node_kind(CONTEXT_ADDRESS, address) == z3.Z3_QUANTIFIER_AST
+    return wrap(z3.QuantifierRef if is_quantifier else Boolean, address)
 
 
-def connected(make: Any, addresses: Collection[int]) -> z3.BoolRef:
+def connect(make: Any, addresses: Collection[int]) -> z3.BoolRef:
     """The conjunction or disjunction (`make_and`, `make_or`) of the terms at these addresses."""
     return boolean(make(CONTEXT_ADDRESS, len(addresses), array(ADDRESS, addresses).tobytes()))
 

@@ -19,15 +19,12 @@ from spectrace.engines.smt.template import Template, term
 
 
 @dataclass(frozen=True)
-class Judged:
-    """hits: is each encoded predicate true?
+class SymbolicEvaluation:
+    """What the solver's terms say about one state."""
 
-    enabled: has each action a step?  faulty: does some action run into a spec fault?
-    """
-
-    hits: list[bool]
-    enabled: list[bool]
-    faulty: bool
+    hits: list[bool]  # the value of each encoded predicate
+    enabled: list[bool]  # whether each action is enabled
+    faulty: bool  # whether some action has an evaluation error
 
 
 class NotAState(Exception):
@@ -35,36 +32,36 @@ class NotAState(Exception):
 
 
 class SymbolicEvaluator:
-    """Evaluates the terms of one instance.  Encoding stops at the deadline `end`, leaving out some
-    properties or all actions.  Raises TooLarge if the terms are too large.
+    """Evaluates the terms of one instance. Encoding stops at the deadline `end`, leaving out some
+    properties or all actions. Raises TooLarge if the terms are too large.
     """
 
     def __init__(self, instance: Instance, end: float | None = None) -> None:
         self.template = t = Template(lower(instance))
-        asked: list[Bit] = []
+        conditions: list[Bit] = []
         self.predicates = 0  # how many are encoded
         try:
             with enforce_deadline(end):
                 for p in t.program.predicates:
-                    asked.append(t.predicate(p))
-                    self.predicates = len(asked)
+                    conditions.append(t.predicate(p))
+                    self.predicates = len(conditions)
                 guards = [
                     any_of(r.guard for r in t.rules if r.action == i)
                     for i in range(len(t.program.actions))
                 ]
-                asked += [*guards, any_of(f.guard for f in t.faults)]
+                conditions += [*guards, any_of(f.guard for f in t.faults)]
         except TimeLimitExceeded:
-            del asked[self.predicates :]
-        self.actions = max(0, len(asked) - self.predicates - 1)
-        self.names = [variable(f"asked {i}") for i in range(len(asked))]
+            del conditions[self.predicates :]
+        self.actions = max(0, len(conditions) - self.predicates - 1)
+        self.names = [variable(f"asked {i}") for i in range(len(conditions))]
         self.negated = [z3.Not(b) for b in t.pre.bits]
         self.solver = z3.SolverFor("QF_FD")
         self.solver.add(
-            term(t.is_state), *(n == term(a) for n, a in zip(self.names, asked, strict=True))
+            term(t.is_state), *(n == term(a) for n, a in zip(self.names, conditions, strict=True))
         )
 
-    def __call__(self, state: State, end: float | None = None) -> Judged:
-        """Raises NotAState, and Late if there is no answer by `end`."""
+    def __call__(self, state: State, end: float | None = None) -> SymbolicEvaluation:
+        """Raises NotAState, and TimeLimitExceeded if there is no answer by `end`."""
         bits = zip(self.template.pre.bits, self.negated, self.bits(state), strict=True)
         if end is not None:
             self.solver.set("timeout", max(1, int(1000 * seconds_left(end))))
@@ -76,10 +73,9 @@ class SymbolicEvaluator:
         if answer == z3.unsat:
             raise NotAState
         model = self.solver.model()
-        said = [bool(z3.is_true(model.eval(n))) for n in self.names]
-        return Judged(
-            said[: self.predicates], said[self.predicates : -1], any(said[self.predicates :][-1:])
-        )
+        values = [bool(z3.is_true(model.eval(name))) for name in self.names]
+        of_actions = values[self.predicates :]  # empty if the actions were not encoded
+        return SymbolicEvaluation(values[: self.predicates], of_actions[:-1], any(of_actions[-1:]))
 
     def bits(self, state: State) -> list[Bit]:
         """The bits of a state in the template."""

@@ -1,7 +1,7 @@
-"""Total core expressions → symbolic values.  Quantifiers are expanded over the possible elements of
+"""Total core expressions → symbolic values. Quantifiers are expanded over the possible elements of
 their domain, and constants are folded.
 
-The rules of operators are in the operator table.  Where an expression is undefined, its value is
+The rules of operators are in the operator table. Where an expression is undefined, its value is
 arbitrary: core/lower/lowering.py has put a Check before it.
 """
 

@@ -1,8 +1,8 @@
 """Queries of a plan, encoded for a finite instance: terms over a path of k + 1 states, answered by
 one incremental solver.
 
-All lemmas and invariants hold in the first k states, which differ from each other.  A query is
-about the last of them, or the step from it.  It is proved if no path satisfies it.
+All lemmas and invariants hold in the first k states, which differ from each other. A query is
+about the last of them, or the step from it. It is proved if no path satisfies it.
 """
 
 from __future__ import annotations
@@ -25,15 +25,16 @@ from spectrace.engines.smt.initial import check_initial_values
 from spectrace.engines.smt.plan import Answered, ProofPlan, Query
 from spectrace.engines.smt.rules import initial_faults
 from spectrace.engines.smt.template import FaultRule, Template, term
-from spectrace.engines.smt.timeouts import check
+from spectrace.engines.smt.timeouts import check, status_of
 
 
 class Induction:
     """The induction queries about one instance.
 
-    k: the induction depth (1: plain induction).  full: count a send into a full network as a spec
-    fault (proofs for any size do not).  roomy: assume that the sizes which the spec leaves out are
-    large enough; otherwise exceeding one is a fault.
+    k: the induction depth (1: plain induction).
+    deadlock: whether to check for deadlocks.
+    full: whether a send into a full network is an error (in proofs for any size it is not).
+    roomy: whether to assume that inferred capacities suffice; otherwise an overflow is an error.
     """
 
     def __init__(
@@ -56,12 +57,12 @@ class Induction:
             if b.property is not None:
                 self._bad[b.property] = any_of([self._bad.get(b.property, False), b.when])
         self._solver: z3.Solver | None = None
-        self._asked = 0
+        self._query_count = 0
 
     # conditions
 
     def bad(self, name: str) -> Bit:
-        """The property is false, or faults."""
+        """The property is false, or has an evaluation error."""
         return self._bad.get(name, False)
 
     def good(self, names: tuple[str, ...]) -> Bit:
@@ -151,17 +152,18 @@ class Induction:
     def _background(self) -> list[z3.BoolRef]:
         t = self.template
         relation = [term(b) for b in t.relation]
-        steps = direct.connected(direct.make_and, [b.ast.value for b in relation])
+        steps = direct.connect(direct.make_and, [b.ast.value for b in relation])
         return [t.at(t.is_state, 0), *(t.at(steps, i) for i in range(self.k))]
 
     def faults(self, q: Query) -> Iterator[FaultRule]:
-        """The ways in which an action runs into a spec fault."""
-        faults = (
-            f
-            for f in self.template.faults
-            if f.action == q.action and not (self.roomy and f.site.kind is ErrorKind.OVERFLOW)
-        )
-        return (f for f in faults if self.full or f.site.kind is not ErrorKind.NETWORK_FULL)
+        """The paths on which the query's action has an evaluation error."""
+        for fault in self.template.faults:
+            if fault.action != q.action:
+                continue
+            if self.roomy and fault.site.kind is ErrorKind.OVERFLOW:
+                continue
+            if self.full or fault.site.kind is not ErrorKind.NETWORK_FULL:
+                yield fault
 
     def trivial(self, q: Query) -> bool:
         """Is the query proved without the solver?"""
@@ -175,9 +177,8 @@ class Induction:
 
     def may_start(self, timeout: float) -> bool:
         """False if the solver proves that there is no initial state."""
-        return not any(v.choice for v in self.instance.vars.values()) or self._may_start(
-            True, timeout
-        )
+        has_choices = any(var.choice for var in self.instance.vars.values())
+        return not has_choices or self._may_start(True, timeout)
 
     def may_start_in_bound(self, timeout: float | None) -> bool:
         """False if the solver proves that no initial state is within the bound."""
@@ -189,16 +190,13 @@ class Induction:
         solver.add(t.at(all_of([t.is_state, t.is_initial, condition]), 0))
         return bool(check(solver, timeout or None) != z3.unsat)
 
-    def has_room(self, timeout: float | None = None) -> bool:
-        """Do the lemmas and invariants imply that no step exceeds a size that the spec leaves
-        out?
-        """
+    def excludes_overflow(self, timeout: float | None = None) -> bool:
+        """Whether the lemmas and invariants imply that no step exceeds an inferred capacity."""
         t = self.template
-        beyond = t.at(
-            any_of(f.guard for f in t.faults if f.site.kind is ErrorKind.OVERFLOW), self.k - 1
-        )
+        overflows = any_of(f.guard for f in t.faults if f.site.kind is ErrorKind.OVERFLOW)
+        overflows_at_end = t.at(overflows, self.k - 1)
         solver = self.fresh()
-        solver.add(self.hypothesis(), beyond)
+        solver.add(self.hypothesis(), overflows_at_end)
         return bool(check(solver, timeout or None) == z3.unsat)
 
     def fresh(self) -> z3.Solver:
@@ -207,7 +205,7 @@ class Induction:
         return solver
 
     def ask(self, q: Query, timeout: float | None = None) -> Answered:
-        """Answers one query, within `timeout` seconds.  Raises BindError if START is refuted."""
+        """Answers one query, within `timeout` seconds. Raises BindError if START is refuted."""
         started = time.perf_counter()
         # without the background, which assumes that there is an initial state
         if q.kind == p.START:
@@ -216,10 +214,9 @@ class Induction:
         if self.trivial(q):
             return Answered(q, "proved", 0.0)
         self._solver = self._solver or self.fresh()
-        self._asked += 1
-        name = z3.Bool(f"ask {self._asked}")
+        self._query_count += 1
+        name = z3.Bool(f"ask {self._query_count}")
         self._solver.add(z3.Implies(name, self.condition(q)))
         answer = check(self._solver, timeout or None, name)
         self._solver.add(z3.Not(name))
-        status = "proved" if answer == z3.unsat else "refuted" if answer == z3.sat else "unknown"
-        return Answered(q, status, time.perf_counter() - started)
+        return Answered(q, status_of(answer), time.perf_counter() - started)

@@ -1,8 +1,7 @@
 """Lets one thread at a time use Z3.
 
-All terms live in Z3's main context, which is not thread-safe.  Some modules make terms when they
-are
-imported, so they are imported under the lock, too.
+All terms live in Z3's main context, which is not thread-safe. Some modules make terms when they
+are imported, so they are imported under the lock, too.
 """
 
 from __future__ import annotations
@@ -14,7 +13,7 @@ from functools import cache
 
 from spectrace.base.deadline import cap_timeout
 
-POLL_SECONDS = 0.1  # between two looks at the time limit while waiting
+POLL_SECONDS = 0.1  # between two checks of the time limit while waiting
 
 _LOCK = threading.RLock()
 
@@ -23,7 +22,7 @@ _LOCK = threading.RLock()
 def using_z3(end: float | None = None) -> Iterator[None]:
     """Waits until no other thread uses Z3.
 
-    Raises Late at the time `end` (of time.perf_counter).
+    Raises TimeLimitExceeded at the time `end` (of time.perf_counter).
     """
     acquired = _LOCK.acquire(blocking=False)
     try:
@@ -38,9 +37,7 @@ def using_z3(end: float | None = None) -> Iterator[None]:
 
 @cache
 def _allow_release_by_any_thread() -> None:
-    """Python frees terms in whichever thread collects garbage, and that one may not hold the
-    lock.
-    """
+    """Lets the garbage collector free terms in a thread that does not hold the lock."""
     import z3
 
     z3.Z3_enable_concurrent_dec_ref(z3.main_ctx().ref())

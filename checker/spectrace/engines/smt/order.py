@@ -1,9 +1,9 @@
 """Symmetry breaking for paths: the solver need not examine all paths that differ only by a
 permutation of identities.
 
-Permuting the identities of a sort gives a path of the same length with the same violations.  So it
+Permuting the identities of a sort gives a path of the same length with the same violations. So it
 suffices to examine paths in which the identities of each sort are first chosen in ascending order.
-Identities inside chosen sets and maps do not count, as they have no order.  The identities of
+Identities inside chosen sets and maps do not count, as they have no order. The identities of
 parameters cannot be permuted (core/typed/symmetry.py), so they are in use from the start.
 """
 
@@ -20,8 +20,8 @@ from spectrace.engines.smt.template import SymbolRenaming, Template, term
 
 
 def demand(xs: list[Id]) -> tuple[int, int]:
-    """Returns (need, used) for a step that chooses the identities xs of one sort.  need: how many
-    must be in use before the step, so that xs skips none.  used: the least number in use after
+    """Returns (need, used) for a step that chooses the identities xs of one sort. need: how many
+    must be in use before the step, so that xs skips none. used: the least number in use after
     it.
     """
     need = used = 0

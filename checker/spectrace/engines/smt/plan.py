@@ -1,7 +1,7 @@
 """The queries of a proof by induction: one for each action and lemma.
 
-A query names what must be impossible, without an encoding.  Its hypothesis is all lemmas and
-invariants together, except for the kinds START and INITIALLY (none) and IMPLIED (those in `given`).
+A query states what must be impossible, in no particular encoding. Its hypothesis is all lemmas and
+invariants together, except for START and INITIALLY (none) and IMPLIED (those in `given`).
 """
 
 from __future__ import annotations
@@ -14,63 +14,60 @@ from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.lower.program import Program
 from spectrace.core.typed.ir import Check
 
-INITIALLY, IMPLIED, PRESERVED, STEP, FAULT, DEFINED, DEADLOCK, POSSIBLE = (
-    "initially",  # can a lemma be false at the start?
-    "implied",  # can an invariant be false where the others and the lemmas hold?
-    "preserved",  # can an action make a lemma false?
-    "step",  # can an action break a step property?
-    "fault",  # can an action run into a spec fault?
-    "defined",  # can a `reachable` property, the bound or `terminal` fault?
-    "deadlock",  # can all actions be disabled?
-    "possible",  # can an action happen at all?  (the only query that should have a model)
-)
-START = "start"  # can an initial value have an evaluation error?
-STEP_BOUND = "the bound of steps"  # the name of a bound with primes, which is no property
-# as `check` says it
+# The kinds of queries. Each asks whether something can happen.
+START = "start"  # an initial value has an evaluation error
+INITIALLY = "initially"  # a lemma or invariant is false in an initial state
+IMPLIED = "implied"  # an invariant is false where the others and the lemmas hold
+PRESERVED = "preserved"  # an action makes a lemma or invariant false
+STEP = "step"  # an action violates a step property
+FAULT = "fault"  # an action has an evaluation error
+DEFINED = "defined"  # a `reachable` property, the bound or `terminal` has an evaluation error
+DEADLOCK = "deadlock"  # all actions are disabled
+POSSIBLE = "possible"  # an action is enabled; the only query that should be satisfiable
+
+STEP_BOUND = "the bound of steps"  # the name of a bound with primes, which is not a property
+
+# Why a proof is vacuous, in the words of `check`.
 NO_START = "there is no initial state"
 NO_START_IN_BOUND = "the bound excludes every initial state"
 
 
 @dataclass(frozen=True)
 class Query:
-    """target: a property.
-
-    action: an index in the program.  given: the hypotheses, if not all lemmas and invariants.
-    """
+    """A proof obligation, or an auxiliary query (IMPLIED, POSSIBLE)."""
 
     kind: str
-    target: str | None = None
-    action: int | None = None
-    given: tuple[str, ...] = ()
+    target: str | None = None  # the name of a property
+    action: int | None = None  # an index into the program's actions
+    given: tuple[str, ...] = ()  # the hypotheses, if they are not all lemmas and invariants
 
 
 @dataclass(frozen=True)
 class Answered:
-    """status: "proved" (impossible) | "refuted" (possible) | "unknown"."""
+    """A query with the solver's answer."""
 
     query: Query
-    status: str
+    status: str  # "proved" (unsatisfiable), "refuted" (satisfiable) or "unknown"
     seconds: float
 
 
 @dataclass(frozen=True)
 class ProofPlan:
-    """The queries of one program.  lemmas, invariants, steps: the names of the properties of each
-    kind.  partial: the names of other predicates that can fault.  actions: indices in the program.
-    deadlock: whether to ask for deadlocks.
-    """
+    """The queries of one program."""
 
     lemmas: tuple[str, ...]
     invariants: tuple[str, ...]
-    steps: tuple[str, ...]
-    partial: tuple[str, ...]
-    actions: tuple[int, ...]
-    deadlock: bool
+    steps: tuple[str, ...]  # the names of the step properties
+    partial: tuple[str, ...]  # the names of other predicates that can have an evaluation error
+    actions: tuple[int, ...]  # indices into the program's actions
+    deadlock: bool  # whether to check for deadlocks
     start: bool = False  # whether an initial value has a partial operation
 
     def implied(self, invariant: str, before: frozenset[str]) -> Query:
-        """The query whether the other lemmas and invariants, without those in `before`, imply this
-        invariant.  If so, it needs no further queries.
+        """The query whether an invariant follows from the other lemmas and invariants.
+
+        If so, it needs no further queries. Those in `before` are implied themselves and
+        are not assumed.
 
         This is not circular: taken in reverse order, each implied invariant follows from those that
         remain.
@@ -83,14 +80,15 @@ class ProofPlan:
     def rest(self, implied: frozenset[str]) -> list[Query]:
         """All queries except the IMPLIED ones, given the invariants that are implied."""
         names = [n for n in (*self.lemmas, *self.invariants) if n not in implied]
-        found = [Query(START)] if self.start else []
-        found += [Query(INITIALLY, n) for n in names]
-        found += [Query(PRESERVED, n, a) for n in names for a in self.actions]
-        found += [Query(STEP, n, a) for n in self.steps for a in self.actions]
-        found += [Query(FAULT, None, a) for a in self.actions]
-        found += [Query(DEFINED, n) for n in self.partial]
-        found += [Query(DEADLOCK)] * self.deadlock
-        return found + [Query(POSSIBLE, None, a) for a in self.actions]
+        queries = [Query(START)] if self.start else []
+        queries += [Query(INITIALLY, name) for name in names]
+        queries += [Query(PRESERVED, name, action) for name in names for action in self.actions]
+        queries += [Query(STEP, name, action) for name in self.steps for action in self.actions]
+        queries += [Query(FAULT, None, action) for action in self.actions]
+        queries += [Query(DEFINED, name) for name in self.partial]
+        if self.deadlock:
+            queries.append(Query(DEADLOCK))
+        return queries + [Query(POSSIBLE, None, action) for action in self.actions]
 
 
 class Named(Protocol):
@@ -104,14 +102,14 @@ class Named(Protocol):
 
 def distinct(actions: Sequence[Named]) -> list[str]:
     """A unique name for each action: several handlers of a message have the same name."""
-    taken = Counter(a.name for a in actions)
+    counts = Counter(a.name for a in actions)
     names = [
-        f"{a.process}: {a.name}" if taken[a.name] > 1 and a.process else a.name for a in actions
+        f"{a.process}: {a.name}" if counts[a.name] > 1 and a.process else a.name for a in actions
     ]
-    taken = Counter(names)
+    counts = Counter(names)
     seen = Counter[str]()
     for i, n in enumerate(names):
-        if taken[n] > 1:
+        if counts[n] > 1:
             seen[n] += 1
             names[i] = f"{n} ({seen[n]})"
     return names
@@ -123,8 +121,8 @@ def plan(program: Program, deadlock: bool) -> ProofPlan:
     def names(kind: str) -> tuple[str, ...]:
         return tuple(p.name for p in program.instance.properties if p.kind == kind)
 
-    judged = {*names("lemma"), *names("invariant")}
-    faulting = [p.name for p in program.predicates if p.kind == "fault" and p.name not in judged]
+    assumed = {*names("lemma"), *names("invariant")}
+    faulting = [p.name for p in program.predicates if p.kind == "fault" and p.name not in assumed]
     partial = tuple(dict.fromkeys(faulting))  # a refinement has a predicate for each variable
     actions = tuple(range(len(program.actions)))
     start = any(isinstance(s, Check) for s in program.initial)

@@ -1,4 +1,4 @@
-"""Actions → rules, by symbolic execution.  Each combination of choices (parameters, the message,
+"""Actions → rules, by symbolic execution. Each combination of choices (parameters, the message,
 `choose`) gives a rule: a guard, and new values for the variables that it writes.
 
 The program must be total (core/lower/lowering.py): a failing Check gives a fault, with the
@@ -36,7 +36,7 @@ MAX_RULES = 1 << 13
 class Rule:
     """One path through an action.
 
-    after: the new values of written variables.  chosen: the identities among the choices.
+    after: the new values of written variables. chosen: the identities among the choices.
     """
 
     action: int
@@ -47,7 +47,7 @@ class Rule:
 
 @dataclass(frozen=True)
 class FaultRule:
-    """A way in which an action runs into a spec fault."""
+    """A path on which an action has an evaluation error."""
 
     action: int
     guard: Bit
@@ -170,7 +170,7 @@ class RuleBuilder:
         yield ExecutionPath(either(a.guard, b.guard), state, path.env, written, path.chosen)
 
     def _for_all(self, s: ForAll, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:
-        """Unrolls the loop.  The front end has checked that the body has a single path."""
+        """Unrolls the loop. The front end has checked that the body has a single path."""
         for g, x in here.each(s.domain.type, here.value(s.domain, path.env)):
             if g is False or path.guard is False:
                 continue
@@ -230,7 +230,7 @@ def rules(program: Program, state: dict[str, Sym]) -> tuple[list[Rule], list[Fau
 
 
 class _InitialRunner(RuleBuilder):
-    """Runs the initial statements.  A choice becomes a solver variable instead of a fork, since
+    """Runs the initial statements. A choice becomes a solver variable instead of a fork, since
     processes choose independently.
     """
 
@@ -273,7 +273,7 @@ def initial(
 
 
 def initial_faults(program: Program) -> list[ExecutionPath]:
-    """The ways in which an initial value has an error, each with the values chosen before it."""
+    """The paths on which an initial value has an error, each with the values chosen before it."""
     if not any(isinstance(s, Check) for s in program.initial):
         return []
     runner = _InitialRunner(program.vars, "before a fault")

@@ -1,6 +1,6 @@
 """Answers queries in several processes, each query with a time-out.
 
-Children are forked after the queries have been encoded, and call `ask(query, timeout)`.  A child
+Children are forked after the queries have been encoded, and call `ask(query, timeout)`. A child
 that exceeds its time is killed and replaced; the answer to its query is "unknown".
 """
 
@@ -52,26 +52,29 @@ def answers(
     end: float | None = None,
     memory: int | None = None,
 ) -> Iterator[Answered]:
-    """Yields the answers as they arrive.  timeout: seconds per query.  end: the overall deadline
-    (time.perf_counter).  memory: additional bytes for all children together.
+    """Yields the answers as they arrive.
+
+    timeout: seconds for each query.
+    end: the overall deadline, by `time.perf_counter`.
+    memory: additional bytes for all children together.
     """
     jobs = min(jobs, len(queries) // 4)  # starting a child takes longer than a few queries
     if jobs < 2 or "fork" not in multiprocessing.get_all_start_methods():
         yield from (ask(q, timeout) for q in queries)
         return
-    left = list(reversed(queries))
+    pending = list(reversed(queries))
     memory = None if memory is None else memory // jobs
     with suspend_limits():
         children = [_start(ask, timeout, memory) for _ in range(jobs)]
         try:
-            while left or any(c.query for c in children):
-                for c in children:
-                    if left and c.query is None:
-                        c.send(left.pop())
+            while pending or any(child.query for child in children):
+                for child in children:
+                    if pending and child.query is None:
+                        child.send(pending.pop())
                 yield from _collect(children, ask, timeout, end, memory)
         finally:
-            for c in children:
-                c.kill()
+            for child in children:
+                child.kill()
 
 
 def _collect(
@@ -81,29 +84,29 @@ def _collect(
 
     Children that are late or dead are replaced.
     """
-    busy = [c for c in children if c.query]
+    busy = [child for child in children if child.query]
     latest = float("inf") if end is None else end + GRACE / 2
-    wait([c.pipe for c in busy], 0.5)
-    for i, c in enumerate(children):
-        if c.query is None:
+    wait([child.pipe for child in busy], 0.5)
+    for i, child in enumerate(children):
+        if child.query is None:
             continue
-        spent = time.perf_counter() - c.since
+        spent = time.perf_counter() - child.since
         try:
-            found = c.pipe.recv() if c.pipe.poll() else None
+            answer = child.pipe.recv() if child.pipe.poll() else None
         except (EOFError, OSError):  # the child was killed, or ran out of memory
-            found = Answered(c.query, "unknown", spent)
-            c.kill()
+            answer = Answered(child.query, "unknown", spent)
+            child.kill()
             children[i] = _start(ask, timeout, memory)
         late = (timeout is not None and spent > timeout + GRACE) or time.perf_counter() > latest
-        if found is None and late:
-            found = Answered(c.query, "unknown", spent)
-            c.kill()
+        if answer is None and late:
+            answer = Answered(child.query, "unknown", spent)
+            child.kill()
             children[i] = _start(ask, timeout, memory)
-        if isinstance(found, Exception):
-            raise found
-        if found is not None:
-            c.query = None
-            yield found
+        if isinstance(answer, Exception):
+            raise answer
+        if answer is not None:
+            child.query = None
+            yield answer
 
 
 def _start(ask: Ask, timeout: float | None, memory: int | None) -> _Child:
@@ -122,15 +125,15 @@ def interrupted_beyond(memory: int | None) -> Iterator[None]:
     """In the block, interrupts the solver when the process has taken `memory` more bytes: signals
     do not reach a running solver.
     """
-    most = memory_limit(memory)
-    over = threading.Event()
+    limit = memory_limit(memory)
+    finished = threading.Event()
 
     def watch() -> None:
-        while not over.wait(POLL_SECONDS):
-            if memory_in_use() > (most or 0):
+        while not finished.wait(POLL_SECONDS):
+            if memory_in_use() > (limit or 0):
                 z3.main_ctx().interrupt()
 
-    if most is None:
+    if limit is None:
         yield
         return
     watcher = threading.Thread(target=watch, daemon=True)
@@ -138,18 +141,18 @@ def interrupted_beyond(memory: int | None) -> Iterator[None]:
     try:
         yield
     finally:
-        over.set()
+        finished.set()
         watcher.join()  # it must not interrupt the next proof
 
 
 def ends_with(parent: int, memory: int | None = None) -> None:
-    """Ends this process when its parent ends, or when it has grown by `memory` bytes.  A killed
+    """Ends this process when its parent ends, or when it has grown by `memory` bytes. A killed
     parent cannot end its children.
     """
-    most = memory_limit(memory)
+    limit = memory_limit(memory)
 
     def watch() -> None:
-        while os.getppid() == parent and (most is None or memory_in_use() <= most):
+        while os.getppid() == parent and (limit is None or memory_in_use() <= limit):
             time.sleep(POLL_SECONDS)
         os._exit(1)
 
@@ -159,14 +162,14 @@ def ends_with(parent: int, memory: int | None = None) -> None:
 def _serve(
     pipe: Connection, ask: Ask, timeout: float | None, parent: int, memory: int | None
 ) -> None:
-    """The loop of a child.  Exceptions of `ask` are raised again in the parent."""
+    """The loop of a child. Exceptions of `ask` are raised again in the parent."""
     ends_with(parent, memory)
     try:
         while True:
             query = pipe.recv()
             try:
                 pipe.send(ask(query, timeout))
-            except Exception as why:
-                pipe.send(RuntimeError(f"{type(why).__name__}: {why}"))
+            except Exception as error:
+                pipe.send(RuntimeError(f"{type(error).__name__}: {error}"))
     except (EOFError, OSError, KeyboardInterrupt):
         return

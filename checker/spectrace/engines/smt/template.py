@@ -1,7 +1,7 @@
 """The terms of all queries about a program: states, steps, and violations of properties.
 
 They are built once, over the bits of a state before and after a step, and a selector for each rule;
-`at` renames them for a step of a path.  Invariant: if no selector is true, the step changes
+`at` renames them for a step of a path. Invariant: if no selector is true, the step changes
 nothing; so the relation never constrains the state before.
 """
 
@@ -32,7 +32,7 @@ def term(b: Bit) -> z3.BoolRef:
 
 
 class SymbolRenaming:
-    """Substitutes terms.  Uses the C interface, as the checks of z3py take most of the time."""
+    """Substitutes terms. Uses the C interface, as the checks of z3py take most of the time."""
 
     def __init__(self, old: list[z3.BoolRef], new: list[z3.BoolRef]) -> None:
         # keeps them alive: the arrays below do not own their terms
@@ -50,7 +50,7 @@ class SymbolRenaming:
 class Bad:
     """A violation.
 
-    rank, index: decide which of several is reported (verdict.Finding).  when: the condition for it
+    rank, index: decide which of several is reported (verdict.Finding). when: the condition for it
     to occur.
     """
 
@@ -71,7 +71,8 @@ class Template:
     post: Row = field(init=False)
 
     def __post_init__(self) -> None:
-        self.pre, self.post = unknown(self.program.vars), unknown(self.program.vars, "next ")
+        self.pre = unknown(self.program.vars)
+        self.post = unknown(self.program.vars, "next ")
         self._here, self._step = (
             FiniteExpressions(self.pre.state),
             FiniteExpressions(self.pre.state, self.post.state),
@@ -262,6 +263,11 @@ class Template:
     def _bit_names(self) -> list[str]:
         return [b.decl().name() for b in self.pre.bits]
 
+    def action_taken(self, model: z3.ModelRef, step: int) -> int:
+        """The index of the action that a model takes at this step."""
+        selectors = zip(self.rules, self.selected(step), strict=True)
+        return next(rule.action for rule, bit in selectors if z3.is_true(model.eval(bit)))
+
     def selected(self, step: int) -> list[z3.BoolRef]:
         first = 2 * len(self.pre.bits)
         return self._renaming(step).new[first : first + len(self.selectors)]
@@ -276,7 +282,7 @@ class Template:
         )
 
     def plain(self, on: dict[str, bool]) -> State:
-        """The state that some bits encode.  on: the value of each bit, by its name."""
+        """The state that some bits encode. on: the value of each bit, by its name."""
         value = _Evaluator(on)
         from spectrace.engines.smt.terms import plain
 

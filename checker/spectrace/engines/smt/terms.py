@@ -1,7 +1,7 @@
 """Symbolic values, and operations on them that do not depend on their type.
 
-A Sym is a Bit or one of the classes here.  Missing cases and elements are false bits: a constant
-one-hot has one case, and a set only its possible elements.  At most one bit of a one-hot is true,
+A Sym is a Bit or one of the classes here. Missing cases and elements are false bits: a constant
+one-hot has one case, and a set only its possible elements. At most one bit of a one-hot is true,
 and at most one tag of a `FiniteUnion`.
 """
 
@@ -46,7 +46,7 @@ class Maybe:
 
 @dataclass(frozen=True)
 class Product:
-    """A record or a tuple.  name: that of the record type; None for a tuple."""
+    """A record or a tuple. name: that of the record type; None for a tuple."""
 
     name: str | None
     parts: tuple[Any, ...]
@@ -415,7 +415,7 @@ def _slot_cases(v: SlotList) -> list[tuple[Value, Bit]]:
 
 
 def known(v: Any) -> Value:
-    """The plain value of a constant.  Raises ValueError if it is not constant."""
+    """The plain value of a constant. Raises ValueError if it is not constant."""
     return plain(_not_constant, v)
 
 
@@ -430,7 +430,7 @@ def _gathered(v: SlotList, xs: list[Value]) -> Value:
 def plain(holds: Callable[[Bit], bool], v: Any) -> Value:
     """The plain value of v.
 
-    holds: tells whether a bit is true.  Raises ValueError if no case is true.
+    holds: tells whether a bit is true. Raises ValueError if no case is true.
     """
     match v:
         case OneHot():

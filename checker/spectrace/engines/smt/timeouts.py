@@ -1,6 +1,6 @@
 """Time-outs of a solver in processor time.
 
-Solvers measure elapsed time.  On a busy machine a query could time out after little processor time;
+Solvers measure elapsed time. On a busy machine a query could time out after little processor time;
 it is then repeated with a longer time-out.
 """
 
@@ -24,15 +24,15 @@ def check(
 
     Raises KeyboardInterrupt.
     """
-    answer, spent = _once(solver, seconds, assumed)
+    answer, spent = _check_once(solver, seconds, assumed)
     if answer != z3.unknown or seconds is None or spent >= MIN_SHARE * seconds:
         return answer
     longer = seconds * min(MAX_FACTOR - 1, seconds / max(spent, seconds / MAX_FACTOR))
     left = longer if end is None else min(longer, end - time.perf_counter())
-    return _once(solver, left, assumed)[0] if left > seconds / 2 else answer
+    return _check_once(solver, left, assumed)[0] if left > seconds / 2 else answer
 
 
-def _once(
+def _check_once(
     solver: z3.Solver, seconds: float | None, assumed: tuple[Any, ...]
 ) -> tuple[z3.CheckSatResult, float]:
     """The answer, and the processor time that it took."""
@@ -49,4 +49,8 @@ def _once(
     return answer, spent
 
 
-__all__ = ["check"]
+def status_of(answer: z3.CheckSatResult) -> str:
+    """The status of a query, whose formula is the negation of what is to be proved."""
+    if answer == z3.unsat:
+        return "proved"
+    return "refuted" if answer == z3.sat else "unknown"

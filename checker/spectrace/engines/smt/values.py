@@ -1,8 +1,8 @@
-"""Operations on symbolic values.  The `smt` column of the operator table calls the methods of
+"""Operations on symbolic values. The `smt` column of the operator table calls the methods of
 `SymbolicOperations`.
 
 Numbers, enum members and identities are one-hot; other values consist of parts; constants are
-folded.  The operator table does not use this structure.  Operators are total: where one is
+folded. The operator table does not use this structure. Operators are total: where one is
 undefined, its result is arbitrary, and is not used.
 """
 
@@ -54,7 +54,7 @@ ARITH: dict[str, Callable[[int, int], int]] = {
 
 
 class SymbolicOperations:
-    """Operations on symbolic values.  Types are given where the result depends on them."""
+    """Operations on symbolic values. Types are given where the result depends on them."""
 
     # truth, numbers, order
 
@@ -479,7 +479,7 @@ class SymbolicOperations:
         return out
 
     def value_of(self, model: Any, v: Sym) -> Value:
-        """The plain value of v in a model of Z3.  The model may be None if v is constant."""
+        """The plain value of v in a model of Z3. The model may be None if v is constant."""
         return plain(lambda bit: z3.is_true(model.eval(bit, model_completion=True)), v)
 
 

@@ -1,8 +1,8 @@
-"""Queries for any size, with clauses as hypotheses.  A counterexample is a model of the solver,
+"""Queries for any size, with clauses as hypotheses. A counterexample is a model of the solver,
 given as truth tables of atoms.
 
 Lemmas that suffice at each fixed size may not suffice for all sizes at once: an argument that
-follows a ring grows with the ring.  So further lemmas are derived from models for any size.  Small
+follows a ring grows with the ring. So further lemmas are derived from models for any size. Small
 models are tried first, with one to three elements of a sort.
 """
 
@@ -36,41 +36,49 @@ from spectrace.engines.smt.unbounded.formula import (
 from spectrace.engines.smt.unbounded.induction import Unbounded
 from spectrace.engines.smt.unbounded.shapes import NeedsNumbers, NotEncodable
 from spectrace.proving.lemmas.atoms import Atom, Atoms, Clause
-from spectrace.proving.lemmas.backward import INITIALLY, Asked, Needed, Target, Undecided, named
+from spectrace.proving.lemmas.backward import (
+    INITIALLY,
+    QueryKey,
+    Target,
+    Undecided,
+    UnsatCores,
+    query_key,
+)
 from spectrace.proving.lemmas.samples import Bits, Tables
 
 SIZES = (1, 2, 3)  # elements of each sort in a model
-# seconds for an attempt; for an IMPLIED query, which saves many others
-TIMEOUT = 3.0
-LONG_TIMEOUT = 10.0
+TIMEOUT = 3.0  # seconds for an attempt
+LONG_TIMEOUT = 10.0  # seconds for an IMPLIED query, which saves many others
 
 
 class AnySize:
     """An oracle (backward.py) for any size."""
 
-    def __init__(self, encoded: Unbounded, words: Atoms, end: float, start: Needed) -> None:
+    def __init__(
+        self, encoded: Unbounded, vocabulary: Atoms, end: float, start: UnsatCores
+    ) -> None:
         self.encoded = encoded
-        self.words = words
+        self.vocabulary = vocabulary
         self.end = end
         self.actions = {n: i for i, n in enumerate(p.distinct(encoded.steps))}
         self._clause_formulas: dict[Clause, F] = {}
         self._model: Any = None
-        self.implied = self._implied(start)
+        self.implied = self._find_implied(start)
 
-    def _implied(self, start: Needed) -> dict[str, Query]:
+    def _find_implied(self, start: UnsatCores) -> dict[str, Query]:
         """The invariants that follow from each other and from the clauses that sufficed at fixed
-        sizes.  They need no further queries.
+        sizes. They need no further queries.
         """
-        found: dict[str, Query] = {}
+        implied: dict[str, Query] = {}
         for name in self.encoded.plan.invariants:
             core = start.get((p.IMPLIED, name, None, ""))
-            q = self.encoded.plan.implied(name, frozenset(found))
+            q = self.encoded.plan.implied(name, frozenset(implied))
             if core is not None and all(
-                self._proved(*self._formulas(c, list(core)), LONG_TIMEOUT) is not None
+                self._prove(*self._formulas(c, list(core)), LONG_TIMEOUT) is not None
                 for c in self.encoded.cases(q)
             ):
-                found[name] = q
-        return found
+                implied[name] = q
+        return implied
 
     def goals(self) -> list[Query]:
         rest = self.encoded.plan.rest(frozenset(self.implied))
@@ -82,11 +90,11 @@ class AnySize:
     def parts(self, t: Target) -> list[str]:
         return [""] if t.query else [INITIALLY, *self.actions]
 
-    def asked(self, t: Target, part: str) -> Asked:
-        return named(t, part, list(self.actions))
+    def key(self, t: Target, part: str) -> QueryKey:
+        return query_key(t, part, list(self.actions))
 
     def ask(self, t: Target, part: str, given: list[Clause]) -> frozenset[Clause] | None:
-        """See Oracle.  All cases of the query must be unsatisfiable."""
+        """See Oracle. All cases of the query must be unsatisfiable."""
         used: set[Clause] = set()
         for case in self._cases(t, part):
             core = self._case(case, given if part != INITIALLY else [])
@@ -102,15 +110,13 @@ class AnySize:
         if part == INITIALLY:
             where, rules = self.encoded.initially
             return [[*rules, negation(self.formula(t.clause, where))]]
-        e = self.encoded
-        good = list(e.good.values())
-        here = self.formula(t.clause, e.here)
-        ways = e.ways[self.actions[part]][0]
-        after = (
-            (w, negation(self.formula(t.clause, UnboundedExpressions(e.w, w.state, w.net))))
-            for w in ways
-        )
-        return [[*good, here, *w.guards, broken] for w, broken in after]
+        encoded = self.encoded
+        hypothesis = [*encoded.good.values(), self.formula(t.clause, encoded.here)]
+        cases = []
+        for path in encoded.paths[self.actions[part]].completed:
+            after = UnboundedExpressions(encoded.w, path.state, path.net)
+            cases.append([*hypothesis, *path.guards, negation(self.formula(t.clause, after))])
+        return cases
 
     # the solver
 
@@ -133,7 +139,7 @@ class AnySize:
         Raises Undecided if the solver finds neither.
         """
         assertions, names = self._formulas(case, given)
-        core = self._proved(assertions, names)
+        core = self._prove(assertions, names)
         if core is None:
             self._model = (
                 self._small_model([*assertions, *self.encoded.everywhere], list(names))
@@ -143,17 +149,18 @@ class AnySize:
                 raise Undecided
         return core
 
-    def _proved(
+    def _prove(
         self, assertions: list[Any], names: dict[Any, Clause], timeout: float = TIMEOUT
     ) -> frozenset[Clause] | None:
         """The clauses in the unsatisfiable core; None if it is not proved."""
         self._model = None
         for formulas in (assertions, [*assertions, *self.encoded.everywhere]):
-            answer, found = self._check(formulas, list(names), timeout)
+            answer, evidence = self._check(formulas, list(names), timeout)
             if answer == z3.unsat:
-                core = {x.get_id() for x in found}
+                core = {x.get_id() for x in evidence}
                 return frozenset(c for n, c in names.items() if n.get_id() in core)
-            self._model = found if answer == z3.sat else self._model
+            if answer == z3.sat:
+                self._model = evidence
         return None
 
     def _check(
@@ -166,14 +173,11 @@ class AnySize:
         solver = z3.Solver()
         solver.add(formulas)
         answer = check(solver, min(left, timeout), *names, end=self.end)
-        return (
-            answer,
-            solver.model()
-            if answer == z3.sat
-            else solver.unsat_core()
-            if answer == z3.unsat
-            else None,
-        )
+        if answer == z3.sat:
+            return answer, solver.model()
+        if answer == z3.unsat:
+            return answer, solver.unsat_core()
+        return answer, None
 
     def _small_model(self, formulas: list[Any], names: list[Any]) -> Any:
         """A model in which no sort has more elements than one of SIZES; None if none is found."""
@@ -206,7 +210,7 @@ class AnySize:
         """The clause as a formula over a state."""
         kinds: dict[int, Type] = {}
         for a, vs, _ in c.literals:
-            for v, (_, t) in zip(vs, self.words.atoms[a].slots, strict=True):
+            for v, (_, t) in zip(vs, self.vocabulary.atoms[a].slots, strict=True):
                 kinds[v] = t
         return self._over(c, where, sorted(kinds.items()), {})
 
@@ -221,33 +225,32 @@ class AnySize:
             return any_of(
                 self._literal(a, [known[v] for v in vs], sign, where) for a, vs, sign in c.literals
             )
-        (v, t) = left[0]
-        rest = left[1:]
+        (v, t), *rest = left
         w = self.encoded.w
         return w.for_all(
             t, lambda x: implies(w.fits(t, x), self._over(c, where, rest, {**known, v: x}))
         )
 
     def _literal(self, a: int, xs: list[Value], sign: bool, where: UnboundedExpressions) -> F:
-        atom = self.words.atoms[a]
+        atom = self.vocabulary.atoms[a]
         env: Env = {n: x for (n, _), x in zip(atom.slots, xs, strict=True)}
         f = where.formula(atom.expr, env)
         return f if sign else negation(f)
 
     # counterexamples
 
-    def bad(self) -> tuple[Tables, list[Bits]]:
-        """The last counterexample, and the truth table of each atom in it.  Raises Undecided if the
+    def counterexamples(self) -> tuple[Tables, list[Bits]]:
+        """The last counterexample, and the truth table of each atom in it. Raises Undecided if the
         encoding uses integers, as they cannot be listed.
         """
         if self.encoded.numbers:
             raise Undecided
         structure = Structure(self)
-        return structure, [structure.table(i) for i in range(len(self.words.atoms))]
+        return structure, [structure.table(i) for i in range(len(self.vocabulary.atoms))]
 
 
 def within_epr(encoded: Unbounded, a: Atom) -> Atom:
-    """The atom with the polarities in which it may occur in a lemma.  A forall-exists alternation
+    """The atom with the polarities in which it may occur in a lemma. A forall-exists alternation
     within one sort leaves EPR, so the solver may not terminate (and the lemma may hold only because
     instances are finite).
     """
@@ -287,7 +290,7 @@ def generic(encoded: Unbounded, a: Atom) -> tuple[F, list[Any]]:
 
 
 def existential_sorts(f: Any, asserted: bool, over: frozenset[str] | None = None) -> set[str]:
-    """The sorts of the existential quantifiers of a formula in this polarity.  If `over` is given:
+    """The sorts of the existential quantifiers of a formula in this polarity. If `over` is given:
     only sorts that are in `over` or have an enclosing universal quantifier.
     """
     if z3.is_quantifier(f):
@@ -316,7 +319,7 @@ class Structure(Tables):
     """Evaluates atoms in a model of the solver."""
 
     def __init__(self, oracle: AnySize) -> None:
-        super().__init__(oracle.words.atoms)
+        super().__init__(oracle.vocabulary.atoms)
         self.oracle = oracle
         self.model = oracle._model
         self._elements: dict[str, list[Any]] = {}
@@ -338,31 +341,31 @@ class Structure(Tables):
         if enum is not None:
             return enum
         if sort.name() not in self._elements:
-            found = (
+            universe = (
                 self.model.get_universe(sort) if sort.kind() == z3.Z3_UNINTERPRETED_SORT else None
             )
-            self._elements[sort.name()] = list(found) if found else [unknown(sort)]
+            self._elements[sort.name()] = list(universe) if universe else [unknown(sort)]
         return self._elements[sort.name()]
 
     def table(self, i: int) -> Bits:
         """The truth of an atom for each assignment of its slots."""
-        said, slots = generic(self.oracle.encoded, self.atoms[i])
-        formula = said.pos
+        atom, slots = generic(self.oracle.encoded, self.atoms[i])
+        formula = atom.pos
         rows = product(*self.domains[i])
-        found = (
+        instances = (
             z3.substitute(formula, *zip(slots, row, strict=True)) if slots else formula
             for row in rows
         )
-        return np.array([[self.truth(f) for f in found]], dtype=np.bool_)
+        return np.array([[self.truth(f) for f in instances]], dtype=np.bool_)
 
     def truth(self, f: Any) -> bool:
-        """Is a closed formula true?  Quantifiers go over all elements."""
+        """Is a closed formula true? Quantifiers go over all elements."""
         if z3.is_quantifier(f):
             choices = [self.elements(f.var_sort(i)) for i in range(f.num_vars())]
-            found = (
+            values = (
                 self.truth(z3.substitute_vars(f.body(), *reversed(xs))) for xs in product(*choices)
             )
-            return any(found) if f.is_exists() else all(found)
+            return any(values) if f.is_exists() else all(values)
         if z3.is_and(f):
             return all(map(self.truth, f.children()))
         if z3.is_or(f):

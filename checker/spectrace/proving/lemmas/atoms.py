@@ -1,6 +1,6 @@
 """Atoms, each a text with its typed expression, and clauses over them.
 
-A clause is a lemma: a universally quantified disjunction of atoms and negated atoms.  Clauses that
+A clause is a lemma: a universally quantified disjunction of atoms and negated atoms. Clauses that
 differ only in the names of variables are equal.
 """
 

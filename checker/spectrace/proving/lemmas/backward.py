@@ -1,8 +1,8 @@
 """Finds lemmas for a proof by induction, backward from the properties to prove.
 
 A counterexample to a query needs a lemma that excludes its first state: a short clause that is
-false there, and true in all reachable states.  The lemma must then be proved in the same way.  A
-clause that cannot be proved is banned, and the queries that used it are repeated.  Invariant: as
+false there, and true in all reachable states. The lemma must then be proved in the same way. A
+clause that cannot be proved is banned, and the queries that used it are repeated. Invariant: as
 long as the solver decides every query, no proof from the remaining clauses can use a banned one, so
 banning loses no proof.
 
@@ -50,24 +50,21 @@ class Target:
 
 
 # the kind of query, the property or the clause, and the action, by name
-Asked = tuple[str, str | None, Clause | None, str]
-Needed = dict[Asked, frozenset[Clause]]
+QueryKey = tuple[str, str | None, Clause | None, str]
+UnsatCores = dict[QueryKey, frozenset[Clause]]
 
 
-def named(t: Target, part: str, actions: list[str]) -> Asked:
+def query_key(t: Target, part: str, actions: list[str]) -> QueryKey:
     """The name-based key of a query, which is the same for all oracles.
 
     `actions`: the names of the actions.
     """
-    q = t.query
-    if q is None:
-        return (
-            INITIALLY if part == INITIALLY else PRESERVED,
-            None,
-            t.clause,
-            "" if part == INITIALLY else part,
-        )
-    return q.kind, q.target, None, "" if q.action is None else actions[q.action]
+    query = t.query
+    if query is not None:
+        return query.kind, query.target, None, "" if query.action is None else actions[query.action]
+    if part == INITIALLY:
+        return INITIALLY, None, t.clause, ""
+    return PRESERVED, None, t.clause, part
 
 
 class Oracle(Protocol):
@@ -84,8 +81,8 @@ class Oracle(Protocol):
     def parts(self, t: Target) -> list[str]:
         """The parts of a target, each a query of its own."""
 
-    def asked(self, t: Target, part: str) -> Asked:
-        """The name-based key of a query (see `named`)."""
+    def key(self, t: Target, part: str) -> QueryKey:
+        """The name-based key of a query (see `query_key`)."""
 
     def ask(self, t: Target, part: str, given: list[Clause]) -> frozenset[Clause] | None:
         """The clauses that the proof used; None: there is a counterexample.
@@ -93,7 +90,7 @@ class Oracle(Protocol):
         Raises TimeLimitExceeded, Undecided.
         """
 
-    def bad(self) -> tuple[Tables, list[Bits]]:
+    def counterexamples(self) -> tuple[Tables, list[Bits]]:
         """The truth tables of the atoms in the first state of the last counterexample, and maybe in
         those of earlier counterexamples to the same query; and the Tables that builds rows from
         them.
@@ -102,24 +99,25 @@ class Oracle(Protocol):
 
 @dataclass
 class Backward:
-    """One search.  `proved`: the unsat core of each target and part.  `start`: the clauses to begin
-    with.  `hints`: the unsat cores of an earlier search.
-    """
+    """One backward search."""
 
     oracle: Oracle
     pool: ClausePool
     tried: Statistics
     start: list[Clause] = field(default_factory=list)
-    hints: Needed = field(default_factory=dict)
+    """The clauses to begin with."""
+    hints: UnsatCores = field(default_factory=dict)
+    """The unsat cores of an earlier search."""
     proved: dict[tuple[Target, str], frozenset[Clause]] = field(default_factory=dict)
+    """The unsat core of each target and part."""
 
     def run(self) -> list[Clause] | None:
-        """Lemmas that complete the proof; None if no clauses do.  Raises TimeLimitExceeded."""
+        """Lemmas that complete the proof; None if no clauses do. Raises TimeLimitExceeded."""
         while True:
             needed, failed = self._closure(None)
             if failed is None:
                 # with `start`, the clauses are minimal already
-                return needed if self.start else self._fewest(needed)
+                return needed if self.start else self._minimise(needed)
             if failed.clause is None:
                 return None
             self.ban(failed.clause)
@@ -133,18 +131,19 @@ class Backward:
             k: needed for k, needed in self.proved.items() if c not in needed and k[0].clause != c
         }
 
-    def _fewest(self, found: list[Clause]) -> list[Clause]:
+    def _minimise(self, clauses: list[Clause]) -> list[Clause]:
         """A subset that suffices; tries to leave out the longest first."""
-        for c in sorted(found, key=lambda c: (-self.pool.weight(c) - len(c.types), c.key)):
-            if c in found:
-                kept, failed = self._closure([x for x in found if x != c])
-                found = kept if failed is None else found
-        self._closure(found)  # updates `proved` for the final clauses
-        return found
+        for c in sorted(clauses, key=lambda c: (-self.pool.weight(c) - len(c.types), c.key)):
+            if c in clauses:
+                kept, failed = self._closure([x for x in clauses if x != c])
+                if failed is None:
+                    clauses = kept
+        self._closure(clauses)  # updates `proved` for the final clauses
+        return clauses
 
     def _closure(self, allowed: list[Clause] | None) -> tuple[list[Clause], Target | None]:
         """The transitive closure of the clauses that the goals need, or the first target that
-        cannot be proved.  `allowed`: if given, the only clauses that may be used.
+        cannot be proved. `allowed`: if given, the only clauses that may be used.
         """
         todo = [Target(query=q) for q in self.oracle.goals()]
         seen = dict.fromkeys(todo)
@@ -186,7 +185,7 @@ class Backward:
 
     def _proved_by_hint(self, t: Target, part: str, given: set[Clause]) -> bool:
         """Tries to prove the query from its hint."""
-        hint = self.hints.get(self.oracle.asked(t, part))
+        hint = self.hints.get(self.oracle.key(t, part))
         if hint is None or not hint <= given:
             return False
         try:
@@ -197,14 +196,14 @@ class Backward:
             self.proved[t, part] = core
         return core is not None
 
-    def needed(self) -> Needed:
+    def unsat_cores(self) -> UnsatCores:
         """The clauses that each query needed, as `hints` for a later search."""
-        return {self.oracle.asked(t, part): core for (t, part), core in self.proved.items()}
+        return {self.oracle.key(t, part): core for (t, part), core in self.proved.items()}
 
     def _excluding_clause(self) -> Clause | None:
         """A clause that excludes the last counterexample."""
         self.tried.bad += 1
-        return self.pool.against(*self.oracle.bad(), self._check_time)
+        return self.pool.against(*self.oracle.counterexamples(), self._check_time)
 
     def _check_time(self) -> None:
         if time.perf_counter() > self.oracle.end:

@@ -18,7 +18,7 @@ from spectrace.engines.smt.expr import FiniteExpressions
 from spectrace.engines.smt.induction import Induction
 from spectrace.engines.smt.plan import Query
 from spectrace.proving.lemmas.atoms import Atoms, Clause
-from spectrace.proving.lemmas.backward import Asked, Needed, Target, named
+from spectrace.proving.lemmas.backward import QueryKey, Target, UnsatCores, query_key
 from spectrace.proving.lemmas.samples import AtomEvaluator, Bits, Tables
 
 MAX_STATES = 6  # counterexamples to one query that are considered together
@@ -30,21 +30,21 @@ class InstanceQueries:
     def __init__(
         self,
         instance: Instance,
-        words: Atoms,
-        judge: AtomEvaluator,
+        vocabulary: Atoms,
+        evaluator: AtomEvaluator,
         deadlock: bool,
         end: float,
         full: bool = True,
     ) -> None:
-        self.words = words
-        self.judge = judge
+        self.vocabulary = vocabulary
+        self.evaluator = evaluator
         self.end = end
         self.induction = Induction(instance, 1, deadlock, full)
         self.actions = {n: i for i, n in enumerate(p.distinct(instance.actions))}
         self._here = FiniteExpressions(self.induction.template.pre.state)
         self._atoms: dict[tuple[int, tuple[Value, ...]], Bit] = {}
-        self._names: dict[Clause, z3.BoolRef] = {}
-        self._asked: dict[tuple[Target, str], z3.BoolRef] = {}
+        self._clause_literals: dict[Clause, z3.BoolRef] = {}
+        self._goal_literals: dict[tuple[Target, str], z3.BoolRef] = {}
         self._states: list[State] = []
         self._last: tuple[Target, str] | None = None
 
@@ -59,16 +59,16 @@ class InstanceQueries:
     def parts(self, t: Target) -> list[str]:
         return [""] if t.query else list(self.actions)
 
-    def asked(self, t: Target, part: str) -> Asked:
-        return named(t, part, list(self.actions))
+    def key(self, t: Target, part: str) -> QueryKey:
+        return query_key(t, part, list(self.actions))
 
     def ask(self, t: Target, part: str, given: list[Clause]) -> frozenset[Clause] | None:
         left = self.end - time.perf_counter()
         if left <= 0:
             raise TimeLimitExceeded
         self._solver.set("timeout", max(1, int(1000 * left)))
-        names = {self._named(c).get_id(): c for c in given}
-        answer = self._solver.check(self._goal(t, part), *(self._named(c) for c in given))
+        names = {self._clause_literal(c).get_id(): c for c in given}
+        answer = self._solver.check(self._goal(t, part), *(self._clause_literal(c) for c in given))
         if answer == z3.unknown:
             if "keyboard" in self._solver.reason_unknown():
                 raise KeyboardInterrupt
@@ -81,19 +81,19 @@ class InstanceQueries:
         core = {x.get_id() for x in self._solver.unsat_core()}
         return frozenset(c for i, c in names.items() if i in core)
 
-    def implied(self, clauses: list[Clause]) -> Needed:
+    def implied(self, clauses: list[Clause]) -> UnsatCores:
         """The invariants that follow from these clauses and each other in one state, each with the
         clauses that it needs.
         """
-        found: Needed = {}
+        cores: UnsatCores = {}
         for name in self.induction.plan.invariants:
             t = Target(
-                query=self.induction.plan.implied(name, frozenset(q or "" for _, q, _, _ in found))
+                query=self.induction.plan.implied(name, frozenset(q or "" for _, q, _, _ in cores))
             )
             core = self.ask(t, "", clauses)
             if core is not None:
-                found[self.asked(t, "")] = self._minimal_core(t, core)
-        return found
+                cores[self.key(t, "")] = self._minimal_core(t, core)
+        return cores
 
     def _minimal_core(self, t: Target, core: frozenset[Clause]) -> frozenset[Clause]:
         """A minimal subset of the clauses that suffices."""
@@ -102,8 +102,8 @@ class InstanceQueries:
             core = core if fewer is None else fewer
         return core
 
-    def bad(self) -> tuple[Tables, list[Bits]]:
-        return self.judge, self.judge.tables(self._states)
+    def counterexamples(self) -> tuple[Tables, list[Bits]]:
+        return self.evaluator, self.evaluator.tables(self._states)
 
     # the solver
 
@@ -111,23 +111,25 @@ class InstanceQueries:
     def _solver(self) -> z3.Solver:
         return self.induction.fresh()
 
-    def _named(self, c: Clause) -> z3.BoolRef:
+    def _clause_literal(self, c: Clause) -> z3.BoolRef:
         """An assumption literal that implies the clause in the pre-state."""
-        if c not in self._names:
-            self._names[c] = z3.Bool(f"clause {len(self._names)}")
-            self._solver.add(z3.Implies(self._names[c], self.induction.template.at(self.bit(c), 0)))
-        return self._names[c]
+        if c not in self._clause_literals:
+            self._clause_literals[c] = z3.Bool(f"clause {len(self._clause_literals)}")
+            self._solver.add(
+                z3.Implies(self._clause_literals[c], self.induction.template.at(self.bit(c), 0))
+            )
+        return self._clause_literals[c]
 
     def _goal(self, t: Target, part: str) -> z3.BoolRef:
         """An assumption literal that implies the negation of the goal."""
-        if (t, part) not in self._asked:
-            name = self._asked[t, part] = z3.Bool(f"goal {len(self._asked)}")
+        if (t, part) not in self._goal_literals:
+            name = self._goal_literals[t, part] = z3.Bool(f"goal {len(self._goal_literals)}")
             self._solver.add(
                 z3.Implies(
                     name, self.induction.condition(t.query) if t.query else self._broken(t, part)
                 )
             )
-        return self._asked[t, part]
+        return self._goal_literals[t, part]
 
     def _broken(self, t: Target, action: str) -> z3.BoolRef:
         """The action makes the clause false."""
@@ -142,7 +144,7 @@ class InstanceQueries:
 
     def bit(self, c: Clause) -> Bit:
         """The clause as a term over the pre-state."""
-        domains = self.judge.domains_of(c.types)
+        domains = self.evaluator.domains_of(c.types)
         return all_of(
             any_of(self._literal(a, tuple(xs[v] for v in vs), sign) for a, vs, sign in c.literals)
             for xs in product(*domains)
@@ -150,12 +152,12 @@ class InstanceQueries:
 
     def _literal(self, a: int, xs: tuple[Value, ...], sign: bool) -> Bit:
         if (a, xs) not in self._atoms:
-            e = self.judge.exprs[a]
-            types = self.judge.types[a]
+            e = self.evaluator.exprs[a]
+            types = self.evaluator.types[a]
             assert e is not None
             env = {
                 n: self._here.constant(t, x) for (n, t), x in zip(types.items(), xs, strict=True)
             }
-            self._atoms[a, xs] = self._here.value(self.judge.low.total(e), env)
+            self._atoms[a, xs] = self._here.value(self.evaluator.low.total(e), env)
         bit = self._atoms[a, xs]
         return bit if sign else negation(bit)

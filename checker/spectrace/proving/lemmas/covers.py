@@ -1,8 +1,8 @@
 """Small hitting sets: sets of columns in which one row differs from each of many others.
 
-One row has the literals of a bad state, the others those of reachable states.  A set of columns is
-a cover if every reachable row differs from the bad row in at least one of them.  The negation of
-the bad row's literals in a cover is then a lemma that excludes the bad state.  The search branches
+One row has the literals of a bad state, the others those of reachable states. A set of columns is
+a cover if every reachable row differs from the bad row in at least one of them. The negation of
+the bad row's literals in a cover is then a lemma that excludes the bad state. The search branches
 on the row that differs in the fewest columns.
 """
 
@@ -56,7 +56,7 @@ def bits(column: Bits) -> int:
 
 
 class Covers:
-    """Covers for one bad row.  `weights`: what each column costs."""
+    """Covers for one bad row. `weights`: what each column costs."""
 
     def __init__(self, reached: Rows, bad: Bits, weights: list[int]) -> None:
         self.reached = reached

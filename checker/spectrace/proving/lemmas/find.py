@@ -1,7 +1,7 @@
-"""Finds lemmas for a proof.  Explores small instances, searches backward for clauses that hold in
+"""Finds lemmas for a proof. Explores small instances, searches backward for clauses that hold in
 all reachable states and complete the proof, then adds them to the spec as text and proves that.
 
-The result is sound, as the final proof is about the spec with the lemmas.  If a lemma fails there,
+The result is sound, as the final proof is about the spec with the lemmas. If a lemma fails there,
 it is excluded, and the search continues until there is a proof, no further clause, or no time.
 """
 
@@ -33,37 +33,35 @@ from spectrace.engines.smt.plan import Answered, Query
 from spectrace.engines.smt.terms import TooLarge
 from spectrace.engines.smt.unbounded.induction import Unbounded
 from spectrace.language.load import load_model
-from spectrace.proving.induction import Proof, Settings, precompile, prove
+from spectrace.proving.induction import prove
 from spectrace.proving.lemmas.anysize import AnySize, within_epr
 from spectrace.proving.lemmas.atoms import Atom, Atoms, Clause
 from spectrace.proving.lemmas.backward import Backward, Statistics
 from spectrace.proving.lemmas.bounded import InstanceQueries
 from spectrace.proving.lemmas.pool import ClausePool
 from spectrace.proving.lemmas.samples import AtomEvaluator
+from spectrace.proving.proof import Proof, Settings
+from spectrace.proving.reachability import precompile
 
 SECONDS = 120.0  # for everything, by default
-# of the main instance; of each other instance
-MAX_STATES = 20_000
-MAX_OTHER_STATES = 2_000
+MAX_STATES = 20_000  # sampled from the main instance
+MAX_OTHER_STATES = 2_000  # sampled from each other instance
 # the largest sort and integer parameter in the lemma search
 MAX_IDENTITIES = 3
 MAX_NUMBER = 3
 EXPLORE_SECONDS = 10.0  # seconds for the exploration of each instance
 QUORUM_IDENTITIES = 5  # the size of a quorum's sort in an additional sample
-# the most variables and literals of a lemma
+# the maximum number of variables and literals of a lemma
 MAX_VARIABLES = 4
 MAX_LITERALS = 4
 
 
 @dataclass
 class FoundLemmas:
-    """The result of a search.
+    """The result of a lemma search."""
 
-    lemmas: lines for the spec.  proof: of the spec with them, if there is one.
-    """
-
-    lemmas: list[str] = field(default_factory=list)
-    proof: Proof | None = None
+    lemmas: list[str] = field(default_factory=list)  # declarations for the spec
+    proof: Proof | None = None  # of the spec with the lemmas
     tried: Statistics = field(default_factory=Statistics)
     why: str = ""  # why there is no proof
     sizes: str = ""  # of the instance in which lemmas were searched for
@@ -92,7 +90,7 @@ class Finder:
         self.wrong: set[Clause] = set()  # lemmas that fail at other sizes
 
     def run(self) -> FoundLemmas:
-        """Looks for lemmas until there is a proof.  Raises Refused."""
+        """Looks for lemmas until there is a proof. Raises NotEncodable."""
         try:
             with enforce_deadline(self.end):
                 self.found.why = self._search() or ""
@@ -107,20 +105,22 @@ class Finder:
 
     def _search(self) -> str | None:
         """Returns the reason why there is no proof, or None if one was found."""
-        where = self._main_instance()
-        if where is None:
+        main = self._main_instance()
+        if main is None:
             return (
                 "a property is violated at small sizes, or no instance is small enough to explore"
             )
-        self._sample_other_sizes(where)
-        self.words = Atoms(self.model, self._byzantine())
-        self.words.atoms = self._encodable(self.words) if self.unbounded else self.words.atoms
+        self._sample_other_sizes(main)
+        self.vocabulary = Atoms(self.model, self._byzantine())
+        self.vocabulary.atoms = (
+            self._encodable(self.vocabulary) if self.unbounded else self.vocabulary.atoms
+        )
         why: str | None = None
-        while where is not None:
-            why = self._search_at(where)
+        while main is not None:
+            why = self._search_at(main)
             if why is None or not self.unbounded:
                 return why
-            where = self._larger(where)
+            main = self._larger(main)
         return why
 
     def _byzantine(self) -> list[str]:
@@ -131,25 +131,27 @@ class Finder:
         )
         return [f.target for f in faults if f.kind == "byzantine" and f.target]
 
-    def _search_at(self, where: Instance) -> str | None:
+    def _search_at(self, main: Instance) -> str | None:
         """Finds lemmas that prove this instance; for an unbounded proof, then adds those that other
-        sizes need.  Returns the reason why there is no proof, or None.
+        sizes need. Returns the reason why there is no proof, or None.
         """
-        judges = [(self._judge(i), states) for i, states in self.samples]
+        evaluators = [(self._evaluator_for(i), states) for i, states in self.samples]
         tried = self.found.tried
-        tried.atoms = len(self.words.atoms)
+        tried.atoms = len(self.vocabulary.atoms)
         tried.variables = MAX_VARIABLES
         tried.literals = MAX_LITERALS
         self.found.sizes = ", ".join(
-            f"{n} = {v}" for n, v in where.sizes.items() if n in self._open_sizes()
+            f"{n} = {v}" for n, v in main.sizes.items() if n in self._open_sizes()
         )
-        judge = next(j for j, _ in judges if j.instance is where)
+        evaluator = next(e for e, _ in evaluators if e.instance is main)
         deadlock = self.settings.deadlock and not self.unbounded
         seconds_left(self.end)
-        oracle = InstanceQueries(where, self.words, judge, deadlock, self.end, not self.unbounded)
+        oracle = InstanceQueries(
+            main, self.vocabulary, evaluator, deadlock, self.end, not self.unbounded
+        )
         # with more variables only if necessary, as there are many more clauses
         for wide in (False, True):
-            pool = ClausePool(self.words, judges, MAX_VARIABLES + wide, MAX_LITERALS, wide)
+            pool = ClausePool(self.vocabulary, evaluators, MAX_VARIABLES + wide, MAX_LITERALS, wide)
             pool.banned |= self.wrong
             search: Backward = Backward(oracle, pool, tried)
             clauses = search.run()
@@ -160,9 +162,9 @@ class Finder:
         self._name_lemmas(clauses)
         if self.unbounded:
             assert self.encoded
-            hints = search.needed() | oracle.implied(clauses)
+            hints = search.unsat_cores() | oracle.implied(clauses)
             search = Backward(
-                AnySize(self.encoded, self.words, self.end, hints), pool, tried, clauses, hints
+                AnySize(self.encoded, self.vocabulary, self.end, hints), pool, tried, clauses, hints
             )
             clauses = search.run()
             self.wrong |= pool.banned
@@ -173,19 +175,19 @@ class Finder:
         self.found.proof = proof if proof.verdict is Verdict.HOLDS else None
         return None if self.found.proof else "the proof fails even with the lemmas found"
 
-    def _judge(self, instance: Instance) -> AtomEvaluator:
+    def _evaluator_for(self, instance: Instance) -> AtomEvaluator:
         seconds_left(self.end)
-        return AtomEvaluator(instance, self.words.atoms)
+        return AtomEvaluator(instance, self.vocabulary.atoms)
 
     def _name_lemmas(self, clauses: list[Clause]) -> None:
         self.names = dict(zip(self._lemma_names(), clauses, strict=False))
-        self.found.lemmas = [f"lemma {n}: {self.words.text(c)}" for n, c in self.names.items()]
+        self.found.lemmas = [f"lemma {n}: {self.vocabulary.text(c)}" for n, c in self.names.items()]
 
     # instances
 
     def _main_instance(self) -> Instance | None:
         """The instance in which lemmas are searched for: the first of `_descending` that can be
-        explored completely.  Adds its states to the samples.  None if there is none, or if a
+        explored completely. Adds its states to the samples. None if there is none, or if a
         property is violated.
         """
         for small in self._descending():
@@ -195,19 +197,19 @@ class Finder:
                 return None
         return None
 
-    def _sample_other_sizes(self, where: Instance) -> None:
+    def _sample_other_sizes(self, main: Instance) -> None:
         """Adds states of other sizes, to exclude clauses that hold only at the sizes of the main
         instance.
         """
         if self.unbounded:
-            for other in self._other_sizes(where):
+            for other in self._other_sizes(main):
                 self._sample(other, MAX_OTHER_STATES)
 
-    def _larger(self, where: Instance) -> Instance | None:
+    def _larger(self, main: Instance) -> Instance | None:
         """A larger instance that can be explored completely: as many sizes as possible are
         increased by one.
         """
-        sizes = {n: where.sizes[n] for n in self._open_sizes()}
+        sizes = {n: main.sizes[n] for n in self._open_sizes()}
         rows = sorted(product((1, 0), repeat=len(sizes)), key=lambda r: (-sum(r), r))[:-1]
         for row in rows:
             other = self._instance_at(
@@ -217,20 +219,20 @@ class Finder:
                 return other
         return None
 
-    def _sample(self, instance: Instance, most: int) -> bool:
-        """Explores up to `most` states of an instance.  True if these are all its states and none
-        violates a property; then they are added to the samples.  With the limit MAX_OTHER_STATES,
+    def _sample(self, instance: Instance, limit: int) -> bool:
+        """Explores up to `limit` states of an instance. True if these are all its states and none
+        violates a property; then they are added to the samples. With the limit MAX_OTHER_STATES,
         an incomplete set without violations is added too.
         """
         seconds_left(self.end)
-        states, no_violation, whole = explored(
-            instance, self.settings, most, min(EXPLORE_SECONDS, seconds_left(self.end))
+        states, no_violation, complete = sample_states(
+            instance, self.settings, limit, min(EXPLORE_SECONDS, seconds_left(self.end))
         )
         self.no_violation = self.no_violation and no_violation
-        if no_violation and states and (whole or most == MAX_OTHER_STATES):
+        if no_violation and states and (complete or limit == MAX_OTHER_STATES):
             self.samples.append((instance, states))
             self.found.tried.states += len(states)
-        return no_violation and whole and bool(states)
+        return no_violation and complete and bool(states)
 
     def _open_sizes(self) -> list[str]:
         """The names of the sorts and integer parameters."""
@@ -241,12 +243,12 @@ class Finder:
 
     def _descending(self) -> Iterator[Instance]:
         """This instance (capped, for an unbounded proof), then smaller ones."""
-        most = {
+        limit = {
             n: MAX_IDENTITIES if n in self.model.sorts else MAX_NUMBER for n in self._open_sizes()
         }
-        sizes = {n: self.instance.sizes[n] for n in most}
+        sizes = {n: self.instance.sizes[n] for n in limit}
         if self.unbounded:
-            sizes = {n: min(v, most[n]) for n, v in sizes.items()}
+            sizes = {n: min(v, limit[n]) for n, v in sizes.items()}
         while True:
             if (i := self._instance_at(sizes)) is not None:
                 yield i
@@ -255,11 +257,11 @@ class Finder:
                 return
             sizes = {**sizes, large: sizes[large] - 1}
 
-    def _other_sizes(self, where: Instance) -> Iterator[Instance]:
+    def _other_sizes(self, main: Instance) -> Iterator[Instance]:
         """The smallest instance; those with one size changed, to any smaller value or to one more;
         a large one for each quorum.
         """
-        sizes = {n: where.sizes[n] for n in self._open_sizes()}
+        sizes = {n: main.sizes[n] for n in self._open_sizes()}
         tried = [{**sizes, n: k} for n, v in sizes.items() for k in range(1, v + 2) if k != v]
         least = dict.fromkeys(sizes, 1)
         wide = [{**least, q.sort: QUORUM_IDENTITIES} for q in self.model.quorums.values()]
@@ -282,15 +284,15 @@ class Finder:
         d = self.model.params.get(name)
         return d.type if d else None
 
-    def _encodable(self, words: Atoms) -> list[Atom]:
+    def _encodable(self, vocabulary: Atoms) -> list[Atom]:
         """The atoms that can be encoded for any size, restricted to the polarities that stay within
         EPR.
         """
         from spectrace.proving.any_size import prepare
 
         _, self.encoded = prepare(self.instance, self.settings)
-        found = (within_epr(self.encoded, a) for a in words.atoms)
-        return [a for a in found if any(a.signs)]
+        restricted = (within_epr(self.encoded, a) for a in vocabulary.atoms)
+        return [a for a in restricted if any(a.signs)]
 
     # the proof
 
@@ -333,14 +335,14 @@ class Finder:
             (kind, names[clause] if clause else target, action): [
                 names[c] for c in core if c in names
             ]
-            for (kind, target, clause, action), core in search.needed().items()
+            for (kind, target, clause, action), core in search.unsat_cores().items()
             if clause is None or clause in names
         }
 
         def ask(q: Query) -> Answered:
             seconds_left(self.end)
-            where = proof.actions[q.action] if q.action is not None else ""
-            few = _with_fewer_lemmas(q, proof, self.names, hints.get((q.kind, q.target, where)))
+            action = proof.actions[q.action] if q.action is not None else ""
+            few = _with_fewer_lemmas(q, proof, self.names, hints.get((q.kind, q.target, action)))
             first = encoded.ask(few, proof.settings.timeout) if few else None
             if first is not None and first.status == "proved":
                 return replace(first, query=q)
@@ -361,7 +363,7 @@ class Finder:
 def _with_fewer_lemmas(
     q: Query, proof: Proof, found: dict[str, Clause], wanted: list[str] | None
 ) -> Query | None:
-    """The query with only the `wanted` ones of the found lemmas as hypotheses.  This is sound: the
+    """The query with only the `wanted` ones of the found lemmas as hypotheses. This is sound: the
     hypotheses are a subset of those of the original query.
     """
     allowed = q.given if q.kind == p.IMPLIED else (*proof.plan.lemmas, *proof.plan.invariants)
@@ -371,16 +373,16 @@ def _with_fewer_lemmas(
     return replace(q, given=given) if given else None
 
 
-def explored(
-    instance: Instance, settings: Settings, most: int, seconds: float
+def sample_states(
+    instance: Instance, settings: Settings, limit: int, seconds: float
 ) -> tuple[list[State], bool, bool]:
-    """(states of an instance, are they free of violations?, was the search complete?)"""
+    """Returns reachable states, whether none is a violation, and whether these are all."""
     from spectrace.base.errors import UnsupportedError
     from spectrace.sizing.exploring import explore_with
 
     try:
         precompile(instance, settings)
-        limits = Limits(max_states=most, time_limit=seconds)
+        limits = Limits(max_states=limit, time_limit=seconds)
         with explore_with(instance, limits, settings.deadlock) as (search, result):
             no_violation = (
                 result.verdict in (Verdict.HOLDS, Verdict.UNKNOWN) or result.trace is None

@@ -1,7 +1,7 @@
 """Clauses that hold in all reachable states and exclude a given bad state.
 
-There are too many clauses to list.  A bad state gives a row of literals for each assignment of the
-variables.  The search finds the smallest sets of these literals that no reachable state satisfies;
+There are too many clauses to list. A bad state gives a row of literals for each assignment of the
+variables. The search finds the smallest sets of these literals that no reachable state satisfies;
 the negation of each set is a clause.
 """
 
@@ -32,28 +32,30 @@ MAX_FOUND = 60  # clauses of one size that are compared
 class ClausePool:
     """The clauses that hold in all reachable states.
 
-    Only some rows of reachable states are stored.  A clause that they satisfy is then checked in
-    all states, and rows that violate it are added.  `variables`, `size`: the most variables and
+    Only some rows of reachable states are stored. A clause that they satisfy is then checked in
+    all states, and rows that violate it are added. `variables`, `size`: the most variables and
     literals that a clause may have.
     """
 
     def __init__(
         self,
-        words: Atoms,
+        vocabulary: Atoms,
         samples: list[tuple[AtomEvaluator, list[State]]],
         variables: int,
         size: int,
         wide: bool = False,
     ) -> None:
-        self.words = words
+        self.vocabulary = vocabulary
         self.size = size
         self.samples = [(j, j.tables(states)) for j, states in samples]
         usable = {
-            i for i in range(len(words.atoms)) if all(j.exprs[i] is not None for j, _ in samples)
+            i
+            for i in range(len(vocabulary.atoms))
+            if all(j.exprs[i] is not None for j, _ in samples)
         }
         grids = (
-            Grid(t, tuple(x for x in literals(words, t) if x[0] in usable))
-            for t in prefixes(words, variables, wide)
+            Grid(t, tuple(x for x in literals(vocabulary, t) if x[0] in usable))
+            for t in prefixes(vocabulary, variables, wide)
         )
         self.grids = [
             g
@@ -77,7 +79,7 @@ class ClausePool:
 
     def holds(self, c: Clause, grid: Grid, columns: list[int], bad: Bits) -> bool:
         """Does the clause hold in all sampled states, so that no row has the values `bad` in these
-        columns?  If not, violating rows are stored.
+        columns? If not, violating rows are stored.
         """
         if c in self._holds:
             return True
@@ -89,12 +91,12 @@ class ClausePool:
         return not len(found)
 
     def against(
-        self, judge: Tables, tables: list[Bits], check_time: Callable[[], None]
+        self, evaluator: Tables, tables: list[Bits], check_time: Callable[[], None]
     ) -> Clause | None:
         """The cheapest clause that holds in the reachable states and excludes the first state of
-        the tables.  Ties go to the clause that excludes most of the other states.
+        the tables. Ties go to the clause that excludes most of the other states.
         """
-        searches = [ClauseSearch(self, judge, tables, grid) for grid in self.grids]
+        searches = [ClauseSearch(self, evaluator, tables, grid) for grid in self.grids]
         for cost in range(1, self.max_cost + 1):
             found: dict[Clause, int] = {}
             for search in searches:
@@ -107,36 +109,36 @@ class ClausePool:
 
     def weight(self, c: Clause) -> int:
         """The total cost of a clause's atoms, a measure of its length."""
-        return sum(self.words.atoms[a].pattern.cost for a, _, _ in c.literals)
+        return sum(self.vocabulary.atoms[a].pattern.cost for a, _, _ in c.literals)
 
     def literal_cost(self, atom: int, sign: bool) -> int:
         """The cost of a literal.
 
         If its polarity is forbidden, it costs more than any clause may.
         """
-        a = self.words.atoms[atom]
+        a = self.vocabulary.atoms[atom]
         return max(1, a.pattern.cost) if a.signs[sign] else self.max_cost + 1
 
 
 class ClauseSearch:
     """Searches a grid for clauses that exclude a bad state, the first state of the tables."""
 
-    def __init__(self, pool: ClausePool, judge: Tables, tables: list[Bits], grid: Grid) -> None:
+    def __init__(self, pool: ClausePool, evaluator: Tables, tables: list[Bits], grid: Grid) -> None:
         self.pool = pool
-        self.judge = judge
+        self.evaluator = evaluator
         self.tables = tables
         self.grid = grid
         self.covers: dict[int, Covers] = {}
 
     @cached_property
     def bad(self) -> Bits:
-        return self.judge.rows([t[:1] for t in self.tables], replace(self.grid, ordered=True))
+        return self.evaluator.rows([t[:1] for t in self.tables], replace(self.grid, ordered=True))
 
     @cached_property
     def others(self) -> list[Bits]:
         """The rows of the other bad states."""
         return [
-            self.judge.rows([t[k : k + 1] for t in self.tables], self.grid)
+            self.evaluator.rows([t[k : k + 1] for t in self.tables], self.grid)
             for k in range(1, len(self.tables[0]))
         ]
 
@@ -149,7 +151,7 @@ class ClauseSearch:
                 self.covers.clear()
 
     def _row(self, number: int, budget: int, found: dict[Clause, int]) -> bool:
-        """Adds the clauses that exclude one bad row.  False if new reachable rows were stored, so
+        """Adds the clauses that exclude one bad row. False if new reachable rows were stored, so
         that the search must be repeated.
         """
         row = self.bad[number]

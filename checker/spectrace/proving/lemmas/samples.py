@@ -1,8 +1,8 @@
 """The truth of atoms in sampled states, as tables, and rows of literals built from them.
 
 Most atoms read one or two variables, which have far fewer values than there are states; so an atom
-is evaluated once for each combination of these values.  A row belongs to a state and a choice of
-values for the quantified variables.  Equal rows are stored once.
+is evaluated once for each combination of these values. A row belongs to a state and a choice of
+values for the quantified variables. Equal rows are stored once.
 """
 
 from __future__ import annotations
@@ -35,8 +35,8 @@ MAX_VIOLATING = 16  # violating rows that are collected for a false clause
 
 @dataclass(frozen=True)
 class Grid:
-    """The literals over variables of these types.  `wanted`: each literal as an atom and the
-    variables in its slots.  `ordered`: variables of one type take only ascending values; other
+    """The literals over variables of these types. `wanted`: each literal as an atom and the
+    variables in its slots. `ordered`: variables of one type take only ascending values; other
     assignments are the same up to renaming.
     """
 
@@ -46,7 +46,7 @@ class Grid:
 
 
 class Tables:
-    """Builds rows of literals from truth tables.  An atom's table has a row for each state and a
+    """Builds rows of literals from truth tables. An atom's table has a row for each state and a
     column for each assignment of its slots.
     """
 
@@ -130,7 +130,7 @@ class Tables:
 
 
 class AtomEvaluator(Tables):
-    """The atoms as functions over the states of one instance.  `exprs[i]`: atom i in this instance;
+    """The atoms as functions over the states of one instance. `exprs[i]`: atom i in this instance;
     None if it may have
     no value, or is too large.
     """
@@ -212,7 +212,7 @@ def _numbered(found: Iterable[Value]) -> NDArray[np.int64]:
 
 
 def _write(module: GeneratedModule, name: str, e: Expr, slots: list[str]) -> list[str]:
-    """Adds the function of an atom.  Returns the variables that it reads."""
+    """Adds the function of an atom. Returns the variables that it reads."""
     w = StatementWriter(module)
     params = [w.env.setdefault(n, w.name(n)) for n in slots]
     text = w.expr(e)

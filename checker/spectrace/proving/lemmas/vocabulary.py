@@ -1,7 +1,7 @@
 """Candidate atoms for lemmas, as text with slots (`$0`, `$1`, …) for quantified names.
 
 Atoms are total: keys and arguments are slots or whole values, and an option is compared with a slot
-instead of using `the`.  Atoms that do not type check are discarded later (atoms.py).
+instead of using `the`. Atoms that do not type check are discarded later (atoms.py).
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ MAX_ENUM_KEYS = 4  # in a map over an enum with at most so many members, each is
 
 @dataclass(frozen=True)
 class Pattern:
-    """A text with typed slots.  cost: a measure of its complexity; cheaper atoms are preferred."""
+    """A text with typed slots. cost: a measure of its complexity; cheaper atoms are preferred."""
 
     text: str
     slots: tuple[str, ...] = ()

@@ -1,7 +1,7 @@
 """Non-linear arithmetic, which solvers cannot decide.
 
 The remainder by an unknown divisor d > 0 is exact for dividends x with -d <= x < 2d, as in
-`(n + 1) % nodes`.  Otherwise it is an uninterpreted function with values between 0 and the divisor.
+`(n + 1) % nodes`. Otherwise it is an uninterpreted function with values between 0 and the divisor.
 This over-approximates, so proofs remain valid.
 """
 

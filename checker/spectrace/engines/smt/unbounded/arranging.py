@@ -28,7 +28,7 @@ from spectrace.engines.smt.unbounded.theory import Theory
 def filtered(w: Theory, s: SymbolicSequence, keeps: Callable[[Any], F]) -> SymbolicSequence:
     """The items at the positions that are kept.
 
-    rank(i): how many are kept before i.  source(k): the position of item k.
+    rank(i): how many are kept before i. source(k): the position of item k.
     """
     i, j, k = (unknown(POSITION, name) for name in "ijk")
     if s.items is None or is_true(condition := keeps(i)):
@@ -93,7 +93,7 @@ def sorted_items(w: Theory, s: SymbolicSequence) -> SymbolicSequence:
 
 
 def sorted_numbers(w: Theory, s: Members) -> SymbolicSequence:
-    """A set of numbers as an ascending sequence.  The axioms are guarded by all elements being in
+    """A set of numbers as an ascending sequence. The axioms are guarded by all elements being in
     the range of their type, since an infinite set cannot be sorted.
     """
     if not isinstance(s.elem, types.Int) or any(end is None for end in w.bounds(s.elem)):

@@ -1,8 +1,8 @@
-"""Do quorums intersect at all sizes?  Only then may a proof for any size assume it.
+"""Do quorums intersect at all sizes? Only then may a proof for any size assume it.
 
 If a family is defined by the number of members (`len(q) >= r`), this is a question about numbers:
-sets of i and j out of n elements can be disjoint exactly if i + j <= n.  The solver decides it for
-every n.  Other families are not supported.
+sets of i and j out of n elements can be disjoint exactly if i + j <= n. The solver decides it for
+every n. Other families are not supported.
 """
 
 from __future__ import annotations
@@ -48,7 +48,7 @@ class _NotArithmetic(Exception):
 
 @dataclass(frozen=True)
 class _SizeTerms:
-    """Translates conditions on sizes into terms.  `params`: the values of bool and enum parameters.
+    """Translates conditions on sizes into terms. `params`: the values of bool and enum parameters.
     `binder`: the name of the counted set; `size`: its size.
     """
 
@@ -116,7 +116,7 @@ def _disjoint_at(
     model: Model, params: dict[str, Any], one: str, other: str
 ) -> dict[str, int] | bool | None:
     """Sizes and parameters, by name, at which a quorum of `one` and a quorum of `other` can be
-    disjoint.  False if that cannot happen at any size; None if unknown.
+    disjoint. False if that cannot happen at any size; None if unknown.
     """
     i = z3.Int("one")
     j = z3.Int("other")
@@ -142,7 +142,7 @@ def _disjoint_at(
 
 
 def never_empty(model: Model, params: dict[str, Any], name: str) -> bool:
-    """Is the family known to have a quorum at every size?  Majorities always do."""
+    """Is the family known to have a quorum at every size? Majorities always do."""
     if model.quorums[name].majority:
         return True
     k = z3.Int("members")

@@ -207,12 +207,12 @@ class Comparisons(Sorts):
         return out
 
     def contains(self, s: Members, x: Value) -> F:
-        """Is x in the set?  x may have a wider type than the elements, such as an option."""
+        """Is x in the set? x may have a wider type than the elements, such as an option."""
         one, y = self.narrowed(s.elem, x)
         return both(one, s.has(y)) if not is_false(one) else FALSE
 
     def narrowed(self, t: types.Type, x: Value) -> tuple[F, Value]:
-        """Narrows x, whose type may be wider, to type t.  Returns the condition that this is
+        """Narrows x, whose type may be wider, to type t. Returns the condition that this is
         possible (ignoring ranges), and the narrowed value.
         """
         if isinstance(t, types.Unknown):
@@ -250,7 +250,7 @@ class Comparisons(Sorts):
         return TRUE, x
 
     def for_all(self, t: types.Type, body: Callable[[Value], F]) -> F:
-        """True for all values of a type.  The unknown type has none."""
+        """True for all values of a type. The unknown type has none."""
         return all_of(every(xs, body(make(xs))) for xs, make in self._bound(t))
 
     def exists(self, t: types.Type, body: Callable[[Value], F]) -> F:

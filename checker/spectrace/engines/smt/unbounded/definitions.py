@@ -1,7 +1,7 @@
 """Uninterpreted functions defined by axioms: positions in a filtered or sorted sequence, results of
 recursive definitions.
 
-Invariant: such functions exist in every state, for all values of the enclosing bound variables.  So
+Invariant: such functions exist in every state, for all values of the enclosing bound variables. So
 the axioms exclude no state, and a query needs only the axioms of the functions that it mentions.
 """
 
@@ -26,7 +26,7 @@ NUMBERED = re.compile(r"!\d+")  # ends the names that `unknown` makes
 class AxiomatizedFunction:
     """Functions and their axioms.
 
-    prefix: starts their names.  made: the functions of a recursive definition (recursion.py).
+    prefix: starts their names. made: the functions of a recursive definition (recursion.py).
     """
 
     prefix: str

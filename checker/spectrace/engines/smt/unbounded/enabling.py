@@ -21,7 +21,7 @@ HINT = "put the guard in a `def` and use it in both the action and the property"
 def enabled(model: Model, stopping: frozenset[str | None], e: ir.Enabled) -> ir.Expr:
     """The condition under which the action is enabled.
 
-    stopping: the processes that may stop.  Raises NotEncodable.
+    stopping: the processes that may stop. Raises NotEncodable.
     """
     if e.process in stopping:
         raise NotEncodable(f"`enabled {e.action}`: stopped processes are not encoded", HINT, e)

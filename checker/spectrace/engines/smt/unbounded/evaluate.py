@@ -70,7 +70,7 @@ class Evaluator(UnboundedOperators):
         )
 
     def value(self, e: ir.Expr, env: Env) -> Value:
-        """The value of an expression.  Raises NotEncodable."""
+        """The value of an expression. Raises NotEncodable."""
         try:
             return self.when(e)._value(e, env)
         except NotEncodable as why:

@@ -1,7 +1,7 @@
 """Expressions of a model over sorts without a size: `value` gives an expression its value,
 `defined` says where it has one.
 
-Expressions that need known sizes raise Refused, with their node.
+Expressions that need known sizes raise NotEncodable, with their node.
 """
 
 from __future__ import annotations
@@ -164,7 +164,7 @@ class UnboundedExpressions(Evaluator):
         return implies(both(self.w.contains(s, x), self.w.contains(s, y)), self.w.equal(x, y))
 
     def _defined_part(self, e: ir.Apply, env: Env) -> F:
-        """Is the position inside the sequence?  Assumes that the sequence itself is defined."""
+        """Is the position inside the sequence? Assumes that the sequence itself is defined."""
         s, *at = (self.value(a, env) for a in e.args)
         if e.op == "slice":
             return sequences.sliceable(self.w, s, *at)

@@ -1,7 +1,7 @@
-"""Formulas with one encoding for each polarity: positive (asserted) and negative (denied).
+"""Formulas with one encoding for each polarity: positive (asserted) and negative (negated).
 
-"x is the highest ballot of a" can be written with either quantifier.  Both are equivalent in every
-state, but the solver does better if asserted formulas are universal.  Invariant: in every state of
+"x is the highest ballot of a" can be written with either quantifier. Both are equivalent in every
+state, but the solver does better if asserted formulas are universal. Invariant: in every state of
 the protocol, at all sizes, `pos` and `neg` are equivalent.
 """
 
@@ -21,10 +21,10 @@ from spectrace.engines.smt.direct import CONTEXT_ADDRESS
 
 @dataclass(frozen=True, eq=False)
 class F:
-    """pos: the encoding for positive positions; neg: for negative ones."""
+    """A formula, as two equivalent Z3 terms."""
 
-    pos: Any
-    neg: Any
+    pos: Any  # for positive positions
+    neg: Any  # for negative positions
 
     @property
     def plain(self) -> bool:
@@ -54,11 +54,11 @@ def is_false(f: F) -> bool:
 
 
 def _and(*fs: Any) -> Any:
-    return direct.connected(direct.make_and, [f.ast.value for f in fs])
+    return direct.connect(direct.make_and, [f.ast.value for f in fs])
 
 
 def _or(*fs: Any) -> Any:
-    return direct.connected(direct.make_or, [f.ast.value for f in fs])
+    return direct.connect(direct.make_or, [f.ast.value for f in fs])
 
 
 def _not(f: Any) -> Any:
@@ -68,11 +68,9 @@ def _not(f: Any) -> Any:
 def _kind(f: Any) -> int | None:
     """The operator of a term; None for a quantifier or a bound variable."""
     address = f.ast.value
-    return (
-        direct.operator(address)
-        if direct.node_kind(CONTEXT_ADDRESS, address) in (z3.Z3_APP_AST, z3.Z3_NUMERAL_AST)
-        else None
-    )
+    if direct.node_kind(CONTEXT_ADDRESS, address) in (z3.Z3_APP_AST, z3.Z3_NUMERAL_AST):
+        return direct.operator(address)
+    return None
 
 
 def _operands(f: Any) -> list[Any]:
@@ -105,14 +103,18 @@ def all_of(fs: Iterable[F]) -> F:
     kept = [f for f in fs if not is_true(f)]
     if any(is_false(f) for f in kept):
         return FALSE
-    return TRUE if not kept else kept[0] if len(kept) == 1 else _map(_and, *kept)
+    if not kept:
+        return TRUE
+    return kept[0] if len(kept) == 1 else _map(_and, *kept)
 
 
 def any_of(fs: Iterable[F]) -> F:
     kept = [f for f in fs if not is_false(f)]
     if any(is_true(f) for f in kept):
         return TRUE
-    return FALSE if not kept else kept[0] if len(kept) == 1 else _map(_or, *kept)
+    if not kept:
+        return FALSE
+    return kept[0] if len(kept) == 1 else _map(_or, *kept)
 
 
 def both(a: F, b: F) -> F:
@@ -161,18 +163,18 @@ def unknown(sort: Any, base: str = "x") -> Any:
     return z3.Const(f"{base}!{next(_names)}", sort)
 
 
-def _quantified(over: Any, xs: list[Any], f: F) -> F:
+def _quantify(over: Any, xs: list[Any], f: F) -> F:
     if not xs or is_true(f) or is_false(f):
         return f
     return _map(lambda x: x if x.ast.value in (_TRUE, _FALSE) else over(xs, x), f)
 
 
 def every(xs: list[Any], f: F) -> F:
-    return _quantified(z3.ForAll, xs, f)
+    return _quantify(z3.ForAll, xs, f)
 
 
 def some(xs: list[Any], f: F) -> F:
-    return _quantified(z3.Exists, xs, f)
+    return _quantify(z3.Exists, xs, f)
 
 
 # Skolem constants
@@ -198,7 +200,7 @@ MAX_INSTANCES = 40
 
 def deepen(f: Any, known: dict[str, list[Any]], asserted: bool = True) -> Any:
     """The formula, with instances added to each outer `forall x. exists y`: x is a known constant,
-    and y a new one.  known: the constants, by the name of their sort.
+    and y a new one. known: the constants, by the name of their sort.
     """
     if (kind := _kind(f)) in JUNCTORS:
         return JUNCTORS[kind](*(deepen(c, known, asserted) for c in _operands(f)))
@@ -221,7 +223,7 @@ def alternates(f: Any, asserted: bool = True) -> bool:
     return kind in JUNCTORS and any(alternates(c, asserted) for c in _operands(f))
 
 
-def _applied(fs: Iterable[Any]) -> Iterator[tuple[int, int]]:
+def _walk_applications(fs: Iterable[Any]) -> Iterator[tuple[int, int]]:
     """The addresses of the applications in formulas, each once, with the number of their
     arguments.
     """
@@ -245,18 +247,18 @@ def applications(fs: Iterable[Any], functions: bool = True) -> list[Any]:
     """The uninterpreted constants in formulas, and if `functions` is true also the applications of
     uninterpreted functions.
     """
-    found = (address for address, n in _applied(fs) if functions or not n)
+    addresses = (address for address, n in _walk_applications(fs) if functions or not n)
     return [
-        direct.held(z3.ExprRef, address)
-        for address in found
+        direct.wrap(z3.ExprRef, address)
+        for address in addresses
         if direct.operator(address) == z3.Z3_OP_UNINTERPRETED
     ]
 
 
 def constants(fs: Iterable[Any]) -> dict[str, list[Any]]:
     """The constants of uninterpreted sorts in formulas, by sort."""
-    found: dict[str, list[Any]] = {}
+    by_sort: dict[str, list[Any]] = {}
     for e in applications(fs, functions=False):
         if e.sort_kind() == z3.Z3_UNINTERPRETED_SORT:
-            found.setdefault(e.sort().name(), []).append(e)
-    return {s: sorted(cs, key=lambda e: e.decl().name()) for s, cs in found.items()}
+            by_sort.setdefault(e.sort().name(), []).append(e)
+    return {s: sorted(cs, key=lambda e: e.decl().name()) for s, cs in by_sort.items()}

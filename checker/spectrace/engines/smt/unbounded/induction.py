@@ -1,8 +1,8 @@
 """The queries of a plan for any size, answered by a solver of first-order logic.
 
-A query is proved if its formulas are unsatisfiable.  At first, maps are known to be total only at
-the Skolem constants of the query, to avoid quantifier alternations.  If the solver finds a model,
-it is asked again with totality for all keys.  Invariant: all assumptions are true in every state at
+A query is proved if its formulas are unsatisfiable. At first, maps are known to be total only at
+the Skolem constants of the query, to avoid quantifier alternations. If the solver finds a model,
+it is asked again with totality for all keys. Invariant: all assumptions are true in every state at
 every size, so "proved" is sound; a model may be infinite, or violate an axiom that was left out.
 """
 
@@ -14,6 +14,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import product
+from math import prod
 from typing import Any
 
 import z3
@@ -26,7 +27,7 @@ from spectrace.core.typed.types import BOOL, MapOf
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.direct import assume
 from spectrace.engines.smt.plan import STEP_BOUND, Answered, ProofPlan, Query
-from spectrace.engines.smt.timeouts import check
+from spectrace.engines.smt.timeouts import check, status_of
 from spectrace.engines.smt.unbounded import names
 from spectrace.engines.smt.unbounded.claims import size_assumptions
 from spectrace.engines.smt.unbounded.expr import Theory, UnboundedExpressions
@@ -45,16 +46,15 @@ from spectrace.engines.smt.unbounded.formula import (
     unknown,
 )
 from spectrace.engines.smt.unbounded.initial import has_initial_value
-from spectrace.engines.smt.unbounded.paths import ActionPath, SymbolicStep, add, steps
+from spectrace.engines.smt.unbounded.paths import ActionPath, StepPaths, SymbolicStep, add, steps
 from spectrace.engines.smt.unbounded.ranges import ordered_pairs
 from spectrace.engines.smt.unbounded.shapes import NeedsNumbers, NotEncodable, SymbolicMap, Value
 from spectrace.engines.smt.unbounded.small import Small
 from spectrace.engines.smt.unbounded.state import Symbols, empty, of
 from spectrace.engines.smt.unbounded.steps import SymbolicExecutor
 
-# seconds for the first attempt; the number of random seeds to try
-FIRST_TIMEOUT = 0.3
-SEEDS = 4
+FIRST_TIMEOUT = 0.3  # seconds for the first attempt at a case
+SEEDS = 4  # the number of random seeds to try
 TIMEOUT = 2.0  # seconds for each attempt at a query that is exported
 MAX_TERMS = 400  # the most key tuples at which the totality of a map is instantiated
 
@@ -73,7 +73,7 @@ class Unbounded:
     steps: list[SymbolicStep] = field(init=False)
 
     def __post_init__(self) -> None:
-        self.model = addressed(self.model)
+        self.model = add_receiver_fields(self.model)
         self.w = Theory(self.model, self.params, self.numbers)
         self.symbols = Symbols(self.w, names.VARIABLE)
         self.state = self._symbolic_state()
@@ -99,7 +99,7 @@ class Unbounded:
             deadlock=False,
             start=bool(self.start_faults),
         )
-        self.ways = [self._ways(s) for s in self.steps]
+        self.paths = [self._execute(s) for s in self.steps]
         self._afterwards_cache: dict[tuple[str, int], F] = {}
         self.good = {
             n: self._good(self.props[n], self.here)
@@ -111,7 +111,7 @@ class Unbounded:
             *(self.plan.implied(n, frozenset()) for n in self.plan.invariants),
             *self.plan.rest(frozenset()),
         ):
-            for _ in self.cases(q):  # raises Refused now, not in the middle of the proof
+            for _ in self.cases(q):  # raises NotEncodable now, not in the middle of the proof
                 pass
 
     def _symbolic_state(self) -> dict[str, Value]:
@@ -119,28 +119,27 @@ class Unbounded:
         for v in self.model.vars.values():
             try:
                 state[v.name] = self.symbols.value(v.name, v.type)([])
-            except NotEncodable as why:
-                why.node = why.node or v
+            except NotEncodable as error:
+                error.node = error.node or v
                 raise
         return state
 
-    def _ways(self, step: SymbolicStep) -> tuple[list[ActionPath], list[ActionPath]]:
+    def _execute(self, step: SymbolicStep) -> StepPaths:
         try:
-            ends, faults = SymbolicExecutor(
-                self.w, self.model, self.decl, self.state, self.net
-            ).ways(step)
-        except NotEncodable as why:
-            why.node = why.node or step
+            executor = SymbolicExecutor(self.w, self.model, self.decl, self.state, self.net)
+            completed, failing = executor.execute(step)
+        except NotEncodable as error:
+            error.node = error.node or step
             raise
-        return ends, faults + self._step_bound_faults(ends)
+        return StepPaths(completed, failing + self._step_bound_faults(completed))
 
     def _step_bound_faults(self, ends: list[ActionPath]) -> list[ActionPath]:
         """The paths after which a bound with primes has an error."""
         if self.decl.steps is None:
             return []
         faults = []
-        for way in ends:
-            step = UnboundedExpressions(self.w, self.state, self.net, (way.state, way.net))
+        for path in ends:
+            step = UnboundedExpressions(self.w, self.state, self.net, (path.state, path.net))
             try:
                 defined = step.defined(self.decl.steps, {})
             except (NotEncodable, NeedsNumbers):
@@ -148,50 +147,54 @@ class Unbounded:
                     self.unread.append(STEP_BOUND)
                 continue
             if not is_true(defined):
-                faults.append(replace(way, guards=add(way.guards, negation(defined))))
+                faults.append(replace(path, guards=add(path.guards, negation(defined))))
         return faults
 
     def _good(self, prop: Property, where: UnboundedExpressions) -> F:
         """The property has a value, and is true."""
         try:
             return both(where.defined(prop.expr, {}), where.formula(prop.expr, {}))
-        except NotEncodable as why:
-            why.node = why.node or prop
+        except NotEncodable as error:
+            error.node = error.node or prop
             raise
 
     def _partial(self) -> tuple[dict[str, F], list[str]]:
-        """The definedness conditions of what `check` evaluates in every state, beside invariants
-        and lemmas, and the names of those that cannot be encoded."""
-        found: dict[str, F] = {}
+        """The definedness conditions of `_evaluated_in_states`, by name.
+
+        Also returns the names of those that cannot be encoded.
+        """
+        conditions: dict[str, F] = {}
         unread: list[str] = []
         for name, exprs in _evaluated_in_states(self.model, self.decl):
             try:
-                where = all_of(self.here.defined(expr, {}) for expr in exprs)
-                found |= {} if is_true(where) else {name: where}
+                condition = all_of(self.here.defined(expr, {}) for expr in exprs)
             except (NotEncodable, NeedsNumbers):
                 unread.append(name)
-        return found, unread
+                continue
+            if not is_true(condition):
+                conditions[name] = condition
+        return conditions, unread
 
     def _initially(self) -> tuple[UnboundedExpressions, list[F]]:
-        """The initial state, and the conditions on its choices.  Also fills `start_faults`."""
+        """The initial state, and the conditions on its choices. Also fills `start_faults`."""
         state: dict[str, Value] = {}
         rules: list[F] = []
         # an initial value sees only the earlier variables
-        nothing = UnboundedExpressions(self.w, state, empty)
+        earlier = UnboundedExpressions(self.w, state, empty)
         for v in self.model.beginning:
             keyed = v.process is not None and self.model.processes[v.process].ident is not None
-            defined = self._has_value_at_start(v, keyed, nothing)
+            defined = self._has_value_at_start(v, keyed, earlier)
             if not is_true(defined):
                 self.start_faults.append([*rules, negation(defined)])
             if v.choice:
                 state[v.name] = self.state[v.name]
-                rules.append(self._chosen(v.name, keyed, nothing))
+                rules.append(self._choice_condition(v.name, keyed, earlier))
             elif keyed:
                 assert isinstance(v.type, MapOf)
-                cell = lambda k, v=v: nothing.fit(v.cell, nothing.value(v.init, {"self": k}))  # noqa: E731
+                cell = lambda k, v=v: earlier.fit(v.cell, earlier.value(v.init, {"self": k}))  # noqa: E731
                 state[v.name] = SymbolicMap(v.type.key, cell)
             else:
-                state[v.name] = nothing.fit(v.cell, nothing.value(v.init, {}))
+                state[v.name] = earlier.fit(v.cell, earlier.value(v.init, {}))
         return UnboundedExpressions(self.w, state, empty), rules
 
     def _has_value_at_start(self, v: VarDecl, keyed: bool, earlier: UnboundedExpressions) -> F:
@@ -212,17 +215,17 @@ class Unbounded:
             self.unread.append(initial_value_name(v.name))
             return TRUE
 
-    def _chosen(self, name: str, keyed: bool, nothing: UnboundedExpressions) -> F:
+    def _choice_condition(self, name: str, keyed: bool, earlier: UnboundedExpressions) -> F:
         v = self.model.vars[name]
         if not keyed:
-            return nothing._inside(v.init, {})(self.state[name])  # type: ignore[no-any-return]
+            return earlier._inside(v.init, {})(self.state[name])  # type: ignore[no-any-return]
         assert isinstance(v.type, MapOf)
 
         key = v.type.key
 
         def starts(k: Value) -> F:
             return implies(
-                self.w.fits(key, k), nothing._inside(v.init, {"self": k})(self.state[name].at(k))
+                self.w.fits(key, k), earlier._inside(v.init, {"self": k})(self.state[name].at(k))
             )
 
         return self.w.for_all(key, starts)
@@ -250,7 +253,7 @@ class Unbounded:
         ]
         written = {s.var for body in bodies for s in statements(body) if isinstance(s, Assign)}
         start, _ = self.initially
-        out = []
+        conditions = []
         changed = set[str]()
         for v in self.model.beginning:
             if (
@@ -264,15 +267,18 @@ class Unbounded:
                 rule = skolem(self._has_initial_value(v, start).pos)
             except (NotEncodable, NeedsNumbers):
                 continue
-            out += [] if alternates(rule) else [rule]
-        return out
+            if not alternates(rule):
+                conditions.append(rule)
+        return conditions
 
     def _has_initial_value(self, v: VarDecl, start: UnboundedExpressions) -> F:
         """The condition that the variable has one of its initial values."""
         if not v.choice:
             return self.w.equal(self.state[v.name], start.state[v.name])
         keyed = v.process is not None and self.model.processes[v.process].ident is not None
-        return self._chosen(v.name, keyed, UnboundedExpressions(self.w, self.state, empty))
+        return self._choice_condition(
+            v.name, keyed, UnboundedExpressions(self.w, self.state, empty)
+        )
 
     # formulas of queries
 
@@ -291,28 +297,28 @@ class Unbounded:
                     negation(self.good[q.target or ""]),
                 ]
             case p.PRESERVED | p.STEP:
-                for way in self.ways[q.action or 0][0]:
-                    yield [*good, *way.guards, negation(self._afterwards(q.target or "", way))]
+                for path in self.paths[q.action or 0].completed:
+                    yield [*good, *path.guards, negation(self._afterwards(q.target or "", path))]
             case p.FAULT:
-                for way in self.ways[q.action or 0][1]:
-                    yield [*good, *way.guards]
+                for path in self.paths[q.action or 0].failing:
+                    yield [*good, *path.guards]
             case p.DEFINED:
                 yield [*good, negation(self.defined[q.target or ""])]
             case p.POSSIBLE:
-                for way in self.ways[q.action or 0][0]:
-                    yield [*good, *way.guards]
+                for path in self.paths[q.action or 0].completed:
+                    yield [*good, *path.guards]
 
-    def _afterwards(self, name: str, way: ActionPath) -> F:
-        """A property in the state after a step, or a step property of that step.  Memoised."""
-        found = self._afterwards_cache.get((name, id(way)))
-        if found is None:
+    def _afterwards(self, name: str, path: ActionPath) -> F:
+        """A property in the state after a step, or a step property of that step. Memoised."""
+        key = (name, id(path))
+        if key not in self._afterwards_cache:
             prop = self.props[name]
-            step = UnboundedExpressions(self.w, self.state, self.net, (way.state, way.net))
-            after = (
-                step if prop.kind == "step" else UnboundedExpressions(self.w, way.state, way.net)
-            )
-            found = self._afterwards_cache[name, id(way)] = self._good(prop, after)
-        return found
+            if prop.kind == "step":
+                after = UnboundedExpressions(self.w, self.state, self.net, (path.state, path.net))
+            else:
+                after = UnboundedExpressions(self.w, path.state, path.net)
+            self._afterwards_cache[key] = self._good(prop, after)
+        return self._afterwards_cache[key]
 
     def _target(self, q: Query) -> Property:
         return self.props[q.target or ""]
@@ -334,22 +340,24 @@ class Unbounded:
 
     def _status(self, q: Query, timeout: float | None) -> str:
         """One refuted case settles the query, so the later ones are not tried."""
-        left: list[list[F]] = []
+        undecided: list[list[F]] = []
         for case in self.cases(q):
             answer = self._check(self.formulas(case), FIRST_TIMEOUT, 0)
             if answer == z3.unsat:
                 continue
-            if (q.kind == p.POSSIBLE and answer == z3.sat) or (
-                not left and self.small is not None and self.small.refutes(q)
-            ):
+            if q.kind == p.POSSIBLE and answer == z3.sat:
                 return "refuted"
-            left.append(case)
-        needed = self.small.needed(q) if left and self.small is not None else None
+            if not undecided and self.small is not None and self.small.refutes(q):
+                return "refuted"
+            undecided.append(case)
+        needed = self.small.needed(q) if undecided and self.small is not None else None
         status = "proved"
-        for case in left:
-            if (found := self._decide(case, needed, timeout, q.kind)) == "refuted":
-                return found
-            status = found if found == "unknown" else status
+        for case in undecided:
+            case_status = self._decide(case, needed, timeout, q.kind)
+            if case_status == "refuted":
+                return "refuted"
+            if case_status == "unknown":
+                status = "unknown"
         return status
 
     def formulas(self, case: list[F]) -> list[Any]:
@@ -362,14 +370,15 @@ class Unbounded:
     def _decide(
         self, case: list[F], needed: tuple[str, ...] | None, timeout: float | None, kind: str
     ) -> str:
-        """The answer to one case, by several encodings and random seeds.  needed: the lemmas that
-        sufficed in the small instance, which are tried alone first.  timeout: the seconds of a long
-        attempt.
+        """Decides one case, trying several encodings and random seeds.
+
+        needed: the lemmas that sufficed in the small instance, which are tried alone first.
+        timeout: the seconds of a long attempt.
         """
         short = None if timeout is None else timeout / 5
         local_totality = self.formulas(case)
         if kind == p.POSSIBLE:
-            return _status_of(self._check(local_totality, timeout, 0))
+            return status_of(self._check(local_totality, timeout, 0))
         if needed is not None:
             few = self.formulas(self._only(case, needed))
             for seed in range(SEEDS):
@@ -382,22 +391,23 @@ class Unbounded:
             (local_totality, timeout, 1),
             (everything, timeout, 1),
         ]
-        found = z3.unknown
+        has_local_model = False
         for formulas, limit, seed in tries[:2] if kind == p.IMPLIED else tries:
-            if formulas is local_totality and found == z3.sat:
+            if formulas is local_totality and has_local_model:
                 continue
             answer = self._check(formulas, limit, seed)
             if answer == z3.unsat or (answer == z3.sat and formulas is everything):
-                return _status_of(answer)
-            found = z3.sat if answer == z3.sat else found
-        return _status_of(found)
+                return status_of(answer)
+            if answer == z3.sat:
+                has_local_model = True
+        return "refuted" if has_local_model else "unknown"
 
     def _only(self, case: list[F], needed: tuple[str, ...]) -> list[F]:
         """The case without the lemmas that are not needed."""
         return [f for f in case if not any(f is g for n, g in self.good.items() if n not in needed)]
 
     def written(self, q: Query) -> Iterator[tuple[list[Any], str]]:
-        """The formulas of each case of a query for export, with Z3's answer.  They have only the
+        """The formulas of each case of a query for export, with Z3's answer. They have only the
         lemmas and totality axioms that are needed.
         """
         late = self.end is not None and time.perf_counter() > self.end
@@ -428,28 +438,27 @@ class Unbounded:
 
     def local(self, asserted: list[Any]) -> list[Any]:
         """The axioms of `everywhere`, instantiated only at the constants of a query."""
-        found = constants(asserted)
-        out = []
-        for look in self.symbols.lookups:
-            for ks in self._tuples(look.keys, found):
-                x = unknown(look.sort, "v")
-                out.append(look.at(ks, x))
-        for sorts, said in list(self.w.relations.lookups()):
-            out += [skolem(said(xs)) for xs in self._tuples(sorts, found)]
-        return out
+        by_sort = constants(asserted)
+        axioms = []
+        for lookup in self.symbols.lookups:
+            for ks in self._tuples(lookup.keys, by_sort):
+                x = unknown(lookup.sort, "v")
+                axioms.append(lookup.at(ks, x))
+        for sorts, axiom in list(self.w.relations.lookups()):
+            axioms += [skolem(axiom(xs)) for xs in self._tuples(sorts, by_sort)]
+        return axioms
 
-    def _tuples(self, sorts: tuple[Any, ...], found: dict[str, list[Any]]) -> list[list[Any]]:
-        choices = [self._values(s, found) for s in sorts]
-        n = 1
-        for c in choices:
-            n *= len(c)
-        return [list(xs) for xs in product(*choices)] if n <= MAX_TERMS else []
+    def _tuples(self, sorts: tuple[Any, ...], by_sort: dict[str, list[Any]]) -> list[list[Any]]:
+        choices = [self._values(s, by_sort) for s in sorts]
+        if prod(map(len, choices)) > MAX_TERMS:
+            return []
+        return [list(xs) for xs in product(*choices)]
 
-    def _values(self, sort: Any, found: dict[str, list[Any]]) -> list[Any]:
+    def _values(self, sort: Any, by_sort: dict[str, list[Any]]) -> list[Any]:
         if sort == z3.BoolSort():
             return [z3.BoolVal(False), z3.BoolVal(True)]
         enum = next((list(ms.values()) for s, ms in self.w.enums.values() if s == sort), None)
-        return enum if enum is not None else found.get(sort.name(), [])
+        return enum if enum is not None else by_sort.get(sort.name(), [])
 
     def background(self, asserted: Iterable[Any] = (), start: bool = False) -> list[Any]:
         """The axioms that hold in every state, and those of the functions in what is asserted.
@@ -472,49 +481,51 @@ class Unbounded:
         """The totality axioms for all keys, and the axioms that every match of a pattern extends to
         a whole message.
         """
-        out = []
-        for look in self.symbols.lookups:
-            ks = [unknown(k) for k in look.keys]
-            x = unknown(look.sort)
-            out.append(z3.ForAll(ks, z3.Exists([x], look.at(ks, x))))
-        for sorts, said in list(self.w.relations.lookups()):
+        axioms = []
+        for lookup in self.symbols.lookups:
+            ks = [unknown(k) for k in lookup.keys]
+            x = unknown(lookup.sort)
+            axioms.append(z3.ForAll(ks, z3.Exists([x], lookup.at(ks, x))))
+        for sorts, axiom in list(self.w.relations.lookups()):
             xs = [unknown(s) for s in sorts]
-            out.append(z3.ForAll(xs, said(xs)) if xs else said(xs))
-        return out
+            axioms.append(z3.ForAll(xs, axiom(xs)) if xs else axiom(xs))
+        return axioms
 
-    # in words
+    # the scope of the proof, for the report
 
     def scope(self) -> list[str]:
         """What may have any size, and how numbers are encoded."""
-        out = [f"any size of {', '.join(self.model.sorts)}"] if self.model.sorts else []
-        open_ = [n for n in self.model.params if n not in self.params]
-        out += [f"any {', '.join(open_)}"] if open_ else []
+        lines = []
+        if self.model.sorts:
+            lines.append(f"any size of {', '.join(self.model.sorts)}")
+        free_params = [name for name in self.model.params if name not in self.params]
+        if free_params:
+            lines.append(f"any {', '.join(free_params)}")
         if self.w.ordered:
-            out.append(f"{', '.join(map(names.shown, self.w.ordered))} taken as any total order")
+            lines.append(f"{', '.join(map(names.shown, self.w.ordered))} taken as any total order")
         if self.numbers:
-            out.append(
+            lines.append(
                 "numbers encoded as integers within their bounds, "
                 "because the spec uses arithmetic or a sequence"
             )
-        if any(s.kind == "crash" for s in self.steps):
-            out.append("any number of crashes")
-        out += [
-            f"any number of messages {'lost' if s.kind == 'loss' else 'duplicated'}"
-            for s in self.steps
-            if s.messages
-        ]
+        if any(step.kind == "crash" for step in self.steps):
+            lines.append("any number of crashes")
+        for step in self.steps:
+            if step.messages:
+                effect = "lost" if step.kind == "loss" else "duplicated"
+                lines.append(f"any number of messages {effect}")
         if self.model.network.kind != "set" and self.model.messages:
-            out.append("any order of messages in the network, and any number of copies of each")
+            lines.append("any order of messages in the network, and any number of copies of each")
         if self.model.limited:
-            out.append(
+            lines.append(
                 "any number of messages in the network: its capacity is not proved to suffice"
             )
         if self.unread:
-            out.append(
+            lines.append(
                 f"not proved free of evaluation errors: {', '.join(self.unread)} "
                 "(no encoding for any size)"
             )
-        return out + size_assumptions(self.model, self.params)
+        return lines + size_assumptions(self.model, self.params)
 
 
 def initial_value_name(variable: str) -> str:
@@ -549,10 +560,6 @@ def _conditions(temporal: Temporal) -> Expr:
     return expr
 
 
-def _status_of(answer: Any) -> str:
-    return "proved" if answer == z3.unsat else "refuted" if answer == z3.sat else "unknown"
-
-
 def encode(model: Model, decl: InstanceDecl, params: dict[str, Any]) -> Unbounded:
     """The encoding: with ordered sorts if possible, else with whole numbers.
 
@@ -564,10 +571,10 @@ def encode(model: Model, decl: InstanceDecl, params: dict[str, Any]) -> Unbounde
         return Unbounded(model, decl, params, numbers=True)
 
 
-def addressed(model: Model) -> Model:
-    """The model in which a message without a declared receiver has a receiver field, if the process
-    that handles it has identities.  A set network needs none, since receiving removes nothing from
-    it.
+def add_receiver_fields(model: Model) -> Model:
+    """Adds a receiver field to each message that lacks one and whose handler has identities.
+
+    A set network needs none, since receiving removes nothing from it.
     """
     if model.network.kind == "set":
         return model

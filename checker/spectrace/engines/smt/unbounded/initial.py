@@ -12,9 +12,9 @@ from spectrace.engines.smt.unbounded.shapes import Value
 def has_initial_value(
     here: UnboundedExpressions, var: VarDecl, env: Env, candidate: Value = None
 ) -> F:
-    """The formula for one cell of the variable.  Its negation is satisfiable if there is an error.
+    """The formula for one cell of the variable. Its negation is satisfiable if there is an error.
 
-    `candidate` is an arbitrary value of the cell, needed if the initial value is chosen.  It takes
+    `candidate` is an arbitrary value of the cell, needed if the initial value is chosen. It takes
     the place of a quantifier, which cannot range over sets and maps."""
     if not var.choice:
         return here.defined(var.init, env)
@@ -39,7 +39,7 @@ def _choices_defined(
 
 
 def _is_part_of(choices: ir.Expr, cell: types.Type) -> bool:
-    """Are these all values of the type, or those that satisfy a condition?  Then they fit it."""
+    """Are these all values of the type, or those that satisfy a condition? Then they fit it."""
     match choices:
         case ir.SetOf(body=ir.Local(name=name)) if name == choices.name:
             return _is_part_of(choices.domain, cell)

@@ -34,7 +34,7 @@ from spectrace.engines.smt.unbounded.writing import Writer, type_at
 class Each:
     """The elements of a `for`.
 
-    when(k): the condition under which a statement runs for element k.  env(k): its bindings.
+    when(k): the condition under which a statement runs for element k. env(k): its bindings.
     """
 
     name: str
@@ -49,14 +49,14 @@ class Each:
 class SymbolicLoops(Writer):
     """Runs `for` statements."""
 
-    def _for_all(self, s: ir.ForAll, way: ActionPath) -> ActionPath:
+    def _for_all(self, s: ir.ForAll, path: ActionPath) -> ActionPath:
         """Runs the statements of the body in order, each for all elements at once."""
-        way = self._safe(way, s.domain)
+        path = self._safe(path, s.domain)
         self._refuse_reading_sent(s)
-        inside = self._here(way)._inside(s.domain, way.env)
+        inside = self._here(path)._inside(s.domain, path.env)
         t = getattr(s.domain.type, "elem", None)
         assert t is not None
-        return self._each(s.body, Each(s.name, t, inside, lambda k: {**way.env, s.name: k}), way)
+        return self._each(s.body, Each(s.name, t, inside, lambda k: {**path.env, s.name: k}), path)
 
     def _refuse_reading_sent(self, s: ir.ForAll) -> None:
         """Refuses bodies in which one element could see what another sends."""
@@ -69,40 +69,40 @@ class SymbolicLoops(Writer):
                     x,
                 )
 
-    def _each(self, body: tuple[ir.Stmt, ...], each: Each, way: ActionPath) -> ActionPath:
+    def _each(self, body: tuple[ir.Stmt, ...], each: Each, path: ActionPath) -> ActionPath:
         for b in body:
             try:
-                way, each = self._for_each(b, each, way)
+                path, each = self._for_each(b, each, path)
             except NotEncodable as why:
                 why.node = why.node or b
                 raise
-        return way
+        return path
 
-    def _for_each(self, b: ir.Stmt, each: Each, way: ActionPath) -> tuple[ActionPath, Each]:
+    def _for_each(self, b: ir.Stmt, each: Each, path: ActionPath) -> tuple[ActionPath, Each]:
         """Runs one statement for all elements.
 
         Returns the new path, and `each` with the name that a `let` adds.
         """
-        here = self._here(way)
+        here = self._here(path)
         env = each.env
         match b:
             case ir.Assign(path=(ir.Local(name=name), *_)) if name == each.name:
-                return self._assign_all(each, b, way), each
+                return self._assign_all(each, b, path), each
             case ir.Assign(
                 path=(), value=ir.Apply(op="union" | "diff", args=(ir.Read(var=var), part))
             ) if var == b.var and var not in reads(part):
-                return self._gather(each, b, way), each
+                return self._gather(each, b, path), each
             case ir.Send():
-                return self._send_all(each, b, way), each
+                return self._send_all(each, b, path), each
             case ir.IfStmt():
-                way = self._safe_all(each, way, lambda k: here.defined(b.cond, env(k)))
-                way = self._each(b.then, each.where(lambda k: here.formula(b.cond, env(k))), way)
+                path = self._safe_all(each, path, lambda k: here.defined(b.cond, env(k)))
+                path = self._each(b.then, each.where(lambda k: here.formula(b.cond, env(k))), path)
                 return self._each(
-                    b.orelse, each.where(lambda k: negation(here.formula(b.cond, env(k)))), way
+                    b.orelse, each.where(lambda k: negation(here.formula(b.cond, env(k)))), path
                 ), each
             case ir.LetStmt():
-                way = self._safe_all(each, way, lambda k: here.defined(b.value, env(k)))
-                return way, replace(
+                path = self._safe_all(each, path, lambda k: here.defined(b.value, env(k)))
+                return path, replace(
                     each, env=lambda k: {**env(k), b.name: here.value(b.value, env(k))}
                 )
         raise NotEncodable(
@@ -111,14 +111,14 @@ class SymbolicLoops(Writer):
             b,
         )
 
-    def _safe_all(self, each: Each, way: ActionPath, fine: Callable[[Value], F]) -> ActionPath:
+    def _safe_all(self, each: Each, path: ActionPath, fine: Callable[[Value], F]) -> ActionPath:
         return self._unless_fault(
-            way, self.w.for_all(each.type, lambda k: implies(each.when(k), fine(k)))
+            path, self.w.for_all(each.type, lambda k: implies(each.when(k), fine(k)))
         )
 
-    def _assign_all(self, each: Each, b: ir.Assign, way: ActionPath) -> ActionPath:
-        here = self._here(way)
-        old = way.state[b.var]
+    def _assign_all(self, each: Each, b: ir.Assign, path: ActionPath) -> ActionPath:
+        here = self._here(path)
+        old = path.state[b.var]
         t = self.model.vars[b.var].type
         assert isinstance(t, MapOf | Seq)
         at = type_at(t, b.path)
@@ -137,7 +137,7 @@ class SymbolicLoops(Writer):
                 ]
             )
 
-        way = self._safe_all(each, way, fine)
+        path = self._safe_all(each, path, fine)
 
         def cell(k: Value, before: Value) -> Value:
             e = each.env(k)
@@ -153,17 +153,17 @@ class SymbolicLoops(Writer):
             after = old
         else:
             after = SymbolicSequence(t.elem, old.length, lambda i: cell(Term(i), old.at(i)))
-        return replace(way, state={**way.state, b.var: after})
+        return replace(path, state={**path.state, b.var: after})
 
-    def _gather(self, each: Each, b: ir.Assign, way: ActionPath) -> ActionPath:
+    def _gather(self, each: Each, b: ir.Assign, path: ActionPath) -> ActionPath:
         """Adds to a set, or removes from it, the elements of all iterations at once."""
-        here = self._here(way)
-        old = way.state[b.var]
+        here = self._here(path)
+        old = path.state[b.var]
         t = self.model.vars[b.var].type
         assert isinstance(b.value, ir.Apply) and isinstance(t, Set) and isinstance(old, Members)
         part = b.value.args[1]
         adds = b.value.op == "union"
-        way = self._safe_all(each, way, lambda k: here.defined(part, each.env(k)))
+        path = self._safe_all(each, path, lambda k: here.defined(part, each.env(k)))
 
         def has(x: Value) -> F:
             return self.w.exists(
@@ -174,23 +174,23 @@ class SymbolicLoops(Writer):
         def now(x: Value) -> F:
             return either(old.has(x), has(x)) if adds else both(old.has(x), negation(has(x)))
 
-        way = self._unless_fault(way, here.stored(t, Members(t.elem, now)))
-        return replace(way, state={**way.state, b.var: Members(t.elem, now)})
+        path = self._unless_fault(path, here.stored(t, Members(t.elem, now)))
+        return replace(path, state={**path.state, b.var: Members(t.elem, now)})
 
-    def _send_all(self, each: Each, b: ir.Send, way: ActionPath) -> ActionPath:
-        here = self._here(way)
+    def _send_all(self, each: Each, b: ir.Send, path: ActionPath) -> ActionPath:
+        here = self._here(path)
 
         def fine(k: Value) -> F:
             e = each.env(k)
             return all_of(
                 [
                     *(here.defined(a, e) for a in (*b.args, *([b.to] if b.to else []))),
-                    self._sendable(b, way, e),
+                    self._sendable(b, path, e),
                 ]
             )
 
-        way = self._safe_all(each, way, fine)
-        old = way.net
+        path = self._safe_all(each, path, fine)
+        old = path.net
 
         def net(m: str, pattern: Pattern, xs: list[Any]) -> F:
             if m != b.message:
@@ -198,9 +198,9 @@ class SymbolicLoops(Writer):
             new = self.w.exists(
                 each.type,
                 lambda k: both(
-                    each.when(k), self._sent(b, way, each.env(k), empty)(m, pattern, xs)
+                    each.when(k), self._sent(b, path, each.env(k), empty)(m, pattern, xs)
                 ),
             )
             return either(old(m, pattern, xs), new)
 
-        return replace(way, net=net)
+        return replace(path, net=net)

@@ -1,6 +1,6 @@
 """Names of symbols in the solver.
 
-A name starts with its kind and a space.  Names in specs, and predefined names of Z3 and SMT-LIB,
+A name starts with its kind and a space. Names in specs, and predefined names of Z3 and SMT-LIB,
 have no spaces: so there are no clashes, also in files for other solvers.
 """
 

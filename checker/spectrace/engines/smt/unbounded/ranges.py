@@ -22,7 +22,7 @@ def ordered_pairs(model: Model) -> list[tuple[types.Bound, types.Bound]]:
 
 
 def _declared_types(model: Model) -> Iterator[types.Type]:
-    """The types that are bound in every instance.  A type within an expression may not be."""
+    """The types that are bound in every instance. A type within an expression may not be."""
     yield from model.types.values()
     yield from (var.type for var in model.vars.values())
     yield from (message.payload for message in model.messages.values())

@@ -1,9 +1,9 @@
 """Recursive definitions over sorts without a size: a function for the result, and a relation for
 "the call is defined".
 
-Axioms unfold both by one level.  Termination follows by induction over an integer parameter: if
+Axioms unfold both by one level. Termination follows by induction over an integer parameter: if
 some call is undefined, there is an undefined call with the least value of it, and one with the
-greatest.  No other facts are derived by induction.
+greatest. No other facts are derived by induction.
 """
 
 from __future__ import annotations

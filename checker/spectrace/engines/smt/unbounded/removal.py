@@ -1,9 +1,9 @@
 """Messages that leave the network: those that are received or lost, and those that a handler's
 `discard` declares useless.
 
-The network is modelled as a set: the number and order of copies matter only to `in_flight`.  So a
-receive from a bag or channel may or may not remove the last copy.  After a step, a message remains
-if it was there or was sent, and some possible receiver does not discard it.  Invariant: a step
+The network is modelled as a set: the number and order of copies matter only to `in_flight`. So a
+receive from a bag or channel may or may not remove the last copy. After a step, a message remains
+if it was there or was sent, and some possible receiver does not discard it. Invariant: a step
 removes the same messages as in an instance (core/instantiate/discard.py).
 """
 
@@ -65,7 +65,7 @@ class MessageKind:
     def whole(
         self, pattern: Pattern, xs: list[Any]
     ) -> Iterator[tuple[Pattern, list[Any], list[Any]]]:
-        """The ways to fill in the "_" fields of a pattern whose terms are xs.  Yields the pattern
+        """The ways to fill in the "_" fields of a pattern whose terms are xs. Yields the pattern
         without "_", the fresh constants for the fields that were filled in, and the terms of all
         fields.
         """
@@ -97,7 +97,7 @@ class MessageKind:
 
 
 class Discarded:
-    """The messages that handlers discard.  Only for messages with one handler."""
+    """The messages that handlers discard. Only for messages with one handler."""
 
     def __init__(self, model: Model) -> None:
         self.model = model

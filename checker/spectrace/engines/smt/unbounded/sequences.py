@@ -1,9 +1,9 @@
 """Sequences of any length: a length, and a function from positions (whole numbers) to items.
 
-Items at positions outside a sequence are arbitrary.  Sequences in messages, in sets and under
-quantifiers are elements of a sort, with functions for the length and the items.  No axiom says that
+Items at positions outside a sequence are arbitrary. Sequences in messages, in sets and under
+quantifiers are elements of a sort, with functions for the length and the items. No axiom says that
 two such elements with equal items are equal; instead, an asserted equality compares the elements
-themselves, and a denied one their items.
+themselves, and a negated one their items.
 Invariant: if the sort consists of all finite sequences, all formulas here are true.
 """
 

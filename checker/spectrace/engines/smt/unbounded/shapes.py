@@ -15,7 +15,7 @@ ELEMENTS_HINT = "handle its elements individually: use one message, element or n
 class NotEncodable(Exception):
     """Something that cannot be encoded for any size.
 
-    hint: an alternative.  node: its place, once it is known.
+    hint: an alternative. node: its place, once it is known.
     """
 
     def __init__(self, text: str, hint: str = "", node: Any = None) -> None:
@@ -57,7 +57,7 @@ class Cut:
 
 @dataclass(frozen=True, eq=False)
 class Pick:
-    """A value v of an unordered sort, given by a predicate instead of a term.  at(x): x = v."""
+    """A value v of an unordered sort, given by a predicate instead of a term. at(x): x = v."""
 
     sort: Any
     at: Callable[[Any], F]
@@ -65,7 +65,7 @@ class Pick:
 
 @dataclass(frozen=True, eq=False)
 class Opt:
-    """An option.  `value` is None if it is certainly absent."""
+    """An option. `value` is None if it is certainly absent."""
 
     present: F
     value: Any
@@ -90,7 +90,7 @@ class SymbolicUnion:
 
 @dataclass(frozen=True, eq=False)
 class Members:
-    """A set.  `has` takes only values of type `elem`; for others use `Comparisons.contains`."""
+    """A set. `has` takes only values of type `elem`; for others use `Comparisons.contains`."""
 
     elem: Type
     has: Callable[[Any], F]
@@ -106,7 +106,7 @@ class SymbolicMap:
 
 @dataclass(frozen=True, eq=False)
 class SymbolicSequence:
-    """A sequence.  items: the item at a position; None if the sequence is empty.  term: its element
+    """A sequence. items: the item at a position; None if the sequence is empty. term: its element
     in the sort of sequences, if it has one.
     """
 

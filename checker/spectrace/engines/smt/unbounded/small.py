@@ -1,9 +1,9 @@
 """Uses a small instance to speed up a query for any size: it may refute the query, or show which
 lemmas the proof needs.
 
-Queries about a finite instance are decided quickly, while first-order logic may not terminate.  A
-counterexample at a small size refutes the query.  Otherwise usually few lemmas are needed, and with
-only these the proof for any size is found quickly.  Invariant: this never proves a query.
+Queries about a finite instance are decided quickly, while first-order logic may not terminate. A
+counterexample at a small size refutes the query. Otherwise usually few lemmas are needed, and with
+only these the proof for any size is found quickly. Invariant: this never proves a query.
 """
 
 from __future__ import annotations
@@ -87,7 +87,7 @@ class Small:
         )
 
     def needed(self, q: Query) -> tuple[str, ...] | None:
-        """The lemmas and invariants that the proof needs at this size; None: unknown.  Tries to
+        """The lemmas and invariants that the proof needs at this size; None: unknown. Tries to
         leave out those with the greatest weight first.
         """
         small = self.at(q)

@@ -40,7 +40,7 @@ def _present(case: Case) -> Case:
 
 
 class Sorts:
-    """The sorts of a model.  `numbers`: ordered types are whole numbers."""
+    """The sorts of a model. `numbers`: ordered types are whole numbers."""
 
     def __init__(self, numbers: bool = False) -> None:
         self.numbers = numbers
@@ -186,7 +186,7 @@ class Sorts:
         return [("", [s for _, sorts, _ in parts for s in sorts], make)]
 
     def in_range(self, t: types.Type, v: Value) -> F:
-        """Is a whole number within its type?  Subclasses know the parameters, and so the bounds."""
+        """Is a whole number within its type? Subclasses know the parameters, and so the bounds."""
         return TRUE
 
     def fits(self, t: types.Type, v: Value) -> F:

@@ -2,8 +2,8 @@
 kind of message.
 
 A map to an ordered type is two relations, "x <= m[k]" and "x < m[k]"; a map to another sort is one,
-"x is m[k]".  Totality (m[k] exists) is asserted only for the terms of a query, and for all k only
-as a last resort.  Messages have a relation for each pattern of fields that the spec uses, so that
+"x is m[k]". Totality (m[k] exists) is asserted only for the terms of a query, and for all k only
+as a last resort. Messages have a relation for each pattern of fields that the spec uses, so that
 "sent M(a, _)" needs no quantifier.
 """
 
@@ -75,7 +75,7 @@ class Symbols:
     lookups: list[SymbolLookup] = field(default_factory=list)
 
     def value(self, name: str, t: types.Type, keys: tuple[Any, ...] = ()) -> Make:
-        """Declares symbols for a value of type t that depends on keys of the sorts `keys`.  Returns
+        """Declares symbols for a value of type t that depends on keys of the sorts `keys`. Returns
         a function from the terms of the keys to the value.
         """
         match t:
@@ -236,7 +236,7 @@ HINT = (
 
 
 class Relations:
-    """The symbols of the message relations, one for each pattern in use.  In a pattern a field is
+    """The symbols of the message relations, one for each pattern in use. In a pattern a field is
     "_" (anything), or the tag of a case of its type.
     """
 

@@ -84,7 +84,7 @@ class Theory(World):
         return Members(of, lambda x: self.within(x, lambda t: same(inside(t, q))))
 
     def some_quorum(self, name: str) -> F:
-        """Does the family have a quorum?  The condition of a family may exclude all sets."""
+        """Does the family have a quorum? The condition of a family may exclude all sets."""
         if name not in self._never_empty:
             self._never_empty[name] = never_empty(self.model, self.params, name)
         return TRUE if self._never_empty[name] else same(z3.Bool(names.some(name)))
@@ -109,7 +109,7 @@ class Theory(World):
         return self._limit(t.lo), self._limit(t.hi)
 
     def at_most(self, low: types.Bound, high: types.Bound) -> F:
-        """low <= high, for two bounds of types.  True if one is left out."""
+        """low <= high, for two bounds of types. True if one is left out."""
         terms = self._limit(low), self._limit(high)
         if any(x is None for x in terms) or not any(z3.is_expr(x) for x in terms):
             return TRUE
@@ -153,7 +153,7 @@ class Theory(World):
         return both(low, high)
 
     def fits(self, t: types.Type, v: Value) -> F:
-        """Is the value, whose type may be wider, a value of type t?  Raises NeedsNumbers."""
+        """Is the value, whose type may be wider, a value of type t? Raises NeedsNumbers."""
         match t:
             case types.Int():
                 return self._fits_number(t, lifted(v).value)

@@ -1,8 +1,8 @@
 """Conditional values, and functions of symbolic values.
 
-A value v of a sort without a size that is looked up in a map is not a function term.  If the sort
-is ordered, v is a *cut*: the relations x <= v and x < v.  Otherwise it is a *pick*: the relation x
-= v.  So such maps add no edges from their keys to their values to the quantifier graph.
+A value v of a sort without a size that is looked up in a map is not a function term. If the sort
+is ordered, v is a *cut*: the relations x <= v and x < v. Otherwise it is a *pick*: the relation x
+= v. So such maps add no edges from their keys to their values to the quantifier graph.
 """
 
 from __future__ import annotations
@@ -143,14 +143,14 @@ class World(Comparisons):
         return bool(sort == z3.IntSort() or sort.kind() != z3.Z3_UNINTERPRETED_SORT)
 
     def within(self, v: Value, body: Callable[[Any], Value]) -> Value:
-        """`body(x)` for the term x that equals the scalar v.  The result may be any value."""
+        """`body(x)` for the term x that equals the scalar v. The result may be any value."""
         if isinstance(v, F):
-            return self._either_way(v, body)
+            return self._split_on(v, body)
         if isinstance(v, Term):
             return body(v.term)
         return self._over(v, body, body(unknown(v.sort)))
 
-    def _either_way(self, v: F, body: Callable[[Any], Value]) -> Value:
+    def _split_on(self, v: F, body: Callable[[Any], Value]) -> Value:
         if v.plain and z3.is_const(v.pos):
             return body(v.pos)
         return self.merge(v, body(z3.BoolVal(True)), body(z3.BoolVal(False)))

@@ -31,7 +31,7 @@ from spectrace.engines.smt.unbounded.state import Net, Pattern
 
 @dataclass
 class Writer:
-    """Writes to states.  `faults`: the paths that end in a spec fault."""
+    """Writes to states. `faults`: the paths that end in a spec fault."""
 
     w: Theory
     model: Model
@@ -42,36 +42,41 @@ class Writer:
     def __post_init__(self) -> None:
         self.faults: list[ActionPath] = []
 
-    def _here(self, way: ActionPath) -> UnboundedExpressions:
-        return UnboundedExpressions(self.w, way.state, way.net)
+    def _here(self, path: ActionPath) -> UnboundedExpressions:
+        return UnboundedExpressions(self.w, path.state, path.net)
 
-    def _safe(self, way: ActionPath, *es: ir.Expr) -> ActionPath:
+    def _safe(self, path: ActionPath, *es: ir.Expr) -> ActionPath:
         """The path on which these expressions are defined.
 
         The opposite case is recorded as a fault.
         """
-        here = self._here(way)
-        return self._unless_fault(way, all_of(here.defined(e, way.env) for e in es))
+        here = self._here(path)
+        return self._unless_fault(path, all_of(here.defined(e, path.env) for e in es))
 
-    def _unless_fault(self, way: ActionPath, fine: F) -> ActionPath:
+    def _unless_fault(self, path: ActionPath, fine: F) -> ActionPath:
         if is_true(fine):
-            return way
-        self.faults.append(replace(way, guards=add(way.guards, negation(fine))))
-        return replace(way, guards=add(way.guards, fine))
+            return path
+        self.faults.append(replace(path, guards=add(path.guards, negation(fine))))
+        return replace(path, guards=add(path.guards, fine))
 
-    def _assign(self, s: ir.Assign, way: ActionPath) -> ActionPath:
-        way = self._safe(way, s.value, *(p for p in s.path if isinstance(p, ir.Expr)))
-        here = self._here(way)
+    def _assign(self, s: ir.Assign, path: ActionPath) -> ActionPath:
+        path = self._safe(path, s.value, *(p for p in s.path if isinstance(p, ir.Expr)))
+        here = self._here(path)
         t = type_at(self.model.vars[s.var].type, s.path)
-        value = here.value(s.value, way.env)
+        value = here.value(s.value, path.env)
         reached = self._indices_valid(
-            way.state[s.var], self.model.vars[s.var].type, s.path, here, way.env
+            path.state[s.var], self.model.vars[s.var].type, s.path, here, path.env
         )
-        way = self._unless_fault(way, both(reached, here.stored(t, value)))
+        path = self._unless_fault(path, both(reached, here.stored(t, value)))
         new = self._put(
-            way.state[s.var], self.model.vars[s.var].type, s.path, here.fit(t, value), here, way.env
+            path.state[s.var],
+            self.model.vars[s.var].type,
+            s.path,
+            here.fit(t, value),
+            here,
+            path.env,
         )
-        return replace(way, state={**way.state, s.var: new})
+        return replace(path, state={**path.state, s.var: new})
 
     def _put(
         self,
@@ -125,9 +130,9 @@ class Writer:
         assert isinstance(t, MapOf)
         return self._indices_valid(old.at(here.fit(t.key, v)), t.val, path[1:], here, env)
 
-    def _sent(self, s: ir.Send, way: ActionPath, env: Env, old: Net) -> Net:
+    def _sent(self, s: ir.Send, path: ActionPath, env: Env, old: Net) -> Net:
         """The network `old` with the message of this `send` added."""
-        here = self._here(way)
+        here = self._here(path)
         fields = self.w.relations.fields(s.message)
         given = self._field_expressions(s)
         values = [
@@ -145,9 +150,9 @@ class Writer:
 
         return net
 
-    def _sendable(self, s: ir.Send, way: ActionPath, env: Env) -> F:
+    def _sendable(self, s: ir.Send, path: ActionPath, env: Env) -> F:
         """The values fit the fields of the message, its receiver and its sender."""
-        here = self._here(way)
+        here = self._here(path)
         fields = self.w.relations.fields(s.message)
         given = zip(self._field_expressions(s), fields, strict=True)
         return all_of(here.given(t, a, env) for a, (_, t) in given if a is not None)

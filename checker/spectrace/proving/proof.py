@@ -1,0 +1,164 @@
+"""The state of a proof by induction: its settings, the solver's answers, and the verdict."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import Any
+
+from spectrace.core.instantiate.switches import find_disabled_actions
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.types import Bool, Enum
+from spectrace.engines.results import Verdict
+from spectrace.engines.smt import plan as p
+from spectrace.engines.smt.cti import Cti
+from spectrace.engines.smt.plan import Answered, ProofPlan, Query
+from spectrace.report.check import CheckReport
+
+
+@dataclass(frozen=True)
+class Settings:
+    """How to run a proof by induction."""
+
+    k: int = 1
+    """The number of states in the induction hypothesis."""
+    jobs: int = 1
+    """The number of solver processes."""
+    timeout: float | None = None
+    """Seconds for each query."""
+    deadlock: bool = True
+    """Whether a deadlock is a violation."""
+    max_states: int = 1_000_000
+    """Limits the search for a reachable counterexample."""
+    end: float | None = None
+    """The deadline, by `time.perf_counter`."""
+    memory: int | None = None
+    """How many additional bytes may be used."""
+
+
+@dataclass(frozen=True)
+class Reachability:
+    """Whether the first state of a counterexample to induction is reachable."""
+
+    reachable: bool | None
+    """None if the search was incomplete and did not find the state."""
+    states: int = 0
+    """How many states were explored."""
+    depth: int = 0
+    """To which depth they were explored."""
+    symmetry: bool = False
+    """Whether they are counted up to symmetry."""
+    cut: bool = False
+    """Whether the instance's bound excluded states."""
+    why_not: str = ""
+    """The reason, if there was no search."""
+
+
+@dataclass
+class Proof:
+    """The answers to the queries, and the counterexample."""
+
+    instance: Instance
+    settings: Settings
+    plan: ProofPlan
+    actions: list[str]
+    """A unique name for each action of the plan."""
+    answered: list[Answered]
+    """The queries that have an answer so far."""
+    cti: Cti | None = None
+    """The counterexample to induction."""
+    label: Reachability | None = None
+    """Whether its first state is reachable."""
+    found: CheckReport | None = None
+    """A real counterexample, which starts in an initial state."""
+    step: CheckReport | None = None
+    """The counterexample to induction, with its explanation."""
+    scope: tuple[str, ...] | None = None
+    """What a proof for any size covers, in words; None for a proof of one instance."""
+    shown: Instance | None = None
+    """The instance of the counterexample to induction, if it is not `instance`."""
+    confirmed: set[Query] = field(default_factory=set)
+    """In a proof for any size, the queries that a small instance refutes."""
+    tried: Instance | None = None
+    """The largest small instance up to which all undecided queries were proved."""
+    seconds: dict[str, float] = field(default_factory=dict)
+    """The duration of each stage."""
+    late: bool = False
+    """Whether a limit ended the proof."""
+    vacuous: str = ""
+    """The reason, if there is no initial state to prove anything about."""
+    unread: tuple[str, ...] = ()
+    """In a proof for any size, the expressions that are not proved free of evaluation errors."""
+    assumed: list[str] = field(default_factory=list)
+    """Inferred capacities that are only assumed to suffice."""
+
+    def status(self, status: str) -> list[Answered]:
+        """The answers with this status, without those to POSSIBLE and IMPLIED queries."""
+        return [
+            a
+            for a in self.answered
+            if a.status == status and a.query.kind not in (p.POSSIBLE, p.IMPLIED)
+        ]
+
+    @property
+    def implied(self) -> frozenset[str]:
+        """The invariants that the others and the lemmas imply in one state."""
+        return frozenset(
+            a.query.target or ""
+            for a in self.answered
+            if a.query.kind == p.IMPLIED and a.status == "proved"
+        )
+
+    @property
+    def switches(self) -> dict[str, Any]:
+        """The parameters whose values a proof for any size keeps."""
+        params = self.instance.model.params
+        return {
+            n: self.instance.sizes[n] for n, d in params.items() if isinstance(d.type, Bool | Enum)
+        }
+
+    def cut_short(self) -> None:
+        """Ends the proof at a limit: unanswered queries become unknown.
+
+        A counterexample whose reachability was not checked is dropped.
+        """
+        self.late = True
+        answered = {a.query for a in self.answered}
+        self.answered += [
+            Answered(q, "unknown", 0.0) for q in self.plan.rest(self.implied) if q not in answered
+        ]
+        # the first k states are checked last
+        if self.settings.k > 1 and self.verdict is Verdict.HOLDS:
+            self.answered.append(Answered(Query(p.INITIALLY), "unknown", 0.0))
+        if self.label is None:
+            self.cti = None
+            self.step = None
+            self.shown = None
+
+    @property
+    def where(self) -> Instance:
+        """The instance of the counterexample to induction."""
+        return self.shown or self.instance
+
+    @property
+    def verdict(self) -> Verdict:
+        if self.found:
+            return self.found.result.verdict
+        if self.status("refuted"):
+            return Verdict.NOT_INDUCTIVE
+        if self.status("unknown") or self.vacuous or self.assumed:
+            return Verdict.UNKNOWN
+        return Verdict.HOLDS
+
+    @property
+    def impossible(self) -> list[str]:
+        """The actions that cannot happen where the lemmas and invariants hold, although no
+        parameter switches them off.
+        """
+        disabled = [
+            a.query.action
+            for a in self.answered
+            if a.query.kind == p.POSSIBLE and a.status == "proved"
+        ]
+        names = [self.actions[i] for i in disabled if i is not None]
+        off = find_disabled_actions(self.instance, names) if names else {}
+        return [name for name in names if name not in off]

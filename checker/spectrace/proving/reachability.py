@@ -1,0 +1,161 @@
+"""Uses the explicit-state search to tell whether a counterexample to induction is reachable."""
+
+from __future__ import annotations
+
+import os
+import threading
+import time
+from contextlib import suppress
+from multiprocessing import get_all_start_methods, get_context
+
+from spectrace.base.deadline import (
+    TimeLimitExceeded,
+    cap_timeout,
+    suspend_limits,
+)
+from spectrace.base.errors import UnsupportedError
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.ir import ErrorKind
+from spectrace.engines.replay import evaluate_property
+from spectrace.engines.results import Limits, LocatedError, Result, Trace, Verdict
+from spectrace.engines.smt import plan as p
+from spectrace.engines.smt.cti import Cti, find_property
+from spectrace.engines.smt.solve import ends_with
+from spectrace.proving.proof import Proof, Reachability, Settings
+from spectrace.report.check import CheckReport
+from spectrace.sizing.exploring import explore_with
+
+KILLABLE_FROM = 20.0  # with fewer seconds left, compilation runs in a process that can be killed
+
+
+def examine_counterexample(proof: Proof) -> None:
+    """Explains the counterexample to induction, and checks whether it is reachable."""
+    assert proof.cti
+    settings = proof.settings
+    result = _to_result(proof.where, proof.cti)
+    proof.step = explain_result(proof, result)
+    if proof.cti.query.kind == p.INITIALLY:
+        proof.found = proof.step
+        proof.label = Reachability(True, 1)
+        return
+    label, real = _search_for_cti(proof.where, proof.cti, settings, proof.scope is None)
+    if proof.shown and real and real.error_kind is ErrorKind.NETWORK_FULL:
+        real = None  # proofs for any size ignore full networks
+    if real:
+        proof.found = explain_result(proof, real)
+    proof.label = label
+
+
+def _to_result(instance: Instance, cti: Cti) -> Result:
+    """A counterexample to induction as a Result, like those of `check`."""
+    if cti.query.kind == p.DEADLOCK:
+        return Result(Verdict.DEADLOCK, engine="smt", trace=cti.trace)
+    error = cti.fault or LocatedError("", None, None)
+    prop = find_property(instance, cti.query.target)
+    if prop:
+        states = [cti.trace.initial, *(s.state for s in cti.trace.steps)]
+        value = evaluate_property(
+            instance, prop, *(states[-2:] if prop.kind == "step" else states[-1:])
+        )
+        if isinstance(value, bool):
+            return Result(Verdict.VIOLATED, prop.name, engine="smt", trace=cti.trace)
+        error = LocatedError(
+            f"{prop.name}: {value.text}", instance.model.place(value.node), value.kind
+        )
+    return Result(Verdict.SPEC_FAULT, engine="smt").with_error(error, cti.trace)
+
+
+def explain_result(proof: Proof, result: Result) -> CheckReport:
+    return CheckReport(proof.where, result, proof.settings.deadlock).explain()
+
+
+def precompile(instance: Instance, settings: Settings) -> None:
+    """If little time is left, fills the code cache in a process that can be killed.
+
+    Compilation cannot be interrupted otherwise. Raises TimeLimitExceeded.
+    """
+    if (
+        settings.end is None
+        or settings.end - time.perf_counter() > KILLABLE_FROM
+        or "fork" not in get_all_start_methods()
+    ):
+        return
+    if any(not t.daemon and t is not threading.current_thread() for t in threading.enumerate()):
+        return  # a child could inherit the compiler's lock from a thread that it does not have
+    import spectrace.engines.native.run  # noqa: F401  imported once, not in every child
+
+    child = get_context("fork").Process(
+        target=_compile, args=(instance, settings.deadlock, os.getpid()), daemon=True
+    )
+    with suspend_limits():
+        child.start()
+        child.join(max(0.0, settings.end - time.perf_counter()))
+        late = child.is_alive()
+        child.kill()
+        child.join()
+    if late:
+        raise TimeLimitExceeded
+
+
+def _compile(instance: Instance, deadlock: bool, parent: int) -> None:
+    ends_with(parent)
+    # The parent repeats the work, and reports any error properly.
+    with (
+        suppress(Exception, KeyboardInterrupt),
+        explore_with(instance, Limits(max_states=1), deadlock),
+    ):
+        pass
+
+
+def search_counterexample(instance: Instance, settings: Settings) -> CheckReport | None:
+    """A counterexample in an instance, by native search."""
+    try:
+        precompile(instance, settings)
+        with explore_with(instance, _limits(settings), settings.deadlock) as (_, result):
+            if result.trace is None:
+                return None
+            return CheckReport(instance, result, settings.deadlock).explain()
+    except UnsupportedError:
+        return None
+
+
+def _limits(settings: Settings) -> Limits:
+    return Limits(
+        max_states=settings.max_states,
+        max_memory=settings.memory,
+        time_limit=cap_timeout(settings.end, None),
+    )
+
+
+def _search_for_cti(
+    instance: Instance, cti: Cti, settings: Settings, within_bound: bool
+) -> tuple[Reachability, Result | None]:
+    """Searches for the counterexample to induction among the reachable states.
+
+    Also returns a counterexample from an initial state, if the search finds one.
+
+    within_bound: whether only the states within the instance's bound matter.
+    """
+    try:
+        precompile(instance, settings)
+        with explore_with(instance, _limits(settings), settings.deadlock) as (search, result):
+            if not result.distinct_states and result.stopped_by:
+                return Reachability(None, why_not="the time or memory limit was reached"), None
+            states = [cti.trace.initial, *(step.state for step in cti.trace.steps)]
+            trace = search.trace_through(states)
+            reachable = None
+            if trace is not None:
+                reachable = True
+            elif result.stopped_by is None and (within_bound or not result.cut):
+                reachable = False
+            reachability = Reachability(
+                reachable, result.distinct_states, result.depth, result.symmetry, result.cut > 0
+            )
+            if result.trace is not None:
+                return reachability, result
+            if trace is None:
+                return reachability, None
+            trace = Trace(trace.initial, trace.steps, cti.trace.fault)
+            return reachability, _to_result(instance, Cti(cti.query, trace, False, cti.fault))
+    except UnsupportedError as error:
+        return Reachability(None, why_not=str(error)), None
