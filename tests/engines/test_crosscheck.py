@@ -49,6 +49,16 @@ def test_stored_states_are_compared_with_their_identity_parameters() -> None:
     assert result.states and not result.disagreements
 
 
+def test_both_engines_use_the_capacities_that_the_search_needed() -> None:
+    instance = instance_of(
+        "protocol burst\nnetwork bag\nmessage Ping\nvar pings: 0..9 = 0\n"
+        "action Send\n    require pings < 9\n    pings += 1\n    send Ping\n"
+        "instance one:\n"
+    )
+    result = crosscheck(instance)
+    assert result.states == 10 and not result.disagreements
+
+
 @settings(COMMON, max_examples=5, derandomize=True, phases=[Phase.generate])
 @given(specs())
 def test_random_specs(text: str) -> None:

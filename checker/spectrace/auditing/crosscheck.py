@@ -6,6 +6,7 @@ Each operator has an implementation for both, so a bug in one shows as a disagre
 from __future__ import annotations
 
 import time
+from typing import TYPE_CHECKING
 
 from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline, seconds_left
 from spectrace.base.errors import UnsupportedError
@@ -17,6 +18,10 @@ from spectrace.engines.smt.lock import using_z3
 from spectrace.report import text as report
 from spectrace.report.crosscheck import CrossCheck
 from spectrace.sizing.exploring import explore_with
+from spectrace.sizing.widening import capacities_of
+
+if TYPE_CHECKING:
+    from spectrace.engines.smt.evaluator import SymbolicEvaluator
 
 SAMPLE = 200  # how many states are compared
 EXPLORED = 200_000  # how many states are explored to sample them from
@@ -55,24 +60,21 @@ def _crosscheck(instance: Instance) -> CrossCheck:
 
 def _compare(instance: Instance, summary: CrossCheck, end: float) -> None:
     from spectrace.engines.native.evaluator import NativeEvaluator, sample_states
-    from spectrace.engines.smt.evaluator import NotAState, SymbolicEvaluator
+    from spectrace.engines.smt.evaluator import NotAState
 
-    solver = SymbolicEvaluator(instance, time.perf_counter() + ENCODING_SECONDS)
-    program = solver.template.program
-    actions = solver.actions
-    summary.properties = len({p.name for p in program.predicates[: solver.predicates]})
-    summary.actions = actions
-    summary.left_out = solver.predicates < len(program.predicates) or actions < len(program.actions)
-    if summary.left_out and not (summary.properties or actions):
-        raise TimeLimitExceeded
-    with explore_with(
-        instance, Limits(max_states=EXPLORED, time_limit=seconds_left(end)), False
-    ) as (exploration, result):
+    solver = _encode(instance, summary)
+    limits = Limits(max_states=EXPLORED, time_limit=seconds_left(end))
+    with explore_with(instance, limits, False) as (exploration, result):
         states = list(sample_states(exploration, result.distinct_states, SAMPLE))
         summary.chosen = len(states)
         if not states and result.stopped_by:
             summary.why_not = "the time or memory limit was reached before any state was explored"
             return
+        if capacities_of(exploration.instance) != capacities_of(instance):
+            # The search has enlarged a capacity; with the old one the solver would see overflows.
+            instance = exploration.instance
+            solver = _encode(instance, summary)
+        program = solver.template.program
         native = NativeEvaluator(exploration)
         for state in states:
             by_native = native(state)
@@ -80,26 +82,36 @@ def _compare(instance: Instance, summary: CrossCheck, end: float) -> None:
                 by_solver = solver(_with_fixed_parameters(instance, state), end)
             except NotAState:
                 summary.states += 1
-                summary.disagreements.append(
-                    ("the solver's encoding cannot represent a reachable state", state)
-                )
+                description = "the solver's encoding cannot represent a reachable state"
+                summary.disagreements.append((description, state))
                 continue
             summary.states += 1
-            for p, a, b in zip(program.predicates, by_native.hits, by_solver.hits, strict=False):
-                what = f"{p.name} {'has no value' if p.kind == 'fault' else 'is hit'}"
-                _record_difference(summary, what, a, b, state)
-            if actions:
-                for action, a, b in zip(
-                    program.actions, by_native.enabled, by_solver.enabled, strict=True
-                ):
+            hits = zip(program.predicates, by_native.hits, by_solver.hits, strict=False)
+            for predicate, a, b in hits:
+                outcome = "has no value" if predicate.kind == "fault" else "is hit"
+                _record_difference(summary, f"{predicate.name} {outcome}", a, b, state)
+            if solver.actions:
+                enabled = zip(program.actions, by_native.enabled, by_solver.enabled, strict=True)
+                for action, a, b in enabled:
                     _record_difference(summary, f"{action.name} is enabled", a, b, state)
-                _record_difference(
-                    summary,
-                    "some action has an evaluation error",
-                    by_native.faulty,
-                    by_solver.faulty,
-                    state,
-                )
+                description = "some action has an evaluation error"
+                _record_difference(summary, description, by_native.faulty, by_solver.faulty, state)
+
+
+def _encode(instance: Instance, summary: CrossCheck) -> SymbolicEvaluator:
+    """Encodes as much of the instance as time allows, and records how much that is."""
+    from spectrace.engines.smt.evaluator import SymbolicEvaluator
+
+    solver = SymbolicEvaluator(instance, time.perf_counter() + ENCODING_SECONDS)
+    program = solver.template.program
+    summary.properties = len({p.name for p in program.predicates[: solver.predicates]})
+    summary.actions = solver.actions
+    summary.left_out = solver.predicates < len(program.predicates) or solver.actions < len(
+        program.actions
+    )
+    if summary.left_out and not (summary.properties or summary.actions):
+        raise TimeLimitExceeded
+    return solver
 
 
 def _with_fixed_parameters(instance: Instance, state: State) -> State:
