@@ -61,13 +61,9 @@ def _variable_of(s: object) -> str:
         return next(
             (name.partition("#")[0] for name in sorted(free_names(s.cond)) if "#init" in name), ""
         )
-    return (
-        s.var
-        if isinstance(s, Assign)
-        else s.name.partition("#")[0]
-        if isinstance(s, Choose)
-        else ""
-    )
+    if isinstance(s, Assign):
+        return s.var
+    return s.name.partition("#")[0] if isinstance(s, Choose) else ""
 
 
 def _channels(instance: Instance, state: dict[str, Sym]) -> Iterator[Bit]:

@@ -252,10 +252,9 @@ def _names(t: types.Type) -> Iterator[tuple[str, str]]:
 
 
 def _case_names(keys: list[Any]) -> Iterator[tuple[str, str]]:
-    yield from (
-        (f"={_text(k)}", CASE)
-        for k in (keys[1:] if len(keys) == 2 else keys if len(keys) > 2 else [])
-    )
+    if len(keys) <= 2:  # one value needs no bit, and two values need one
+        keys = keys[1:]
+    yield from ((f"={_text(k)}", CASE) for k in keys)
 
 
 def _text(v: Value) -> str:

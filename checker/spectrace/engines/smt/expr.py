@@ -93,36 +93,37 @@ class FiniteExpressions(SymbolicOperations):
             case "sum":
                 return self._sum(e, env)
             case "union":
-                found = self._guarded_bodies(e, env)
+                bodies = self._guarded_bodies(e, env)
                 return self.set_of(
                     e.type,
-                    ((both(g, h), x) for g, s in found for h, x in self.each(e.body.type, s)),
+                    ((both(g, h), x) for g, s in bodies for h, x in self.each(e.body.type, s)),
                 )
             case "concat":
                 assert isinstance(e.type, Seq)
-                found = self._guarded_bodies(e, env)
+                bodies = self._guarded_bodies(e, env)
                 if isinstance(e.body, ir.Apply) and e.body.op == "seq" and len(e.body.args) == 1:
-                    return self.seq_of(e.type, [(g, s.items[0]) for g, s in found])
+                    return self.seq_of(e.type, [(g, s.items[0]) for g, s in bodies])
                 out = self.constant(e.type, ())
-                for g, s in found:
+                for g, s in bodies:
                     out = self.choose(g, self.seq_concat(e.type, out, s), out)
                 return out
         return self._extreme(e, env)
 
     def _sum(self, e: ir.Fold, env: Env) -> OneHot:
         zero = OneHot({0: True})
-        out = zero
+        total = zero
         for g, x in self._guarded_bodies(e, env):
-            out = self.arith("add", out, self.choose(g, x, zero))
-        return out
+            total = self.arith("add", total, self.choose(g, x, zero))
+        return total
 
     def _extreme(self, e: ir.Fold, env: Env) -> Sym:
         t: Type = e.type
-        best, some = junk(t), False  # type: tuple[Sym, Bit]
+        best: Sym = junk(t)
+        nonempty: Bit = False
         for g, x in self._guarded_bodies(e, env):
             better = e.kind == "only" or (
                 self.less(t, x, best) if e.kind == "min" else self.less(t, best, x)
             )
-            best = self.choose(both(g, either(negation(some), better)), x, best)
-            some = either(some, g)
+            best = self.choose(both(g, either(negation(nonempty), better)), x, best)
+            nonempty = either(nonempty, g)
         return best

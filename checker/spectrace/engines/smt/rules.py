@@ -166,7 +166,7 @@ class RuleBuilder:
             return
         a, b = ends
         written = a.written | b.written
-        state = {**path.state, **{v: _merged(c, a.state[v], b.state[v]) for v in written}}
+        state = {**path.state, **{v: _merge(c, a.state[v], b.state[v]) for v in written}}
         yield ExecutionPath(either(a.guard, b.guard), state, path.env, written, path.chosen)
 
     def _for_all(self, s: ForAll, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:
@@ -182,7 +182,7 @@ class RuleBuilder:
                 continue
             (end,) = ends
             state = {
-                v: _merged(g, end.state[v], x) if v in end.written else x
+                v: _merge(g, end.state[v], x) if v in end.written else x
                 for v, x in path.state.items()
             }
             path = ExecutionPath(either(end.guard, out), state, path.env, end.written, path.chosen)
@@ -201,7 +201,7 @@ def identities(v: Value) -> Iterator[Id]:
             yield from identities(part)
 
 
-def _merged(c: Bit, a: Sym, b: Sym) -> Sym:
+def _merge(c: Bit, a: Sym, b: Sym) -> Sym:
     return a if a is b else chosen_of(c, a, b)
 
 
@@ -216,17 +216,17 @@ def _has_single_path(body: tuple[Stmt, ...]) -> bool:
 
 def rules(program: Program, state: dict[str, Sym]) -> tuple[list[Rule], list[FaultRule]]:
     """All rules of a program over a state, and all its faults."""
-    found: list[Rule] = []
+    all_rules: list[Rule] = []
     faults: list[FaultRule] = []
     for i, action in enumerate(program.actions):
         runner = RuleBuilder(program.vars)
         for end in runner.run(action.body, ExecutionPath(True, state, {})):
-            if len(found) == MAX_RULES:
+            if len(all_rules) == MAX_RULES:
                 raise TooLarge(f"there are more than {MAX_RULES:,} paths through the actions")
             after = {v: end.state[v] for v in program.vars if v in end.written}
-            found.append(Rule(i, end.guard, after, end.chosen))
+            all_rules.append(Rule(i, end.guard, after, end.chosen))
         faults += [FaultRule(i, g, site) for g, site in runner.faults]
-    return found, faults
+    return all_rules, faults
 
 
 class _InitialRunner(RuleBuilder):

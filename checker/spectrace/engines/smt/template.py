@@ -73,10 +73,8 @@ class Template:
     def __post_init__(self) -> None:
         self.pre = unknown(self.program.vars)
         self.post = unknown(self.program.vars, "next ")
-        self._here, self._step = (
-            FiniteExpressions(self.pre.state),
-            FiniteExpressions(self.pre.state, self.post.state),
-        )
+        self._here = FiniteExpressions(self.pre.state)
+        self._step = FiniteExpressions(self.pre.state, self.post.state)
 
     # rules, built on demand
 
@@ -151,26 +149,26 @@ class Template:
     @cached_property
     def bad_states(self) -> list[Bad]:
         """Violations in a state: of invariants, faults of properties and actions, deadlock."""
-        found = []
+        violations = []
         for p in self.program.predicates:
             if p.kind == "invariant":
-                found.append(Bad("invariant", p.index, self.predicate(p), p.name))
+                violations.append(Bad("invariant", p.index, self.predicate(p), p.name))
             elif p.kind == "fault":
-                found.append(Bad("fault", p.index, self.predicate(p), p.name, p.site))
-        found += [Bad("fault", 0, f.guard, None, f.site, f.action) for f in self.faults]
-        return [*found, Bad("deadlock", 0, self.stuck)]
+                violations.append(Bad("fault", p.index, self.predicate(p), p.name, p.site))
+        violations += [Bad("fault", 0, f.guard, None, f.site, f.action) for f in self.faults]
+        return [*violations, Bad("deadlock", 0, self.stuck)]
 
     @cached_property
     def bad_steps(self) -> list[Bad]:
         """Violations of a step: of step properties, and their faults."""
-        found: list[Bad] = []
+        violations: list[Bad] = []
         for i, s in enumerate(self.program.steps):
             defined, faults = self._checked(s)
-            found.append(
+            violations.append(
                 Bad("step", i, both(defined, negation(self._step.value(s.expr, {}))), s.name)
             )
-            found += [Bad("fault", STEP_RANK + i, bit, s.name, site) for bit, site in faults]
-        return found
+            violations += [Bad("fault", STEP_RANK + i, bit, s.name, site) for bit, site in faults]
+        return violations
 
     def _checked(self, s: StepCheck) -> tuple[Bit, list[tuple[Bit, ErrorSite]]]:
         """The condition under which a step property is defined, and its faults with their

@@ -171,16 +171,16 @@ def chosen_of(c: Bit, a: Sym, b: Sym) -> Sym:
     return _mux([(c, a), (negation(c), b)])
 
 
-def pick(found: list[tuple[Bit, Sym]], among: FiniteMap | FiniteSequence) -> Sym:
+def pick(alternatives: list[tuple[Bit, Sym]], among: FiniteMap | FiniteSequence) -> Sym:
     """The value whose guard is true; if there is none, an arbitrary value of the element type of
     `among`.
     """
-    found = [(g, x) for g, x in found if g is not False]
-    sure = [x for g, x in found if g is True]
+    alternatives = [(g, x) for g, x in alternatives if g is not False]
+    sure = [x for g, x in alternatives if g is True]
     if sure:
         return sure[0]
-    if found:
-        return _mux(found)
+    if alternatives:
+        return _mux(alternatives)
     return next(iter(among.cells.values())) if isinstance(among, FiniteMap) else junk(among.elem)
 
 
@@ -408,7 +408,7 @@ def _cross(parts: Iterable[Any]) -> list[tuple[tuple[Value, ...], Bit]]:
 def _slot_cases(v: SlotList) -> list[tuple[Value, Bit]]:
     every: dict[Value, list[Bit]] = {}
     for slots, bit in _cross(Maybe(g, Product(None, (x,))) for g, x in v.items):
-        every.setdefault(_gathered(v, [slot[0] for slot in slots if slot is not None]), []).append(
+        every.setdefault(_collect(v, [slot[0] for slot in slots if slot is not None]), []).append(
             bit
         )
     return [(x, any_of(bits)) for x, bits in every.items()]
@@ -423,7 +423,7 @@ def _not_constant(_: Bit) -> bool:
     raise ValueError("the value is not constant")
 
 
-def _gathered(v: SlotList, xs: list[Value]) -> Value:
+def _collect(v: SlotList, xs: list[Value]) -> Value:
     return Bag({x: xs.count(x) for x in xs}) if v.bag else frozenset(xs)
 
 
@@ -447,7 +447,7 @@ def plain(holds: Callable[[Bit], bool], v: Any) -> Value:
         case Mask():
             return frozenset(k for k, bit in v.bits.items() if _true(holds, bit))
         case SlotList():
-            return _gathered(v, [plain(holds, x) for g, x in v.items if _true(holds, g)])
+            return _collect(v, [plain(holds, x) for g, x in v.items if _true(holds, g)])
         case FiniteMap():
             return Map((k, plain(holds, x)) for k, x in v.cells.items())
         case FiniteSequence():

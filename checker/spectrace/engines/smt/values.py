@@ -134,13 +134,14 @@ class SymbolicOperations:
         """The union (op "or"), intersection ("and") or difference ("andnot") of two sets, as a set
         of type t.
         """
-        x, y = self.convert(a, t), self.convert(b, t)
+        x = self.convert(a, t)
+        y = self.convert(b, t)
         if isinstance(x, Mask):
             assert isinstance(y, Mask)
             if op == "and":
                 x = Mask({k: bit for k, bit in x.bits.items() if k in y.bits})
             changed = {
-                k: _merged(op, x.bits.get(k, False), bit)
+                k: _combine_bits(op, x.bits.get(k, False), bit)
                 for k, bit in y.bits.items()
                 if op == "or" or k in x.bits
             }
@@ -161,7 +162,9 @@ class SymbolicOperations:
             )
         return SlotList(
             tuple(
-                (g, e) for h, e in x.items if (g := _merged(op, h, occurs(e, y.items))) is not False
+                (g, e)
+                for h, e in x.items
+                if (g := _combine_bits(op, h, occurs(e, y.items))) is not False
             )
         )
 
@@ -483,8 +486,10 @@ class SymbolicOperations:
         return plain(lambda bit: z3.is_true(model.eval(bit, model_completion=True)), v)
 
 
-def _merged(op: str, a: Bit, b: Bit) -> Bit:
-    return either(a, b) if op == "or" else both(a, b if op == "and" else negation(b))
+def _combine_bits(op: str, a: Bit, b: Bit) -> Bit:
+    if op == "or":
+        return either(a, b)
+    return both(a, b if op == "and" else negation(b))
 
 
 def _parts(t: Any) -> tuple[types.Type, ...]:

@@ -111,7 +111,7 @@ class Atoms:
         first = source.text.count("\n") + 2
         names = [f"slot_{i}" for i in range(9)]
         while patterns:
-            lines = [f"lemma atom_{i}: {_quantified(p, names)}" for i, p in enumerate(patterns)]
+            lines = [f"lemma atom_{i}: {_quantify(p, names)}" for i, p in enumerate(patterns)]
             try:
                 model = load_model(Source(source.name, "\n".join([source.text, *lines, ""])))
             except SpecErrors as wrong:
@@ -164,7 +164,7 @@ def renamed(p: Pattern, names: dict[str, str]) -> Pattern:
     )
 
 
-def _quantified(p: Pattern, names: list[str]) -> str:
+def _quantify(p: Pattern, names: list[str]) -> str:
     heads = ", ".join(f"{n}: {t}" for n, t in zip(names, p.slots, strict=False))
     body = p.filled(names)
     return f"forall {heads}. {body}" if heads else body

@@ -44,9 +44,9 @@ ONES = np.array([n.bit_count() for n in range(1 << 16)], dtype=np.uint8)
 
 def packed(rows: Bits) -> NDArray[np.uint16]:
     """Each row packed into 16-bit words, which index the popcount table ONES."""
-    found = np.packbits(rows, axis=1)
-    wide = np.zeros((len(rows), (found.shape[1] + 1) // 2 * 2), dtype=np.uint8)
-    wide[:, : found.shape[1]] = found
+    row_bytes = np.packbits(rows, axis=1)
+    wide = np.zeros((len(rows), (row_bytes.shape[1] + 1) // 2 * 2), dtype=np.uint8)
+    wide[:, : row_bytes.shape[1]] = row_bytes
     return wide.view(np.uint16)
 
 

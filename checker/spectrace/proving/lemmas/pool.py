@@ -83,12 +83,14 @@ class ClausePool:
         """
         if c in self._holds:
             return True
-        found = np.concatenate([j.broken(tables, grid, columns, bad) for j, tables in self.samples])
-        if len(found):
-            self.rows(grid).add(distinct(found))
+        violating = np.concatenate(
+            [j.broken(tables, grid, columns, bad) for j, tables in self.samples]
+        )
+        if len(violating):
+            self.rows(grid).add(distinct(violating))
         else:
             self._holds.add(c)
-        return not len(found)
+        return not len(violating)
 
     def against(
         self, evaluator: Tables, tables: list[Bits], check_time: Callable[[], None]

@@ -171,7 +171,7 @@ class AtomEvaluator(Tables):
         """The truth table of each atom: a row for each state, a column for each assignment of its
         slots.
         """
-        ids = {v: _numbered([s[v] for s in states]) for v in self.instance.vars}
+        ids = {v: _number_values([s[v] for s in states]) for v in self.instance.vars}
         return [self._table(i, states, ids) for i in range(len(self.atoms))]
 
     def _table(self, i: int, states: list[State], ids: dict[str, NDArray[np.int64]]) -> Bits:
@@ -205,7 +205,7 @@ def distinct(rows: Bits) -> Bits:
     return rows[first]
 
 
-def _numbered(found: Iterable[Value]) -> NDArray[np.int64]:
+def _number_values(found: Iterable[Value]) -> NDArray[np.int64]:
     """Numbers the values so that equal values get equal numbers."""
     known: dict[Value, int] = {}
     return np.array([known.setdefault(v, len(known)) for v in found], dtype=np.int64)

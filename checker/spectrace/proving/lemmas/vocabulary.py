@@ -92,7 +92,7 @@ class Vocabulary:
     def atoms(self) -> list[Pattern]:
         """The atoms, the simplest first."""
         terms = list(self._terms())
-        found = dict.fromkeys(
+        patterns = dict.fromkeys(
             [
                 *self._of_slots(),
                 *(a for t in terms for a in self._of_term(t)),
@@ -102,7 +102,7 @@ class Vocabulary:
                 *self._pairs(terms),
             ]
         )
-        plain = sorted(found, key=lambda a: a.cost)
+        plain = sorted(patterns, key=lambda a: a.cost)
         return sorted([*plain, *self._quorums(plain)], key=lambda a: a.cost)[:MAX_ATOMS]
 
     # terms
@@ -168,7 +168,7 @@ class Vocabulary:
             case types.Set(e) | types.Seq(e) | types.BagOf(e):
                 yield self._followed_by(t, "== []" if isinstance(t.type, types.Seq) else "== {}")
                 for x in self._values(e):
-                    yield _joined(x, " in ", t, 1)
+                    yield _join(x, " in ", t, 1)
                 yield from self._whole(t, e)
             case _:
                 yield from self._equal(t, t.type)
@@ -185,9 +185,9 @@ class Vocabulary:
         """Comparisons of a term of type e (or an option of e) with each candidate value."""
         values = list(self._values(e))
         for x in values[:1] if isinstance(t.type, types.Enum) and len(values) == 2 else values:
-            yield _joined(t, " == ", x, 1)
+            yield _join(t, " == ", x, 1)
         if isinstance(e, types.Int) and (name := written(e)):
-            yield _joined(t, " < ", Pattern("$0", (name,)), 1)
+            yield _join(t, " < ", Pattern("$0", (name,)), 1)
             if isinstance(e.lo, int) and not isinstance(t.type, types.Option):
                 yield self._followed_by(t, f"== {e.lo}")
 
@@ -221,11 +221,11 @@ class Vocabulary:
                     a == b and not a.slots
                 ):
                     continue
-                yield _joined(a, " == ", b, 2)
+                yield _join(a, " == ", b, 2)
                 if isinstance(t, types.Int):
-                    yield _joined(a, " < ", b, 2)
+                    yield _join(a, " < ", b, 2)
                     if a != b:
-                        yield _joined(b, " < ", a, 2)
+                        yield _join(b, " < ", a, 2)
 
     def _messages(self, terms: list[TermTemplate]) -> Iterator[Pattern]:
         for m in self.model.messages.values():
@@ -246,7 +246,7 @@ class Vocabulary:
                     replace(y, cost=x.cost)
                     for x in found
                     for c in [*(choices[0] if choices else []), None]
-                    for y in [x if c is None else _joined(x, f" {word} ", c, 0)]
+                    for y in [x if c is None else _join(x, f" {word} ", c, 0)]
                 ]
             yield from sorted((replace(x, cost=x.cost + 1) for x in found), key=lambda x: x.cost)[
                 :MAX_PATTERNS
@@ -305,7 +305,7 @@ class Vocabulary:
 def phrases(model: Model) -> Iterator[Pattern]:
     """The quantified subformulas of properties as atoms, with their free variables as slots."""
     for p in model.properties:
-        for e in _quantified(p.expr):
+        for e in _find_quantifiers(p.expr):
             free = {x.name: x.type for x in _free(e, frozenset())}
             kinds = [written(t) for t in free.values()]
             if e.span is None or not free or None in kinds or e == p.expr:
@@ -321,16 +321,16 @@ def bound(model: Model) -> set[str]:
     return {
         x.name.partition("#")[0]
         for p in model.properties
-        for e in _quantified(p.expr)
+        for e in _find_quantifiers(p.expr)
         for x in _binders(e)
     }
 
 
-def _quantified(e: ir.Expr) -> Iterator[ir.Quant]:
+def _find_quantifiers(e: ir.Expr) -> Iterator[ir.Quant]:
     if isinstance(e, ir.Quant):
         yield e
     for x in parts(e):
-        yield from _quantified(x)
+        yield from _find_quantifiers(x)
 
 
 def _binders(e: ir.Expr) -> Iterator[ir.Quant | ir.SetOf | ir.Fold | ir.Mapping | ir.Let]:
@@ -378,7 +378,7 @@ def _scalar_types(t: types.Type) -> Iterator[types.Type]:
             yield t
 
 
-def _joined(a: Pattern, between: str, b: Pattern, cost: int) -> Pattern:
+def _join(a: Pattern, between: str, b: Pattern, cost: int) -> Pattern:
     return Pattern(
         a.text + between + b.shifted(len(a.slots)), (*a.slots, *b.slots), a.cost + b.cost + cost
     )
@@ -389,7 +389,7 @@ def _product(head: str, fields: list[list[Pattern]]) -> Iterator[Pattern]:
     for row in product(*fields):
         out = Pattern(head, (), 0)
         for i, x in enumerate(row):
-            out = _joined(out, ", " if i else "", x, 0)
+            out = _join(out, ", " if i else "", x, 0)
         yield replace(out, text=out.text + ")")
 
 

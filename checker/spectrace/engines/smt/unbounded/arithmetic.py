@@ -29,18 +29,26 @@ def remainder(w: World, a: Value, b: Value) -> Value:
     """a % b, with the sign of b; arbitrary for b = 0."""
     if isinstance(a, Lit) and isinstance(b, Lit) and b.n:
         return Lit(a.n % b.n)
-    known = b.n if isinstance(b, Lit) else 0
+    divisor = b.n if isinstance(b, Lit) else 0  # 0: not a constant
 
     def body(xs: list[Any]) -> Value:
-        return Term(
-            xs[0] % known if known > 0 else -(-xs[0] % -known) if known < 0 else _remainder(*xs)
-        )
+        if divisor > 0:
+            return Term(xs[0] % divisor)
+        if divisor < 0:
+            return Term(-(-xs[0] % -divisor))
+        return Term(_remainder(*xs))
 
     return w.whole_numbers([a, b], body)
 
 
 def _remainder(x: Any, y: Any) -> Any:
-    far = z3.Function(names.REMAINDER, z3.IntSort(), z3.IntSort(), z3.IntSort())(x, y)
-    some = z3.If(z3.And(far >= 0, far < y), far, z3.If(z3.And(y < far, far <= 0), far, 0))
-    once = z3.If(z3.And(y <= x, x - y < y), x - y, z3.If(z3.And(x < 0, x + y >= 0), x + y, some))
-    return z3.If(z3.And(x >= 0, x < y), x, once)
+    arbitrary = z3.Function(names.REMAINDER, z3.IntSort(), z3.IntSort(), z3.IntSort())(x, y)
+    in_range = z3.If(
+        z3.And(arbitrary >= 0, arbitrary < y),
+        arbitrary,
+        z3.If(z3.And(y < arbitrary, arbitrary <= 0), arbitrary, 0),
+    )
+    wrapped_once = z3.If(
+        z3.And(y <= x, x - y < y), x - y, z3.If(z3.And(x < 0, x + y >= 0), x + y, in_range)
+    )
+    return z3.If(z3.And(x >= 0, x < y), x, wrapped_once)

@@ -87,18 +87,18 @@ class _SizeTerms:
         return getattr(xs[0], name)(xs[1])
 
 
-def _assumed(model: Model, params: dict[str, Any]) -> list[Any]:
+def _encode_assumptions(model: Model, params: dict[str, Any]) -> list[Any]:
     """The assumptions about sizes.
 
     Those that cannot be translated are dropped, which is sound: more sizes are considered.
     """
-    found = [z3.Int(names.size(s)) >= 1 for s in model.sorts]
+    assumptions = [z3.Int(names.size(s)) >= 1 for s in model.sorts]
     for a in model.assumes:
         try:
-            found.append(_SizeTerms(params).term(a.expr))
+            assumptions.append(_SizeTerms(params).term(a.expr))
         except _NotArithmetic:
             continue
-    return found
+    return assumptions
 
 
 def _members(model: Model, params: dict[str, Any], name: str, size: Any) -> list[Any]:
@@ -127,13 +127,13 @@ def _disjoint_at(
         asked = [*_members(model, params, one, i), *_members(model, params, other, j), i + j <= n]
     except _NotArithmetic:
         return None
-    solver.add(*_assumed(model, params), *asked)
+    solver.add(*_encode_assumptions(model, params), *asked)
     solver.minimize(n)
     answer = solver.check()
     if answer != z3.sat:
         return False if answer == z3.unsat else None
-    found = solver.model()
-    used = {d.name(): found[d].as_long() for d in found.decls()}
+    witness = solver.model()
+    used = {d.name(): witness[d].as_long() for d in witness.decls()}
     known = {
         model.quorums[one].sort: names.size(model.quorums[one].sort),
         **{n: names.param(n) for n in model.params},
@@ -152,33 +152,28 @@ def never_empty(model: Model, params: dict[str, Any], name: str) -> bool:
         return False
     solver = z3.Solver()
     solver.set("timeout", TIMEOUT_MS)
-    solver.add(*_assumed(model, params), no_set)
+    solver.add(*_encode_assumptions(model, params), no_set)
     return bool(solver.check() == z3.unsat)
 
 
 def size_assumptions(model: Model, params: dict[str, Any]) -> list[str]:
     """The assumptions of a proof about sizes, in words."""
-    out = [f"assuming {a.text}" for a in model.assumes]
+    lines = [f"assuming {a.text}" for a in model.assumes]
     for one, other in intersecting_pairs(model):
         if model.quorums[one].majority and one == other:
             continue
-        missed = (
-            _disjoint_at(model, params, one, other)
-            if not any(model.quorums[x].majority for x in (one, other))
-            else None
-        )
-        pair = (
-            f"every {one} and every {other} have a member in common"
-            if one != other
-            else f"every two {one} meet"
-        )
-        if missed is False:
-            out.append(f"{pair}, whatever the sizes")
+        if one == other:
+            claim = f"every two {one} meet"
         else:
-            at = (
-                ", ".join(f"{n} = {v}" for n, v in missed.items())
-                if isinstance(missed, dict)
-                else ""
-            )
-            out.append(f"assuming the claim that {pair}" + (f" (not at {at})" if at else ""))
-    return out
+            claim = f"every {one} and every {other} have a member in common"
+        disjoint_at = None
+        if not (model.quorums[one].majority or model.quorums[other].majority):
+            disjoint_at = _disjoint_at(model, params, one, other)
+        if disjoint_at is False:
+            lines.append(f"{claim}, whatever the sizes")
+        elif disjoint_at and isinstance(disjoint_at, dict):
+            sizes = ", ".join(f"{name} = {value}" for name, value in disjoint_at.items())
+            lines.append(f"assuming the claim that {claim} (not at {sizes})")
+        else:
+            lines.append(f"assuming the claim that {claim}")
+    return lines

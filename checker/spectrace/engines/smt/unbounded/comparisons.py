@@ -112,7 +112,8 @@ class Comparisons(Sorts):
             case Lit(), Lit():
                 return TRUE if a.n == b.n else FALSE
         sort = self.sort_of(a, b)
-        a, b = self.settle(a, sort), self.settle(b, sort)
+        a = self.settle(a, sort)
+        b = self.settle(b, sort)
         self._comparable(a, b)
         if isinstance(a, Term):
             return self.is_(b, a.term)
@@ -170,7 +171,8 @@ class Comparisons(Sorts):
             case Parts(), Parts():
                 return self._lexicographic(t, a.values, b.values)
         sort = self.sort_of(a, b)
-        a, b = self.settle(a, sort), self.settle(b, sort)
+        a = self.settle(a, sort)
+        b = self.settle(b, sort)
         self._comparable(a, b)
         if isinstance(t, types.Enum):
             ms = [self.member(t, m) for m in t.members]
@@ -218,11 +220,11 @@ class Comparisons(Sorts):
         if isinstance(t, types.Unknown):
             return FALSE, x
         if isinstance(t, types.Option):
-            o = lifted(x)
-            if o.value is None:
-                return TRUE, o
-            one, y = self.narrowed(t.elem, o.value)
-            return implies(o.present, one), Opt(o.present, y)
+            option = lifted(x)
+            if option.value is None:
+                return TRUE, option
+            one, y = self.narrowed(t.elem, option.value)
+            return implies(option.present, one), Opt(option.present, y)
         if isinstance(x, Opt):
             if x.value is None:
                 return FALSE, None
@@ -241,8 +243,10 @@ class Comparisons(Sorts):
                 if isinstance(t, types.Record)
                 else list(getattr(t, "elems", ()))
             )
-            found = [self.narrowed(u, y) for u, y in zip(ts, x.values, strict=True)]
-            return all_of(one for one, _ in found), Parts(tuple(y for _, y in found), x.name)
+            narrowed_parts = [self.narrowed(u, y) for u, y in zip(ts, x.values, strict=True)]
+            return all_of(one for one, _ in narrowed_parts), Parts(
+                tuple(y for _, y in narrowed_parts), x.name
+            )
         if isinstance(t, types.Int) and t.lo is not None and isinstance(x, Lit | Term | Cut | Pick):
             x = self.settle(x, self.sort(t))
             if self.sort_of(x) != self.sort(t):

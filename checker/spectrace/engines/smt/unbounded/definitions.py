@@ -88,19 +88,19 @@ class Definitions:
         text = NUMBERED.sub(
             lambda n: f"!{numbers.setdefault(n[0], len(numbers))}", " ".join(plain.sexpr().split())
         )
-        found = self.of((kind, text, *(c.sort().name() for c in around)))
-        return FunctionFamily(found, around, not found.axioms)
+        function = self.of((kind, text, *(c.sort().name() for c in around)))
+        return FunctionFamily(function, around, not function.axioms)
 
     def axioms(self, formulas: list[Any]) -> list[Any]:
         """The axioms of the functions in these formulas, and of those in the axioms."""
-        left = list(self.known.values())
-        found = []
-        while left and formulas:
+        unused = list(self.known.values())
+        axioms = []
+        while unused and formulas:
             mentioned = {f.decl().name() for f in applications(formulas)}
             used = {
-                d.prefix: d for d in left if any(name.startswith(d.prefix) for name in mentioned)
+                d.prefix: d for d in unused if any(name.startswith(d.prefix) for name in mentioned)
             }
-            left = [d for d in left if d.prefix not in used]
+            unused = [d for d in unused if d.prefix not in used]
             formulas = [a for d in used.values() for a in d.axioms]
-            found += formulas
-        return found
+            axioms += formulas
+        return axioms

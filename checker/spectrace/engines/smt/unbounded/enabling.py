@@ -27,12 +27,13 @@ def enabled(model: Model, stopping: frozenset[str | None], e: ir.Enabled) -> ir.
         raise NotEncodable(f"`enabled {e.action}`: stopped processes are not encoded", HINT, e)
     # bind the arguments first: the action has its own `self`
     given = [ir.Local(a.type, fresh_name("given")) if a else None for a in e.args]
-    found: ir.Expr = FALSE
+    condition: ir.Expr = FALSE
     for a in reversed(actions_named(model, e)):
-        found = either(Guard(model, a).whole(given), found)
+        condition = either(Guard(model, a).whole(given), condition)
     for name, value in zip(given, e.args, strict=True):
-        found = ir.Let(types.BOOL, name.name, value, found) if name and value else found
-    return found
+        if name and value:
+            condition = ir.Let(types.BOOL, name.name, value, condition)
+    return condition
 
 
 class Guard(EnablingTranslator):
@@ -47,7 +48,7 @@ class Guard(EnablingTranslator):
         ident = self.model.processes[a.process].ident if a.process else None
         me = ir.Local(ident, "self") if ident is not None else None
         names = [*([me] if me else []), *(ir.Local(t, n) for n, t in a.params)]
-        found = self.block(self.drawn(a.body, [] if a.receive else given[len(names) :]), {})
+        condition = self.block(self.drawn(a.body, [] if a.receive else given[len(names) :]), {})
         if a.receive:
             if self.model.network.kind == "fifo":
                 raise NotEncodable(
@@ -58,15 +59,17 @@ class Guard(EnablingTranslator):
                 ir.Local(t, n) for n, (_, t) in zip(a.receive.fields, m.payload.fields, strict=True)
             ]
             sender = ir.Local(m.sender, a.receive.sender) if a.receive.sender and m.sender else None
-            found = both(
-                ir.Sent(types.BOOL, m.name, tuple(fields), me if m.to else None, sender), found
+            condition = both(
+                ir.Sent(types.BOOL, m.name, tuple(fields), me if m.to else None, sender), condition
             )
             names += [*fields, *([sender] if sender else [])]
         for x, value in zip(names, [*given, None], strict=False):
-            every = ir.Apply(types.Set(x.type), "all", (), x.type)
-            some = ir.Quant(types.BOOL, "exists", x.name, every, found)
-            found = ir.Let(types.BOOL, x.name, ir.Fit(x.type, value), found) if value else some
-        return found
+            domain = ir.Apply(types.Set(x.type), "all", (), x.type)
+            exists = ir.Quant(types.BOOL, "exists", x.name, domain, condition)
+            condition = (
+                ir.Let(types.BOOL, x.name, ir.Fit(x.type, value), condition) if value else exists
+            )
+        return condition
 
     def same(self, a: ir.Expr, b: ir.Expr) -> ir.Expr:
         return ir.Apply(types.BOOL, "eq", (a, b))

@@ -78,9 +78,9 @@ class Evaluator(UnboundedOperators):
             raise
 
     def formula(self, e: ir.Expr, env: Env) -> F:
-        found = self.value(e, env)
-        assert isinstance(found, F)
-        return found
+        value = self.value(e, env)
+        assert isinstance(value, F)
+        return value
 
     def _value(self, e: ir.Expr, env: Env) -> Value:
         match e:

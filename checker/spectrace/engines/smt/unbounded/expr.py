@@ -144,9 +144,9 @@ class UnboundedExpressions(Evaluator):
         if e.op == "only":
             s = self.value(e.args[0], env)
             t = e.type
-            some = self.w.exists(t, lambda x: self.w.contains(s, x))
+            nonempty = self.w.exists(t, lambda x: self.w.contains(s, x))
             return both(
-                some,
+                nonempty,
                 self.w.for_all(
                     t, lambda x: self.w.for_all(t, lambda y: self._same_element(s, x, y))
                 ),
@@ -173,8 +173,8 @@ class UnboundedExpressions(Evaluator):
         return self.within_sequence(s, at[0])
 
     def within_sequence(self, s: SymbolicSequence, i: Value) -> F:
-        found: F = self.w.within(sequences.position(self.w, i), lambda x: self.w.inside(x, s))
-        return found
+        in_bounds: F = self.w.within(sequences.position(self.w, i), lambda x: self.w.inside(x, s))
+        return in_bounds
 
 
 __all__ = ["Env", "Theory", "UnboundedExpressions"]

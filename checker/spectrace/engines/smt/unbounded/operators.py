@@ -48,8 +48,12 @@ class UnboundedOperators:
     def fit(self, t: types.Type, v: Value) -> Value:
         """The value converted to type t."""
         if isinstance(t, types.Option):
-            o = lifted(v)
-            return o if o.value is None else Opt(o.present, self.fit(t.elem, o.value))
+            option = lifted(v)
+            return (
+                option
+                if option.value is None
+                else Opt(option.present, self.fit(t.elem, option.value))
+            )
         if isinstance(v, Opt):
             v = self.junk(t) if v.value is None else v.value
         if isinstance(v, Lit) and isinstance(t, types.Int):
@@ -237,12 +241,12 @@ class UnboundedOperators:
         return case_of(r, e.attr).present
 
     def _op_shape_field(self, e: ir.Apply, v: Parts | SymbolicUnion) -> Value:
-        found = None
+        merged = None
         for r in variants(e.args[0].type):
             if e.attr in dict(r.fields) and (c := cases_of(v).get(r.name)):
                 value = c.value.values[r.index(e.attr)]
-                found = value if found is None else self.w.merge(c.present, value, found)
-        return self.junk(e.type) if found is None else found
+                merged = value if merged is None else self.w.merge(c.present, value, merged)
+        return self.junk(e.type) if merged is None else merged
 
     def _op_with_field(self, e: ir.Apply, r: Parts, v: Value) -> Value:
         t = e.args[0].type
@@ -260,5 +264,5 @@ class UnboundedOperators:
         return Parts((*r.values[: e.attr], v, *r.values[e.attr + 1 :]))
 
     def _op_the(self, e: ir.Apply, x: Value) -> Value:
-        o = lifted(x)
-        return self.junk(e.type) if o.value is None else o.value
+        option = lifted(x)
+        return self.junk(e.type) if option.value is None else option.value

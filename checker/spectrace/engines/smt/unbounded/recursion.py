@@ -39,14 +39,16 @@ def called(here: Any, d: Def, args: list[Value]) -> tuple[F, Value]:
     """
     w = here.w
     results = _results(here, d)
-    found = None
+    merged = None
     for case in product(*(w.scalars(t, a) for a, (_, t) in zip(args, d.params, strict=True))):
         result = w.within_all(
             [x for _, _, xs in case for x in xs], results[tuple(tag for _, tag, _ in case)]
         )
-        found = result if found is None else w.merge(all_of(c for c, _, _ in case), result, found)
-    assert found is not None
-    return found.values[0], found.values[1]
+        merged = (
+            result if merged is None else w.merge(all_of(c for c, _, _ in case), result, merged)
+        )
+    assert merged is not None
+    return merged.values[0], merged.values[1]
 
 
 def _results(here: Any, d: Def) -> dict[tuple[str, ...], Result]:

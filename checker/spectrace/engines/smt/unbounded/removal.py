@@ -84,12 +84,12 @@ class MessageKind:
 
     def values(self, pattern: Pattern, ys: list[Any]) -> list[Value]:
         """The fields of a message."""
-        found = []
+        values = []
         given = iter(ys)
         for (_, t), tag in zip(self.fields, pattern, strict=True):
             sorts, make = next((s, f) for name, s, f in self.w.alternatives(t) if name == tag)
-            found.append(make([next(given) for _ in sorts]))
-        return found
+            values.append(make([next(given) for _ in sorts]))
+        return values
 
     def is_one(self, vs: list[Value]) -> Callable[[list[Value]], F]:
         """A predicate: do a message's fields equal `vs`?"""

@@ -105,8 +105,8 @@ def all_items(w: World, s: SymbolicSequence, body: Callable[[Value], F]) -> F:
     if s.items is None:
         return TRUE
     i = unknown(POSITION, "i")
-    said = body(s.at(i))
-    return TRUE if is_true(said) else every([i], implies(w.inside(i, s), said))
+    condition = body(s.at(i))
+    return TRUE if is_true(condition) else every([i], implies(w.inside(i, s), condition))
 
 
 def has(w: World, s: SymbolicSequence, x: Value) -> F:

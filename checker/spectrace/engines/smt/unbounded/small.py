@@ -73,8 +73,8 @@ class Small:
         ):
             return q
         name = self.names[q.action]
-        found = (i for i, a in enumerate(self.induction.instance.actions) if a.name == name)
-        return next((replace(q, action=i) for i in found), None)
+        indices = (i for i, a in enumerate(self.induction.instance.actions) if a.name == name)
+        return next((replace(q, action=i) for i in indices), None)
 
     def refutes(self, q: Query) -> bool:
         """Is there a counterexample at this size?"""

@@ -202,7 +202,9 @@ class Symbols:
             z3.Function(f"{self.prefix}{name} {op}", *keys, sort, z3.BoolSort())
             for op in (">=", ">")
         )
-        ks, x, y = [unknown(k) for k in keys], unknown(sort), unknown(sort)
+        ks = [unknown(k) for k in keys]
+        x = unknown(sort)
+        y = unknown(sort)
         below = w.lt(y, x).pos
         self.axioms += [
             z3.ForAll([*ks, x], z3.Implies(gt(*ks, x), ge(*ks, x))),
@@ -220,7 +222,9 @@ class Symbols:
 
     def _pick(self, name: str, keys: tuple[Any, ...], sort: Any) -> Make:
         f = z3.Function(self.prefix + name, *keys, sort, z3.BoolSort())
-        ks, x, y = [unknown(k) for k in keys], unknown(sort), unknown(sort)
+        ks = [unknown(k) for k in keys]
+        x = unknown(sort)
+        y = unknown(sort)
         self.axioms.append(z3.ForAll([*ks, x, y], z3.Implies(z3.And(f(*ks, x), f(*ks, y)), x == y)))
         self.lookups.append(SymbolLookup(name, keys, sort, lambda ks, x: f(*ks, x)))
         return lambda ks: Pick(sort, lambda x: same(f(*ks, x)))
@@ -316,11 +320,11 @@ class Relations:
             if not self.finer(m, b, a):
                 continue
             ys = [unknown(s) for s in self.sorts(m, b)]
-            said = z3.And(
+            condition = z3.And(
                 self.symbol(m, b)(*ys),
                 *(y == x for y, x in zip(self.project(m, b, a, ys), xs, strict=True)),
             )
-            cases.append(z3.Exists(ys, said) if ys else said)
+            cases.append(z3.Exists(ys, condition) if ys else condition)
         return z3.Or(*cases)
 
 

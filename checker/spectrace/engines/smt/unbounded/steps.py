@@ -1,5 +1,4 @@
-"""Symbolic execution of actions over sorts without a size: each path has conditions and a new
-state.
+"""Symbolic execution of actions for any size: each path has a condition and a new state.
 
 Parameters, the message and choices are new constants. The number of crashes is not limited,
 stopped processes may continue, and bounds are ignored: this only adds steps, so proofs remain
@@ -31,21 +30,20 @@ class SymbolicExecutor(SymbolicLoops):
         self.discarded = Discarded(self.model)
 
     def execute(self, step: SymbolicStep) -> tuple[list[ActionPath], list[ActionPath]]:
-        """The paths through a step that complete it, and the paths that end in a spec fault."""
+        """The paths that complete a step, and those that end in an evaluation error."""
         self.faults: list[ActionPath] = []
-        ends = (
-            self._crash(step)
-            if step.kind == "crash"
-            else self._fault_paths(step)
-            if step.action is None
-            else self._action(step.action)
-        )
-        return [self._discard(step, w) for w in ends], self.faults
+        if step.kind == "crash":
+            completed = self._crash(step)
+        elif step.action is None:
+            completed = self._fault_paths(step)
+        else:
+            completed = self._action(step.action)
+        return [self._discard(step, path) for path in completed], self.faults
 
     def _discard(self, step: SymbolicStep, path: ActionPath) -> ActionPath:
         """The path with useless messages removed.
 
-        An undefined `discard` condition is a spec fault.
+        An undefined `discard` condition is an evaluation error.
         """
         for useless in self.discarded.useless(self._here(path), step):
             path = self._unless_fault(
@@ -141,8 +139,8 @@ class SymbolicExecutor(SymbolicLoops):
             conds.append(cases[0][0])
             tags.append(cases[0][1])
             xs += cases[0][2]
-        found: F = self.w.within_all(xs, lambda ts: self.net(message, tuple(tags), ts))
-        return both(all_of(conds), found)
+        present: F = self.w.within_all(xs, lambda ts: self.net(message, tuple(tags), ts))
+        return both(all_of(conds), present)
 
     def run(self, body: tuple[ir.Stmt, ...], path: ActionPath) -> Iterator[ActionPath]:
         """Every path through a block."""

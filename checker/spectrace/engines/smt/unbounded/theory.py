@@ -131,26 +131,22 @@ class Theory(World):
             case ir.Param(_, name):
                 return z3.Int(names.param(name))
             case ir.Apply(_, op, args) if op in LINEAR:
-                found = [self._limit(x) for x in args]
-                if None not in found:
-                    return LINEAR[op](*found)
+                operands = [self._limit(x) for x in args]
+                if None not in operands:
+                    return LINEAR[op](*operands)
         return self._limits.setdefault(b, z3.Int(names.limit(len(self._limits))))
 
     def in_range(self, t: types.Type, v: Value) -> F:
         if not (self.numbers and isinstance(t, types.Int)):
             return TRUE
         lo, hi = self.bounds(t)
-        low = (
-            TRUE
-            if lo is None
-            else negation(self.less(t, v, Term(z3.IntVal(lo) if isinstance(lo, int) else lo)))
-        )
-        high = (
-            TRUE
-            if hi is None
-            else negation(self.less(t, Term(z3.IntVal(hi) if isinstance(hi, int) else hi), v))
-        )
-        return both(low, high)
+
+        def as_term(bound: Any) -> Term:
+            return Term(z3.IntVal(bound) if isinstance(bound, int) else bound)
+
+        above_lo = TRUE if lo is None else negation(self.less(t, v, as_term(lo)))
+        below_hi = TRUE if hi is None else negation(self.less(t, as_term(hi), v))
+        return both(above_lo, below_hi)
 
     def fits(self, t: types.Type, v: Value) -> F:
         """Is the value, whose type may be wider, a value of type t? Raises NeedsNumbers."""
@@ -158,8 +154,12 @@ class Theory(World):
             case types.Int():
                 return self._fits_number(t, lifted(v).value)
             case types.Option(e):
-                o = lifted(v)
-                return TRUE if o.value is None else implies(o.present, self.fits(e, o.value))
+                option = lifted(v)
+                return (
+                    TRUE
+                    if option.value is None
+                    else implies(option.present, self.fits(e, option.value))
+                )
             case types.Record(name, fs) if isinstance(v, Parts) and v.name == name:
                 return all_of(self.fits(f, x) for (_, f), x in zip(fs, v.values, strict=True))
             case types.Record() | types.Union():

@@ -76,14 +76,14 @@ class World(Comparisons):
             case F(), F():
                 return choose(c, a, b)
             case (Opt(), _) | (_, Opt()):
-                a, b = lifted(a), lifted(b)
-                value = (
-                    b.value
-                    if a.value is None
-                    else a.value
-                    if b.value is None
-                    else self.merge(c, a.value, b.value)
-                )
+                a = lifted(a)
+                b = lifted(b)
+                if a.value is None:
+                    value = b.value
+                elif b.value is None:
+                    value = a.value
+                else:
+                    value = self.merge(c, a.value, b.value)
                 return Opt(choose(c, a.present, b.present), value)
             case Parts(), Parts() if a.name == b.name:
                 return Parts(
@@ -120,7 +120,8 @@ class World(Comparisons):
         sort = (
             self.sort_of(a, b) if not (isinstance(a, Lit) and isinstance(b, Lit)) else z3.IntSort()
         )
-        a, b = self.settle(a, sort), self.settle(b, sort)
+        a = self.settle(a, sort)
+        b = self.settle(b, sort)
         self._comparable(a, b)
         if (
             isinstance(a, Term)

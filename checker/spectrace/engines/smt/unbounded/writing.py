@@ -31,7 +31,7 @@ from spectrace.engines.smt.unbounded.state import Net, Pattern
 
 @dataclass
 class Writer:
-    """Writes to states. `faults`: the paths that end in a spec fault."""
+    """Writes to states. `faults`: the paths that end in an evaluation error."""
 
     w: Theory
     model: Model
@@ -116,7 +116,7 @@ class Writer:
         env: Env,
     ) -> F:
         """Every position in the path of an assignment is inside its sequence."""
-        if not any(isinstance(u, Seq) for u in list(_types_on(t, path))[:-1]):
+        if not any(isinstance(u, Seq) for u in list(_types_along(t, path))[:-1]):
             return TRUE
         at = path[0]
         if isinstance(at, str):
@@ -169,12 +169,12 @@ class Writer:
     def _matches(
         self, fields: list[tuple[str, Type]], values: list[Value], pattern: Pattern, xs: list[Any]
     ) -> F:
-        found = TRUE
-        at = 0
+        condition = TRUE
+        offset = 0
         for (_, t), v, tag in zip(fields, values, pattern, strict=True):
             n = len(next((s for name, s, _ in self.w.alternatives(t) if name == tag), []))
-            terms = xs[at : at + n]
-            at = at + n
+            terms = xs[offset : offset + n]
+            offset = offset + n
             if tag == "_" or v is None:
                 continue
             case = next((c for c in self.w.scalars(t, v) if c[1] == tag), None)
@@ -183,22 +183,27 @@ class Writer:
             alike = (
                 self.w.equal(a, x) for a, x in zip(case[2], map(_as_value, terms), strict=True)
             )
-            found = all_of([found, case[0], *alike])
-        return found
+            condition = all_of([condition, case[0], *alike])
+        return condition
 
 
 def _as_value(x: Any) -> Value:
     return same(x) if z3.is_bool(x) else Term(x)
 
 
-def _types_on(t: Type, path: tuple[ir.Expr | str, ...]) -> Iterator[Type]:
+def _types_along(t: Type, path: tuple[ir.Expr | str, ...]) -> Iterator[Type]:
     """The types along the path of an assignment, from the variable to the assigned part."""
     for p in path:
         yield t
-        t = dict(t.fields)[p] if isinstance(p, str) else t.val if isinstance(t, MapOf) else t.elem  # type: ignore[attr-defined]
+        if isinstance(p, str):
+            t = dict(t.fields)[p]  # type: ignore[attr-defined]
+        elif isinstance(t, MapOf):
+            t = t.val
+        else:
+            t = t.elem  # type: ignore[attr-defined]
     yield t
 
 
 def type_at(t: Type, path: tuple[ir.Expr | str, ...]) -> Type:
-    *_, last = _types_on(t, path)
+    *_, last = _types_along(t, path)
     return last
