@@ -365,8 +365,8 @@ def _audit(
             return audit_claim(claim, budget, options.end, options.max_memory)
     except AuditError as error:
         flags = [*instance_flags(requested, options.sizes, faults), *options.flags()]
-        if budget.text():
-            flags += ["--audit", budget.text()]
+        if budget_text := budget.text():
+            flags += ["--audit", budget_text]
         add_reproducer(error, ["prove", *flags])
         raise
 
