@@ -14,7 +14,6 @@ import pytest
 import spectrace
 from spectrace.base.errors import BindError
 from spectrace.base.source import Source
-from spectrace.commands import export
 from spectrace.core.instantiate.bind import bind
 from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
 from spectrace.core.typed import types
@@ -23,6 +22,7 @@ from spectrace.core.typed.depth import limit_call_depth
 from spectrace.core.typed.values import Id
 from spectrace.language.load import load_model
 from spectrace.sizing import trial
+from spectrace.tools import export
 
 SPEC = """protocol t
 sort Node

@@ -32,7 +32,7 @@ def repository(tmp_path: Path) -> Path:
     """
     for name in (
         "checker/__init__.py",
-        "impl/spectrace_impl/__init__.py",
+        "impl/__init__.py",
         "specs/__init__.py",
         "types.py",
         "typing.py",
