@@ -37,8 +37,8 @@ from spectrace.engines.python.choices import (
     get_chosen_name,
     has_choices,
 )
-from spectrace.engines.python.choices import Disabled as Disabled  # OLD
-from spectrace.engines.python.choices import unwrap_choice as unwrap_choice  # OLD
+from spectrace.engines.python.choices import Disabled as Disabled
+from spectrace.engines.python.choices import unwrap_choice as unwrap_choice
 from spectrace.engines.python.expressions import ExpressionWriter
 from spectrace.engines.python.module import DomainTooLarge, GeneratedModule
 from spectrace.engines.python.source import write_action, write_property
@@ -210,7 +210,7 @@ class CompiledInstance:
                     result = error
                 yield named, message, result
 
-    _ways = run_all  # OLD
+    _ways = run_all  # the name that conformance/monitor/steps.py uses
 
     def _enumerate_choices(
         self, run: Callable[[Pick], Any], known: Mapping[str, Value]

@@ -94,12 +94,6 @@ class ExpressionEmitter(Emitter):
         self.return_early: Callable[[], None] = fn.ret_default
         self._operators = NativeOperators(Emitter(fn, module))
 
-    # BEGIN OLD
-    write = store_temporary
-    cur = property(None, lambda self, row: setattr(self, "row", row))
-    after = property(None, lambda self, row: setattr(self, "next_row", row))
-    # END OLD
-
     # values
 
     def value(self, e: ir.Expr, env: Env) -> Val:

@@ -276,7 +276,9 @@ class LaneEmitter:
             for value in types.values(t):
                 yield value, self.full
         elif self._is_closed(domain, bindings):
-            sets = [frozenset() if s is UNDEFINED else s for s in self._evaluate(domain, bindings)]
+            sets: list[frozenset[Value]] = [
+                frozenset() if s is UNDEFINED else s for s in self._evaluate(domain, bindings)
+            ]
             for value in sort_by_bits(t, frozenset().union(*sets)):
                 yield value, make_mask(lane for lane, s in enumerate(sets) if value in s)
         elif self._is_located(domain, bindings) and is_mask(domain.type) and types.card(t) <= LANES:

@@ -35,12 +35,6 @@ class ModuleBuilder:
     memo_tables: int = 0  # tables for guards that are allocated in the memo
     filter_bytes: int = 0  # bytes of the memo that are allocated to filters
 
-    # BEGIN OLD
-    def text(self) -> list[str]:
-        return [self.render().split("@llvm.umin.i64(i64, i64)", 1)[1]]
-
-    # END OLD
-
     def add_constant(self, words: list[int]) -> str:
         """Returns the address of a global array with these words."""
         elements = ", ".join(f"i64 {signed(word)}" for word in words)
