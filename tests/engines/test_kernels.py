@@ -42,6 +42,18 @@ def test_a_change_of_what_kernels_use_is_noticed(line: str, tmp_path: Path) -> N
     assert len(hashes) == 2
 
 
+def test_kernels_outside_the_package_depend_on_the_files_that_they_import(tmp_path, monkeypatch):
+    package = tmp_path / "package"
+    package.mkdir()
+    monkeypatch.setattr(kernel_code, "HERE", package)
+    (tmp_path / "loops.py").write_text(f"from {kernel_code.__package__}.numbers import ONE\n")
+    hashes = set()
+    for value in (1, 2):
+        (package / "numbers.py").write_text(f"ONE = {value}\n")
+        hashes.add(hash_sources(tmp_path / "loops.py"))
+    assert len(hashes) == 2
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("source", SOURCES, ids=lambda source: source.stem)
 def test_generated_kernels_are_what_numba_makes(source: Path) -> None:

@@ -1,4 +1,4 @@
-; made from 933980cc82e368bfe94ac3b7d5dce2b07e7d98e8bb74d5ddd46bf0c0477458a4
+; made from 12b0ecaf82cb983bd97c8d4ad3ba83d9b9b1f5401014d92690a46da7691153ba
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @memory = common global [32 x i64] zeroinitializer
 define i64 @two_phase_expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {

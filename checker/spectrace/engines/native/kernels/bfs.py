@@ -1,35 +1,47 @@
 """The inner loops of the native search, over one partition of the states.
 
 Every kernel takes an array `p` of the fields in fields.py: addresses, sizes and counters of a
-partition.  It returns to Python when its budget is spent, a level ends, or it needs more memory.
+partition. It returns to Python when its budget is spent, a level ends, or it needs more memory.
 
-A state is a row of `WORDS` words.  `ARENA` holds all rows in breadth-first order, and is also the
-queue.  `PARENTS` holds the global number of each state's predecessor (local number * PARTS +
-partition).  `TABLE` finds rows (table.py).
+A state is a row of `WORDS` words. `ARENA` holds all rows in breadth-first order, and is also the
+queue. `PARENTS` holds the global number of each state's predecessor (local number * PARTS +
+partition). `TABLE` finds rows (table.py).
 """
 
 import numpy as np
 from numba import njit
 
 from . import fields as f
+from .event_fields import CUT, ERROR_SITE, NO_DEADLOCK, VIOLATED
 from .insertion import MASK_ROWS, W1, W2, W3, W4, hash_all, insert_batch, record_expansion
 from .instructions import (
     call3,
     call5,
     call6,
     fill32,
-    fold,
+    fold_multiply,
     get,
     get32,
     load,
-    lowest,
+    lowest_bit,
     prefetch,
     put,
     put32,
     store,
 )
 from .kernel_code import kernel
-from .table import CALLED, INLINED, MULTIPLIER, SEED, copy, differ, digest, group_of, less, owner
+from .table import (
+    CALLED,
+    INLINED,
+    MULTIPLIER,
+    SEED,
+    copy,
+    differ,
+    find_owner,
+    hash_row,
+    home_group,
+    is_less,
+)
 
 # keeps the upper bits of a product, which are the best mixed
 TOP_SHIFT = np.uint64(65 - f.RECENT_ROWS.bit_length())
@@ -37,9 +49,9 @@ TOP_SHIFT = np.uint64(65 - f.RECENT_ROWS.bit_length())
 
 @kernel("int64(int64[::1], int64, int64, int64, int64)")
 def sweep(p, check, want, first, last):
-    """The mask of the predicates that `check` finds true in some of the states first..last-1.  Ends
-    early once all of
-    `want` are found.
+    """The mask of the predicates that `check` finds true in some of the states first..last-1.
+
+    It ends early once all of `want` are found.
     """
     hit = 0
     for state in range(first, last):
@@ -56,29 +68,27 @@ def sweep(p, check, want, first, last):
 
 @njit(**INLINED)
 def cache_slot(recent, mask, row, words):
-    """The address of a row's slot in the cache `recent`, by a hash that is cheaper than `digest`.
-    `mask`: the greatest
-    index.
+    """The address of a row's slot in the cache `recent`, whose greatest index is `mask`.
+
+    The hash is cheaper than `hash_row`.
     """
-    mixed = get(row, words - 1) if words & 1 else SEED
+    hashed = get(row, words - 1) if words & 1 else SEED
     for i in range(0, words - 1, 2):
-        mixed ^= fold(get(row, i) ^ MULTIPLIER, get(row, i + 1) ^ SEED + np.uint64(i))
-    return recent + (np.int64(mixed * MULTIPLIER >> TOP_SHIFT) & mask) * 8 * words
+        hashed ^= fold_multiply(get(row, i) ^ MULTIPLIER, get(row, i + 1) ^ SEED + np.uint64(i))
+    return recent + (np.int64(hashed * MULTIPLIER >> TOP_SHIFT) & mask) * 8 * words
 
 
 @njit(**INLINED)
-def is_new(place, row, words):
-    """0 if this slot of a cache holds the row, else 1.  Writes the row to the slot."""
-    new = np.int64(differ(row, place, words) != 0)
-    copy(row, place, words)
+def is_new(slot, row, words):
+    """0 if this slot of a cache holds the row, else 1. Writes the row to the slot."""
+    new = np.int64(differ(row, slot, words) != 0)
+    copy(row, slot, words)
     return new
 
 
 @njit(**CALLED)
 def canonise(p, out, n):
-    """Replace the rows at `out` by canonical ones, without recent duplicates; returns how many are
-    left.
-    """
+    """Makes the rows at `out` canonical, drops recent duplicates, and returns how many are left."""
     words = p[f.WORDS]
     mask = p[f.RECENT_MASK]
     kept = 0
@@ -96,7 +106,7 @@ def canonise(p, out, n):
 def set_parents(parents, first, n, parent):
     """Sets the parent of `n` rows of the batch.
 
-    Also writes beyond them, to avoid a short loop with an unpredictable end.
+    It also writes beyond them, to avoid a short loop with an unpredictable end.
     """
     fill32(parents, first, parent)
     for k in range(f.PARENTS_AT_ONCE, n, f.PARENTS_AT_ONCE):
@@ -105,15 +115,14 @@ def set_parents(parents, first, n, parent):
 
 @njit(**INLINED)
 def drop_recent(p, rows, parents, n, first, last, words):
-    """Drop recent duplicates among the `n` rows of the batch, and hash the others; returns how many
-    are left.
+    """Drops recent duplicates from the batch, hashes the others, and returns how many are left.
 
-    The sources first..last-1 are put into the cache first, so that a step that changes nothing is a
-    duplicate.  The work is split into three short loops, because a load may have to wait until the
+    The sources first..last-1 are put into the cache first, so that a stuttering step is a
+    duplicate. The work is split into three short loops, because a load may have to wait until the
     addresses of all earlier stores are known.
     """
     hashes = p[f.HASHES]
-    places = p[f.PLACES]
+    cache_slots = p[f.PLACES]
     recent = p[f.RECENT]
     mask = p[f.RECENT_MASK]
     width = 8 * words
@@ -125,17 +134,17 @@ def drop_recent(p, rows, parents, n, first, last, words):
     for source in range(first, last):
         copy(arena + source * width, cache_slot(recent, mask, arena + source * width, words), words)
     for k in range(n):
-        store(places, k, cache_slot(recent, mask, rows + k * width, words))
+        store(cache_slots, k, cache_slot(recent, mask, rows + k * width, words))
     for start in range(0, n, MASK_ROWS):
         new = 0
         for k in range(start, start + MASK_ROWS if start + MASK_ROWS < n else n):
-            new |= is_new(load(places, k), rows + k * width, words) << (k - start)
+            new |= is_new(load(cache_slots, k), rows + k * width, words) << (k - start)
         while new:
-            k = start + lowest(new)
+            k = start + lowest_bit(new)
             new &= new - 1
-            mixed = digest(rows + k * width, words)
-            put(hashes, fill, mixed)
-            prefetch(table + group_of(mixed, bits))
+            hashed = hash_row(rows + k * width, words)
+            put(hashes, fill, hashed)
+            prefetch(table + home_group(hashed, bits))
             copy(rows + k * width, rows + fill * width, words)
             put32(parents, fill, get32(parents, k))
             fill += 1
@@ -158,8 +167,9 @@ def drop_recent_sized(p, rows, parents, n, first, last):
 
 @njit(**CALLED)
 def route(p, n):
-    """Move the `n` rows of the batch to the lanes of their partitions; those of this partition
-    stay, at the front.
+    """Moves the `n` rows of the batch to the lanes of their partitions.
+
+    Those of this partition stay, at the front. Returns their number.
     """
     words = p[f.WORDS]
     hashes = p[f.HASHES]
@@ -167,36 +177,36 @@ def route(p, n):
     parts = p[f.PARTS]
     me = p[f.ME]
     own = lanes + 8 * f.LANE_WORDS * me
-    rows = load(own, 0)
-    parents = load(own, 1)
+    rows = load(own, f.LANE_ROWS)
+    parents = load(own, f.LANE_PARENTS)
     for j in range(n):
-        mixed = get(hashes, j)
-        target = owner(mixed, parts)
+        hashed = get(hashes, j)
+        target = find_owner(hashed, parts)
         lane = lanes + 8 * f.LANE_WORDS * target
-        fill = load(lane, 2)
-        put(hashes, load(own, 2), mixed)
-        prefetch(p[f.TABLE] + (group_of(mixed, p[f.BITS]) & -np.int64(target == me)))
-        copy(rows + j * 8 * words, load(lane, 0) + 8 * words * fill, words)
-        put32(load(lane, 1), fill, get32(parents, j))
-        store(lane, 2, fill + 1)
-    fill = load(own, 2)
-    store(own, 2, 0)
+        fill = load(lane, f.LANE_FILL)
+        put(hashes, load(own, f.LANE_FILL), hashed)
+        prefetch(p[f.TABLE] + (home_group(hashed, p[f.BITS]) & -np.int64(target == me)))
+        copy(rows + j * 8 * words, load(lane, f.LANE_ROWS) + 8 * words * fill, words)
+        put32(load(lane, f.LANE_PARENTS), fill, get32(parents, j))
+        store(lane, f.LANE_FILL, fill + 1)
+    fill = load(own, f.LANE_FILL)
+    store(own, f.LANE_FILL, 0)
     return fill
 
 
 @njit(**INLINED)
 def save_counters(p):
     """Saves the counters at the end of a level."""
-    kept = p[f.LEVEL_COUNTERS]
-    store(kept, 0, p[f.TRANSITIONS])
-    store(kept, 1, load(p[f.EVENT], 0))
+    counters = p[f.LEVEL_COUNTERS]
+    store(counters, 0, p[f.TRANSITIONS])
+    store(counters, 1, load(p[f.EVENT], CUT))
     for action in range(p[f.ACTIONS]):
-        store(kept, 2 + action, load(p[f.STATS], action))
+        store(counters, 2 + action, load(p[f.STATS], action))
 
 
 @njit(**CALLED)
 def next_level(p):
-    """At the end of a level: start the next one, unless Python has to act first."""
+    """Starts the next level, unless Python has to act first. Returns a status."""
     if (
         p[f.PARTS] > 1
         or p[f.HAS_EVENT]
@@ -218,7 +228,7 @@ def lane_may_overflow(p):
     """Might the next batch overflow a lane to another partition?"""
     fullest = 0
     for part in range(p[f.PARTS]):
-        fill = load(p[f.LANES], f.LANE_WORDS * part + 2)
+        fill = load(p[f.LANES], f.LANE_WORDS * part + f.LANE_FILL)
         if part != p[f.ME] and fill > fullest:
             fullest = fill
     return fullest + p[f.BATCH_ROWS] + p[f.CAP] > p[f.LANE_ROOM]
@@ -226,8 +236,9 @@ def lane_may_overflow(p):
 
 @kernel("int64(int64[::1])")
 def explore(p):
-    """Expand sources of this partition, insert the successors it owns, route the others. Returns
-    why it stopped.
+    """Expands states, inserts the successors that this partition owns, and routes the others.
+
+    Returns why it stopped.
     """
     width = 8 * p[f.WORDS]
     cap = p[f.CAP]
@@ -238,10 +249,10 @@ def explore(p):
     memo = p[f.MEMO]
     stats = p[f.STATS]
     batch = p[f.BATCH_ROWS]
-    direct = parts == 1 and (p[f.WORDS] > f.NARROW_WORDS or p[f.COMPARED] < p[f.WORDS])
+    skips_cache = parts == 1 and (p[f.WORDS] > f.NARROW_WORDS or p[f.COMPARED] < p[f.WORDS])
     own = p[f.LANES] + 8 * f.LANE_WORDS * me
-    rows = load(own, 0)
-    parents = load(own, 1)
+    rows = load(own, f.LANE_ROWS)
+    parents = load(own, f.LANE_PARENTS)
     source = p[f.SOURCE]
     budget = p[f.BUDGET]
     status = f.RUNNING
@@ -265,20 +276,20 @@ def explore(p):
         while source < end and fill < batch and work < f.BATCH_WORK:
             row = p[f.ARENA] + source * width
             out = rows + fill * width
-            cut = load(event, 0)
-            store(event, 1, 0)
-            store(event, 2, 0)
-            store(event, 3, 0)
+            cut = load(event, CUT)
+            store(event, ERROR_SITE, 0)
+            store(event, VIOLATED, 0)
+            store(event, NO_DEADLOCK, 0)
             n = call6(expand, row, out, cap, stats, event, memo)
             if n > cap:
                 p[f.NEED] = n
                 status = f.BUFFER_FULL
                 break
-            cut = load(event, 0) - cut
+            cut = load(event, CUT) - cut
             steps = n + load(memo, 0)
             transitions += steps + cut
             work += steps + 1
-            if steps == 0 or (load(event, 1) | load(event, 2)) != 0:
+            if steps == 0 or (load(event, ERROR_SITE) | load(event, VIOLATED)) != 0:
                 record_expansion(p, source, steps, cut)
             if p[f.CANON]:
                 copy(
@@ -294,17 +305,12 @@ def explore(p):
             source = first
             status = f.BUDGET_SPENT
             break
-        if direct:
+        if skips_cache:
             hash_all(p, rows, fill, p[f.WORDS], p[f.COMPARED])
-        else:  # optimised code has already dropped the steps that change nothing
-            fill = drop_recent_sized(
-                p,
-                rows,
-                parents,
-                fill,
-                first if expand == p[f.EXPAND] or p[f.CANON] else source,
-                source,
-            )
+        else:
+            # Optimised code drops stuttering steps itself, so the sources need not be cached.
+            first_cached = first if expand == p[f.EXPAND] or p[f.CANON] else source
+            fill = drop_recent_sized(p, rows, parents, fill, first_cached, source)
         if parts > 1:
             fill = route(p, fill)
         insert_batch(p, rows, parents, fill)
@@ -319,8 +325,10 @@ def explore(p):
 
 @kernel("int64(int64[::1], int64, int64)")
 def predecessor(p, n, target):
-    """The first of the rows 0..n-1 with a step to the row `target`.  -1: there is none, or the
-    search was halted.  -2: the successor buffer is too small.
+    """The first of the rows 0..n-1 with a step to the row `target`.
+
+    Returns -1 if there is none or the search was halted, and -2 if the successor buffer is too
+    small.
     """
     words = p[f.WORDS]
     out = p[f.OUT]
@@ -328,13 +336,13 @@ def predecessor(p, n, target):
     for state in range(n):
         if load(p[f.HALT], 0):
             break
-        found = call5(p[f.EXPAND], p[f.ARENA] + 8 * words * state, out, cap, p[f.STATS], p[f.EVENT])
-        if found > cap:
-            p[f.NEED] = found
+        count = call5(p[f.EXPAND], p[f.ARENA] + 8 * words * state, out, cap, p[f.STATS], p[f.EVENT])
+        if count > cap:
+            p[f.NEED] = count
             return -2
         if p[f.CANON]:
-            found = canonise(p, out, found)
-        for i in range(found):
+            count = canonise(p, out, count)
+        for i in range(count):
             if not differ(out + 8 * words * i, target, words):
                 return state
     return -1
@@ -342,16 +350,16 @@ def predecessor(p, n, target):
 
 @kernel("int64(int64[::1], int64, int64, int64, int64)")
 def least_predecessor(p, first, last, target, least):
-    """The least of the rows first..last-1 that are less than the row `least` and have a step to the
-    row `target`.  -1 and
-    -2 mean the same as for `predecessor`.
+    """The least of the rows first..last-1 that has a step to `target` and is less than `least`.
+
+    -1 and -2 mean the same as for `predecessor`.
     """
     words = p[f.WORDS]
     out = p[f.OUT]
-    found = -1
+    best = -1
     for state in range(first, last):
         row = p[f.ARENA] + 8 * words * state
-        if not less(row, least, words):
+        if not is_less(row, least, words):
             continue
         n = call5(p[f.EXPAND], row, out, p[f.CAP], p[f.STATS], p[f.EVENT])
         if n > p[f.CAP]:
@@ -364,10 +372,10 @@ def least_predecessor(p, first, last, target, least):
             if load(p[f.HALT], 0):
                 return -1
             if not differ(after, target, words):
-                found = state
+                best = state
                 least = row
                 break
-    return found
+    return best
 
 
 @kernel("int64(int64[::1], int64)")
@@ -377,7 +385,7 @@ def absorb(p, lane):
     Returns RUNNING when the lane is empty.
     """
     width = 8 * p[f.WORDS]
-    fill = load(lane, 2)
+    fill = load(lane, f.LANE_FILL)
     batch = p[f.BATCH_ROWS]
     while p[f.CURSOR] < fill:
         if load(p[f.HALT], 0):
@@ -385,38 +393,43 @@ def absorb(p, lane):
         if p[f.COUNT] + batch > p[f.ROOM]:
             return f.ARENA_FULL
         n = fill - p[f.CURSOR] if fill - p[f.CURSOR] < batch else batch
-        rows = load(lane, 0) + p[f.CURSOR] * width
+        rows = load(lane, f.LANE_ROWS) + p[f.CURSOR] * width
         hash_all(p, rows, n, p[f.WORDS], p[f.COMPARED])
-        insert_batch(p, rows, load(lane, 1) + 4 * p[f.CURSOR], n)
+        insert_batch(p, rows, load(lane, f.LANE_PARENTS) + 4 * p[f.CURSOR], n)
         p[f.CURSOR] += n
         if p[f.FULL]:
             return f.STATE_LIMIT
-    store(lane, 2, 0)
+    store(lane, f.LANE_FILL, 0)
     p[f.CURSOR] = 0
     return f.RUNNING
 
 
 @kernel("int64(int64[::1], int64, int64, int64[::1], int64)")
 def distribute(p, first, last, counts, new_ids):
-    """Distributes the states first..last-1 of the only partition to `len(counts)` new partitions,
-    in order.
+    """Distributes the states first..last-1 of the only partition to new partitions, in order.
 
-    `counts`: the number of states in each new partition.  `new_ids`: the address of an array with
-    the new id of every old state.  Returns `last`, or the first state whose lane was full.
+    Returns `last`, or the first state whose lane was full.
+
+    counts: the number of states in each new partition.
+    new_ids: the address of an array with the new id of every old state.
     """
     words = p[f.WORDS]
     parts = len(counts)
     for state in range(first, last):
         row = p[f.ARENA] + 8 * words * state
-        target = owner(digest(row, words), parts)
+        target = find_owner(hash_row(row, words), parts)
         lane = p[f.LANES] + 8 * f.LANE_WORDS * target
-        fill = load(lane, 2)
+        fill = load(lane, f.LANE_FILL)
         if fill == p[f.LANE_ROOM]:
             return state
         parent = get32(p[f.PARENTS], state)
-        copy(row, load(lane, 0) + 8 * words * fill, words)
-        put32(load(lane, 1), fill, parent if parent == f.NO_PARENT else get32(new_ids, parent))
-        store(lane, 2, fill + 1)
+        copy(row, load(lane, f.LANE_ROWS) + 8 * words * fill, words)
+        put32(
+            load(lane, f.LANE_PARENTS),
+            fill,
+            parent if parent == f.NO_PARENT else get32(new_ids, parent),
+        )
+        store(lane, f.LANE_FILL, fill + 1)
         put32(new_ids, state, counts[target] * parts + target)
         counts[target] += 1
     return last

@@ -1,16 +1,18 @@
-"""The canonical form of a state under the product of the symmetric groups of its sorts: exact,
-without trying n! orders.
+"""The exact canonical form of a state under symmetry, without trying all n! permutations.
 
-If no fact mentions two elements, each element has a `key`, and sorting by keys suffices.  Otherwise
-McKay's scheme: colour refinement, then a search tree of individualised elements, whose leaves are
-permuted states; the least leaf is the form.  A branch is pruned only if an automorphism maps it to
-an earlier one: an exchange of two elements that changes nothing (twins), or the quotient of two
-leaves with the same image.  Colours are hashes that only order the tree, so a collision costs time,
-not exactness.  Invariant: each step depends on the state only up to renaming.  Numbers of elements
-break ties only between equivalent branches.
+If no fact mentions two elements, each element has a `key`, and sorting by keys suffices. Otherwise
+this is McKay's scheme: colour refinement, then a search tree of individualised elements, whose
+leaves are permuted states. The least leaf is the canonical form.
 
-`canonical(row, out, plan)` is a C function (`out` may be `row`).  Each thread has its own plan
-(searching/plan.py).
+A branch is pruned only if an automorphism maps it to an earlier one. That is either a swap of two
+elements that changes nothing (twins), or the quotient of two leaves with the same image. Colours
+are hashes that only order the tree, so a collision costs time, not exactness.
+
+Invariant: each step depends on the state only up to renaming. Numbers of elements break ties only
+between equivalent branches.
+
+`canonical(row, out, plan)` is a C function, and `out` may be `row`. Each thread has its own plan
+(../searching/plan.py).
 """
 
 import numpy as np
@@ -58,10 +60,7 @@ def copy_words(source, target, n):
 
 @njit(**_CALLED)
 def sort_cells(plan, colours, order):
-    """Sorts the elements of each sort by colour, in `order`, which may start in any order.
-
-    Returns the number of cells.
-    """
+    """Sorts the elements of each sort by colour, in `order`, and returns the number of cells."""
     cells = 0
     for s in range(load(plan, f.SORTS)):
         first = load(load(plan, f.OFFSETS), s)
@@ -81,22 +80,19 @@ def sort_cells(plan, colours, order):
 
 @njit(**_CALLED)
 def refine(plan, row, colours, order, cells):
-    """Refines the colouring until the number of cells stops growing, and returns that number.
-
-    `cells`: the current one.
-    """
+    """Refines a colouring with `cells` cells until that number stops growing, and returns it."""
     n = load(plan, f.ELEMENTS)
-    signs = load(plan, f.SIGNATURES)
+    signatures = load(plan, f.SIGNATURES)
     while cells < n:
         for e in range(n):
-            put(signs, e, np.uint64(0))
-        call3(load(plan, f.REFINE), row, colours, signs)
+            put(signatures, e, np.uint64(0))
+        call3(load(plan, f.REFINE), row, colours, signatures)
         for e in range(n):
-            put(colours, e, mix(get(colours, e) * _SALT + get(signs, e)))
-        grown = sort_cells(plan, colours, order)
-        if grown <= cells:
+            put(colours, e, mix(get(colours, e) * _SALT + get(signatures, e)))
+        new_cells = sort_cells(plan, colours, order)
+        if new_cells <= cells:
             break
-        cells = grown
+        cells = new_cells
     return cells
 
 
@@ -130,9 +126,7 @@ def are_twins(plan, row, a, b, offset):
 
 @njit(**_CALLED)
 def find_twins(plan, row):
-    """Sets TWIN: for each element, the first one in its root cell that it can be swapped with
-    without changing the state.
-    """
+    """Sets TWIN: for each element, the first one in its root cell that is its twin."""
     twin = load(plan, f.TWIN)
     order = load(plan, f.ORDER)
     for s in range(load(plan, f.SORTS)):
@@ -170,10 +164,10 @@ def choose_cell(plan, depth):
         last = load(load(plan, f.OFFSETS), s + 1)
         while first < last:
             end = cell_end(plan, depth, first, last)
-            alike = True
+            all_twins = True
             for i in range(first + 1, end):
-                alike &= get(twin, load(order, i)) == get(twin, load(order, first))
-            if not alike and end - first < best:
+                all_twins &= get(twin, load(order, i)) == get(twin, load(order, first))
+            if not all_twins and end - first < best:
                 best = end - first
                 store(load(plan, f.FIRST), depth, first)
                 store(load(plan, f.NEXT), depth, first)
@@ -186,7 +180,7 @@ def choose_cell(plan, depth):
 
 
 @njit(**_INLINED)
-def root_of(orbit, e):
+def find_root(orbit, e):
     while load(orbit, e) != e:
         e = load(orbit, e)
     return e
@@ -198,35 +192,36 @@ def seen_before(plan, depth, i):
     n = load(plan, f.ELEMENTS)
     order = load(plan, f.ORDER) + 8 * n * depth
     orbit = load(plan, f.ORBIT) + 8 * n * depth
-    mine = root_of(orbit, load(order, i))
+    root = find_root(orbit, load(order, i))
     j = load(load(plan, f.FIRST), depth)
-    while j < i and root_of(orbit, load(order, j)) != mine:
+    while j < i and find_root(orbit, load(order, j)) != root:
         j += 1
     return j < i
 
 
 @njit(**_CALLED)
 def join_orbits(plan, depth, leaf):
-    """Records the automorphism between the current leaf and a stored one with the same image;
-    returns the depth to go on at.
+    """Records the automorphism between the current leaf and a stored one with the same image.
+
+    Returns the depth at which the search continues.
     """
     n = load(plan, f.ELEMENTS)
     perm = load(plan, f.PERM)
     inverse = load(plan, f.INVERSE)
-    kept = load(plan, f.LEAF_PERM) + 8 * n * leaf
+    stored = load(plan, f.LEAF_PERM) + 8 * n * leaf
     for s in range(load(plan, f.SORTS)):
         offset = load(load(plan, f.OFFSETS), s)
         end = load(load(plan, f.OFFSETS), s + 1)
         for e in range(offset, end):
-            store(inverse, offset + load(kept, e), e)
+            store(inverse, offset + load(stored, e), e)
         # from here on `perm` holds the automorphism, on the numbers of all elements
         for e in range(offset, end):
             store(perm, e, load(inverse, offset + load(perm, e)))
     for d in range(depth):
         orbit = load(plan, f.ORBIT) + 8 * n * d
         for e in range(n):
-            a = root_of(orbit, e)
-            b = root_of(orbit, load(perm, e))
+            a = find_root(orbit, e)
+            b = find_root(orbit, load(perm, e))
             store(orbit, a if a > b else b, a if a < b else b)
         if seen_before(plan, d, load(load(plan, f.NEXT), d) - 1):
             return d
@@ -264,21 +259,22 @@ def store_leaf(plan, leaf):
 
 @njit(**_CALLED)
 def visit_leaf(plan, row, depth, leaves):
-    """Compare a leaf with the stored ones; returns the depth at which the search continues.
-    `leaves`: the number of earlier leaves.
+    """Compares a leaf with the stored ones, and returns the depth at which the search continues.
+
+    `leaves` is the number of earlier leaves.
     """
     words = load(plan, f.WORDS)
     image = load(plan, f.IMAGE)
-    kept = load(plan, f.LEAF_IMAGE)
+    stored = load(plan, f.LEAF_IMAGE)
     set_permutation(plan, load(plan, f.ORDER) + 8 * load(plan, f.ELEMENTS) * depth)
     call3(load(plan, f.PERMUTE), row, load(plan, f.PERM), image)
     if leaves == 0:
         store_leaf(plan, ZERO)
         store_leaf(plan, ONE)
         return depth - 1
-    if compare_rows(image, kept, words) == 0:
+    if compare_rows(image, stored, words) == 0:
         return join_orbits(plan, depth, ZERO)
-    least = compare_rows(image, kept + 8 * words, words)
+    least = compare_rows(image, stored + 8 * words, words)
     if least == 0:
         return join_orbits(plan, depth, ONE)
     if least < 0:
@@ -288,8 +284,9 @@ def visit_leaf(plan, row, depth, leaves):
 
 @njit(**_CALLED)
 def descend(plan, row, depth):
-    """Individualise the next element of the target cell that is not equivalent to an earlier one;
-    False if none is left.
+    """Individualises the next element of the target cell that is equivalent to no earlier one.
+
+    Returns False if none is left.
     """
     n = load(plan, f.ELEMENTS)
     i = load(load(plan, f.NEXT), depth)
@@ -313,7 +310,7 @@ def descend(plan, row, depth):
 
 @njit(**_CALLED)
 def refine_root(plan, row):
-    """Sets up the root: colours the elements by sort, and refines.  Returns the number of cells."""
+    """Sets up the root: colours the elements by sort, and refines. Returns the number of cells."""
     order = load(plan, f.ORDER)
     for s in range(load(plan, f.SORTS)):
         for e in range(load(load(plan, f.OFFSETS), s), load(load(plan, f.OFFSETS), s + 1)):
@@ -347,7 +344,7 @@ def search_tree(plan, row):
 
 @kernel("int64(int64, int64, int64)")
 def canonical(row, out, plan):
-    """Write the canonical form of `row` to `out`."""
+    """Writes the canonical form of `row` to `out`."""
     words = load(plan, f.WORDS)
     image = load(plan, f.IMAGE)
     if load(plan, f.FORGET):

@@ -1,9 +1,9 @@
-"""Kernels that find fair cycles in the state graph (graph.py): strongly connected components,
-fairness, and paths to them.
+"""Kernels that find fair cycles in the state graph (graph.py), and paths to them.
 
-A property of the form `forall x` is checked for all its cases at once.  A node is a state with one
-case, and has the number state * cases + case.  It has one successor for each edge of its state:
-moves[turn, case] is the case after that edge.
+A property of the form `forall x` is checked for all its cases at once. A node is a state with one
+case, and has the number state * cases + case. It has one successor for each edge of its state:
+moves[perm, case] is the case after an edge with that permutation.
+
 E. A. Emerson and A. P. Sistla, Utilizing symmetry when model checking under fairness assumptions,
 1995.
 """
@@ -13,7 +13,7 @@ from numba import njit
 
 from . import graph_fields as g
 from .fields import HALT, WORDS
-from .graph import entry_of, expand
+from .graph import expand, intern_row
 from .instructions import load
 from .kernel_code import kernel
 from .table import CALLED, INLINED, differ
@@ -22,26 +22,26 @@ MAX_PACKED = 16  # a permutation of up to this many elements fits in a word
 
 
 @njit(**INLINED)
-def node_after(targets, turns, moves, edge, case):
+def node_after(targets, edge_perms, moves, edge, case):
     """The node to which an edge leads; -1 if it leaves the graph."""
     target = np.int64(targets[edge])
     if moves.shape[1] == 1 or target < 0:
         return target
-    return target * moves.shape[1] + moves[turns[edge], case]
+    return target * moves.shape[1] + moves[edge_perms[edge], case]
 
 
 # components
 
 
 @njit(**CALLED)
-def has_self_loop(ends, targets, turns, moves, node):
+def has_self_loop(ends, targets, edge_perms, moves, node):
     """Does an edge lead from a node to itself?"""
     state = node // moves.shape[1]
     case = node % moves.shape[1]
-    found = False
+    has_loop = False
     for edge in range(ends[state], ends[state + 1]):
-        found |= node_after(targets, turns, moves, edge, case) == node
-    return found
+        has_loop |= node_after(targets, edge_perms, moves, edge, case) == node
+    return has_loop
 
 
 @kernel(
@@ -52,10 +52,10 @@ def has_self_loop(ends, targets, turns, moves, node):
 def components(
     ends,
     targets,
-    turns,
+    edge_perms,
     moves,
     zone,
-    here,
+    own_zone,
     todo,
     low,
     pending,
@@ -65,17 +65,19 @@ def components(
     indices,
     next_edges,
 ):
-    """Finds the strongly connected components that have an edge, among the nodes `todo`.  Edges are
-    followed only to nodes with zone[node] == here, which must be exactly those in `todo`.
+    """Finds the strongly connected components that have an edge, and returns their number.
 
-    Component i is members[bounds[i]:bounds[i + 1]]; returns how many there are.  Afterwards `low`
-    identifies a node's component.  `path`, `indices`, `next_edges`: the stack of the depth-first
-    search.
-    D. J. Pearce, A space-efficient algorithm for finding strongly connected components, 2016.
+    Component i is members[bounds[i]:bounds[i + 1]]. The algorithm is from D. J. Pearce, A space-
+    efficient algorithm for finding strongly connected components, 2016.
+
+    todo: the nodes to consider, which must be exactly those with zone[node] == own_zone.
+    low: afterwards identifies the component of each node.
+    pending: the visited nodes that are in no component yet.
+    path, indices, next_edges: the stack of the depth-first search.
     """
-    steps = 0
+    depth = 0
     waiting = 0
-    found = 0
+    count = 0
     filled = 0
     index = 1
     number = len(zone)
@@ -89,41 +91,41 @@ def components(
         path[0] = start
         indices[0] = index
         next_edges[0] = ends[start // cases]
-        steps = 1
+        depth = 1
         low[start] = index
         index += 1
-        while steps:
-            node = np.int64(path[steps - 1])
-            edge = next_edges[steps - 1]
+        while depth:
+            node = np.int64(path[depth - 1])
+            edge = next_edges[depth - 1]
             deeper = False
             state, case = (node, np.int64(0)) if cases == 1 else (node // cases, node % cases)
             while edge < ends[state + 1] and not deeper:
-                target = node_after(targets, turns, moves, edge, case)
-                if target >= 0 and zone[target] == here:
+                target = node_after(targets, edge_perms, moves, edge, case)
+                if target >= 0 and zone[target] == own_zone:
                     if low[target] == 0:  # this edge is visited again after the target
-                        next_edges[steps - 1] = edge
-                        path[steps] = target
-                        indices[steps] = index
-                        next_edges[steps] = ends[target // cases]
+                        next_edges[depth - 1] = edge
+                        path[depth] = target
+                        indices[depth] = index
+                        next_edges[depth] = ends[target // cases]
                         low[target] = index
                         index += 1
-                        steps += 1
+                        depth += 1
                         deeper = True
                     elif low[target] < low[node]:
                         low[node] = low[target]
                 edge += 1
             if deeper:
                 continue
-            steps -= 1
-            if low[node] != indices[steps]:
+            depth -= 1
+            if low[node] != indices[depth]:
                 pending[waiting] = node
                 waiting += 1
                 continue
             first = filled
-            mine = low[node]
+            root_index = low[node]
             members[filled] = node
             filled += 1
-            while waiting and mine <= low[pending[waiting - 1]]:
+            while waiting and root_index <= low[pending[waiting - 1]]:
                 waiting -= 1
                 members[filled] = pending[waiting]
                 filled += 1
@@ -132,44 +134,45 @@ def components(
             index -= filled - first
             number -= 1
             if filled - first == 1 and not (
-                len(turns) and has_self_loop(ends, targets, turns, moves, node)
+                len(edge_perms) and has_self_loop(ends, targets, edge_perms, moves, node)
             ):
                 filled = first
             else:
-                found += 1
-                bounds[found] = filled
-    return found
+                count += 1
+                bounds[count] = filled
+    return count
 
 
 # fairness
 #
-# A way is an action with the values of its parameters.  With symmetry, each edge renames the
-# identities in it.  `frames` maps the identities of each node of a component to those of its first
-# node.  A cycle may rename one way to another.  Such ways form a class, and fairness treats them
+# A label is an action with the values of its parameters. With symmetry, each edge renames the
+# identities in it. `frames` maps the identities of each node of a component to those of its first
+# node. A cycle may rename one label to another. Such labels form a class, and fairness treats them
 # alike.
 
 
 @njit(**INLINED)
-def reset(facts, way, component):
-    """Resets the facts about a way for a new component."""
-    facts[way, g.COMPONENT] = component
-    facts[way, g.CLASS] = way
-    facts[way, g.SEEN] = -1
-    facts[way, g.SIZE] = 1
-    facts[way, g.ENABLED] = 0
-    facts[way, g.TAKEN] = 0
+def reset(facts, label, component):
+    """Resets the facts about a label for a new component."""
+    facts[label, g.COMPONENT] = component
+    facts[label, g.CLASS] = label
+    facts[label, g.SEEN] = -1
+    facts[label, g.SIZE] = 1
+    facts[label, g.ENABLED] = 0
+    facts[label, g.TAKEN] = 0
 
 
 @njit(**INLINED)
-def class_of(facts, way):
-    while facts[way, g.CLASS] != way:
-        facts[way, g.CLASS] = facts[facts[way, g.CLASS], g.CLASS]
-        way = facts[way, g.CLASS]
-    return way
+def find_class(facts, label):
+    """The root of a label's class, with path halving."""
+    while facts[label, g.CLASS] != label:
+        facts[label, g.CLASS] = facts[facts[label, g.CLASS], g.CLASS]
+        label = facts[label, g.CLASS]
+    return label
 
 
 @njit(**CALLED)
-def as_swaps(names, scratch, swaps):
+def to_swaps(names, scratch, swaps):
     """Writes a permutation to `swaps` as adjacent transpositions; returns their number."""
     n = len(names)
     count = 0
@@ -186,26 +189,24 @@ def as_swaps(names, scratch, swaps):
 
 
 @njit(**INLINED)
-def renamed(exchanged, way, swaps, count):
-    """The number of a way after the first `count` transpositions of `swaps`."""
+def rename(exchanged, label, swaps, count):
+    """The image of a label or case under the first `count` transpositions of `swaps`."""
     for i in range(count):
-        way = exchanged[way, swaps[i]]
-    return way
+        label = exchanged[label, swaps[i]]
+    return label
 
 
 @njit(**CALLED)
 def merge_classes(facts, exchanged, swaps, count):
-    """Merges the classes of ways that a permutation maps to each other; returns the number of
-    merges.
-    """
-    fewer = 0
-    for way in range(len(facts)):
-        a = class_of(facts, way)
-        b = class_of(facts, renamed(exchanged, way, swaps, count))
+    """Merges the classes that a permutation maps to each other; returns the number of merges."""
+    merges = 0
+    for label in range(len(facts)):
+        a = find_class(facts, label)
+        b = find_class(facts, rename(exchanged, label, swaps, count))
         if a != b:
             facts[max(a, b), g.CLASS] = min(a, b)
-            fewer += 1
-    return fewer
+            merges += 1
+    return merges
 
 
 @njit(**CALLED)
@@ -220,22 +221,23 @@ def was_merged(names, merged, component):
     for x in names:
         packed = packed << np.uint64(4) | np.uint64(x)
     slot = np.int64((packed * np.uint64(0x9E3779B97F4A7C15)) >> np.uint64(40)) & (len(merged) - 1)
-    known = merged[slot, 0] == component and merged[slot, 1] == np.int64(packed)
-    merged[slot, 0], merged[slot, 1] = component, np.int64(packed)
-    return known
+    is_cached = merged[slot, 0] == component and merged[slot, 1] == np.int64(packed)
+    merged[slot, 0] = component
+    merged[slot, 1] = np.int64(packed)
+    return is_cached
 
 
 @njit(**CALLED)
 def find_classes(
     ends,
     targets,
-    turns,
+    edge_perms,
     moves,
     permutations,
     zone,
     low,
     nodes,
-    fewest,
+    orbit_count,
     frames,
     queue,
     facts,
@@ -244,8 +246,9 @@ def find_classes(
     component,
     scratch,
 ):
-    """Computes the frames of a component's nodes, and its classes of ways.  `fewest`: the number of
-    orbits of ways, a lower bound on the number of classes.
+    """Computes the frames of a component's nodes, and its classes of labels.
+
+    `orbit_count` is the number of orbits of labels, a lower bound on the number of classes.
     """
     n = permutations.shape[1]
     cases = moves.shape[1]
@@ -253,8 +256,8 @@ def find_classes(
     names = scratch[0, :n]
     sorting = scratch[1]
     swaps = scratch[2]
-    for way in range(classes):
-        reset(facts, way, component)
+    for label in range(classes):
+        reset(facts, label, component)
     for node in nodes:
         frames[node, n] = 0
     for x in range(n):
@@ -267,27 +270,27 @@ def find_classes(
         node = np.int64(queue[head])
         head += 1
         for edge in range(ends[node // cases], ends[node // cases + 1]):
-            target = node_after(targets, turns, moves, edge, node % cases)
+            target = node_after(targets, edge_perms, moves, edge, node % cases)
             if target < 0 or zone[target] != zone[node] or low[target] != low[node]:
                 continue
-            turn = turns[edge]
+            perm = edge_perms[edge]
             if not frames[target, n]:
                 for x in range(n):
-                    frames[target, permutations[turn, x]] = frames[node, x]
+                    frames[target, permutations[perm, x]] = frames[node, x]
                 frames[target, n] = 1
                 queue[tail] = target
                 tail += 1
-            elif classes > fewest:
+            elif classes > orbit_count:
                 for x in range(n):
-                    names[frames[node, x]] = frames[target, permutations[turn, x]]
+                    names[frames[node, x]] = frames[target, permutations[perm, x]]
                 if not was_merged(names, merged, component):
                     classes -= merge_classes(
-                        facts, exchanged, swaps, as_swaps(names, sorting, swaps)
+                        facts, exchanged, swaps, to_swaps(names, sorting, swaps)
                     )
-    for way in range(len(facts)):
-        facts[way, g.SIZE] = 0
-    for way in range(len(facts)):
-        facts[class_of(facts, way), g.SIZE] += 1
+    for label in range(len(facts)):
+        facts[label, g.SIZE] = 0
+    for label in range(len(facts)):
+        facts[find_class(facts, label), g.SIZE] += 1
 
 
 @njit(**CALLED)
@@ -299,32 +302,32 @@ def count_enabled(
     low,
     ends,
     targets,
-    turns,
+    edge_perms,
     moves,
     nodes,
-    ways,
+    labels,
     slots,
     strong,
     frames,
     facts,
     exchanged,
     scratch,
-    at,
+    progress,
 ):
-    """For each class of ways, counts the nodes of a component where it is enabled, and notes
-    whether it is taken.  Returns
-    a status.  Without strong fairness, it stops as soon as every class is taken, or disabled
-    somewhere.
+    """Counts where each class of labels is enabled in a component, and notes whether it is taken.
+
+    Without strong fairness, it stops as soon as every class is taken, or disabled somewhere.
+    Returns a status.
     """
     cases = moves.shape[1]
     words = parts[0, WORDS]
-    component = at[g.EXAMINED]
+    component = progress[g.EXAMINED]
     missed = 0
-    named = frames.shape[1] > 1
+    has_symmetry = frames.shape[1] > 1
     sorting = scratch[1]
     swaps = scratch[2]
     count = 0
-    at[g.CLASSES] = 0
+    progress[g.CLASSES] = 0
     for i in range(len(nodes)):
         node = np.int64(nodes[i])
         k = 0
@@ -337,10 +340,10 @@ def count_enabled(
             return g.HALTED
         n = expand(p, q, state - firsts[k], 0)
         if n > q[g.CAP]:
-            at[g.NEED] = n
+            progress[g.NEED] = n
             return g.BUFFER_FULL
-        if named:
-            count = as_swaps(frames[node, : frames.shape[1] - 1], sorting, swaps)
+        if has_symmetry:
+            count = to_swaps(frames[node, : frames.shape[1] - 1], sorting, swaps)
         edge = ends[state] - 1
         for row in range(q[g.OUT], q[g.OUT] + 8 * q[g.WIDTH] * n, 8 * q[g.WIDTH]):
             if not differ(row, q[g.ROW], words):
@@ -349,40 +352,40 @@ def count_enabled(
             fair = load(row, q[g.FAIR])
             if not fair:
                 continue
-            way = renamed(
+            label = rename(
                 exchanged,
-                entry_of(row + 8 * q[g.LABEL], q[g.LABEL_WORDS], ways, slots, len(ways)),
+                intern_row(row + 8 * q[g.LABEL], q[g.LABEL_WORDS], labels, slots, len(labels)),
                 swaps,
                 count,
             )
-            if facts[way, g.COMPONENT] != component:
-                reset(facts, way, component)
-            mine = class_of(facts, way)
-            if facts[mine, g.TAKEN] or (
-                fair == 1 and facts[mine, g.ENABLED] < facts[mine, g.SIZE] * i
+            if facts[label, g.COMPONENT] != component:
+                reset(facts, label, component)
+            root = find_class(facts, label)
+            if facts[root, g.TAKEN] or (
+                fair == g.WEAK and facts[root, g.ENABLED] < facts[root, g.SIZE] * i
             ):
                 continue
-            if facts[mine, g.ENABLED] == 0:
-                facts[mine, g.FAIRNESS] = fair
-                facts[at[g.CLASSES], g.FOUND] = mine
-                at[g.CLASSES] += 1
-            if facts[way, g.SEEN] != node:
-                facts[way, g.SEEN] = node
-                facts[mine, g.ENABLED] += 1
-            target = node_after(targets, turns, moves, edge, case)
-            facts[mine, g.TAKEN] = (
+            if facts[root, g.ENABLED] == 0:
+                facts[root, g.FAIRNESS] = fair
+                facts[progress[g.CLASSES], g.FOUND] = root
+                progress[g.CLASSES] += 1
+            if facts[label, g.SEEN] != node:
+                facts[label, g.SEEN] = node
+                facts[root, g.ENABLED] += 1
+            target = node_after(targets, edge_perms, moves, edge, case)
+            facts[root, g.TAKEN] = (
                 target >= 0 and zone[target] == zone[node] and low[target] == low[node]
             )
         kept = 0
-        for j in range(at[g.CLASSES] if i == 0 else missed):
-            mine = facts[j, g.FOUND] if i == 0 else facts[j, g.LISTED]
-            if facts[mine, g.ENABLED] == facts[mine, g.SIZE] * (i + 1) and not facts[mine, g.TAKEN]:
-                facts[kept, g.LISTED] = mine
+        for j in range(progress[g.CLASSES] if i == 0 else missed):
+            root = facts[j, g.FOUND] if i == 0 else facts[j, g.LISTED]
+            if facts[root, g.ENABLED] == facts[root, g.SIZE] * (i + 1) and not facts[root, g.TAKEN]:
+                facts[kept, g.LISTED] = root
                 kept += 1
         missed = kept
         if not missed and not strong:
             break
-    at[g.MISSED] = missed
+    progress[g.MISSED] = missed
     return g.DONE
 
 
@@ -394,7 +397,7 @@ def remove_unfair(
     zone,
     moves,
     nodes,
-    ways,
+    labels,
     slots,
     frames,
     facts,
@@ -402,37 +405,40 @@ def remove_unfair(
     scratch,
     next_zone,
     remaining,
-    at,
+    progress,
 ):
-    """Removes the nodes of a component that enable a strongly fair class that is never taken; lists
-    the rest in `remaining`.
+    """Removes the nodes that enable a strongly fair class that is never taken.
+
+    The other nodes of the component are listed in `remaining`.
     """
     cases = moves.shape[1]
     words = parts[0, WORDS]
-    named = frames.shape[1] > 1
+    has_symmetry = frames.shape[1] > 1
     sorting = scratch[1]
     swaps = scratch[2]
     count = 0
     for i in range(len(nodes)):
         node = np.int64(nodes[i])
         k = 0
-        broken = False
+        is_unfair = False
         state = node // cases
         while state >= firsts[k + 1]:
             k += 1
         n = expand(parts[k], q, state - firsts[k], 0)
-        if named:
-            count = as_swaps(frames[node, : frames.shape[1] - 1], sorting, swaps)
+        if has_symmetry:
+            count = to_swaps(frames[node, : frames.shape[1] - 1], sorting, swaps)
         for row in range(q[g.OUT], q[g.OUT] + 8 * q[g.WIDTH] * n, 8 * q[g.WIDTH]):
-            if load(row, q[g.FAIR]) == 2 and differ(row, q[g.ROW], words):
-                way = entry_of(row + 8 * q[g.LABEL], q[g.LABEL_WORDS], ways, slots, len(ways))
-                broken |= (
-                    facts[class_of(facts, renamed(exchanged, way, swaps, count)), g.TAKEN] == 0
+            if load(row, q[g.FAIR]) == g.STRONG and differ(row, q[g.ROW], words):
+                label = intern_row(
+                    row + 8 * q[g.LABEL], q[g.LABEL_WORDS], labels, slots, len(labels)
                 )
-        zone[node] = -1 if broken else next_zone
-        if not broken:
-            remaining[at[g.REMAINING]] = node
-            at[g.REMAINING] += 1
+                is_unfair |= (
+                    facts[find_class(facts, rename(exchanged, label, swaps, count)), g.TAKEN] == 0
+                )
+        zone[node] = -1 if is_unfair else next_zone
+        if not is_unfair:
+            remaining[progress[g.REMAINING]] = node
+            progress[g.REMAINING] += 1
 
 
 @kernel(
@@ -452,17 +458,17 @@ def mark_fair(
     low,
     ends,
     targets,
-    turns,
+    edge_perms,
     moves,
     permutations,
     members,
     bounds,
     count,
     next_zone,
-    ways,
+    labels,
     slots,
     strong,
-    fewest,
+    orbit_count,
     frames,
     queue,
     facts,
@@ -470,40 +476,40 @@ def mark_fair(
     merged,
     scratch,
     remaining,
-    at,
+    progress,
 ):
-    """Finds the components that have a node marked VISITS and that a fair behaviour can stay in for
-    ever.  Their nodes get the mark ENDLESS and a negative zone.
+    """Finds the components that have a node marked VISITS and in which a fair behaviour can stay.
 
-    If only strong fairness rules a component out, a part of it may still be fair: its nodes are
-    listed in `remaining`, with the zone `next_zone`.  `strong`: some action is strongly fair.
+    Their nodes get the mark RECURRENT and a negative zone. If only strong fairness rules a
+    component out, a part of it may still be fair: its nodes are listed in `remaining`, with the
+    zone `next_zone`. `strong` says whether some action is strongly fair.
     """
-    for number in range(at[g.AT], count):
-        at[g.AT] = number
+    for number in range(progress[g.AT], count):
+        progress[g.AT] = number
         nodes = members[bounds[number] : bounds[number + 1]]
         visited = False
         for node in nodes:
             visited |= marks[node] & g.VISITS != 0
         if not visited:
             continue
-        at[g.EXAMINED] += 1
+        progress[g.EXAMINED] += 1
         if frames.shape[1] > 1:
             find_classes(
                 ends,
                 targets,
-                turns,
+                edge_perms,
                 moves,
                 permutations,
                 zone,
                 low,
                 nodes,
-                fewest,
+                orbit_count,
                 frames,
                 queue,
                 facts,
                 exchanged,
                 merged,
-                at[g.EXAMINED],
+                progress[g.EXAMINED],
                 scratch,
             )
         status = count_enabled(
@@ -514,28 +520,29 @@ def mark_fair(
             low,
             ends,
             targets,
-            turns,
+            edge_perms,
             moves,
             nodes,
-            ways,
+            labels,
             slots,
             strong,
             frames,
             facts,
             exchanged,
             scratch,
-            at,
+            progress,
         )
         if status != g.DONE:
             return status
-        if at[g.MISSED]:
+        if progress[g.MISSED]:
             continue
-        broken = False
-        for i in range(at[g.CLASSES]):
-            broken |= (
-                facts[facts[i, g.FOUND], g.FAIRNESS] == 2 and not facts[facts[i, g.FOUND], g.TAKEN]
+        is_unfair = False
+        for i in range(progress[g.CLASSES]):
+            is_unfair |= (
+                facts[facts[i, g.FOUND], g.FAIRNESS] == g.STRONG
+                and not facts[facts[i, g.FOUND], g.TAKEN]
             )
-        if broken:
+        if is_unfair:
             remove_unfair(
                 parts,
                 firsts,
@@ -543,7 +550,7 @@ def mark_fair(
                 zone,
                 moves,
                 nodes,
-                ways,
+                labels,
                 slots,
                 frames,
                 facts,
@@ -551,13 +558,13 @@ def mark_fair(
                 scratch,
                 next_zone,
                 remaining,
-                at,
+                progress,
             )
             continue
-        at[g.MARKED] += 1
+        progress[g.MARKED] += 1
         for node in nodes:
             marks[node] |= g.RECURRENT
-            zone[node] = -1 - at[g.MARKED]
+            zone[node] = -1 - progress[g.MARKED]
     return g.DONE
 
 
@@ -566,13 +573,14 @@ def mark_fair(
 
 @kernel("int64(int32[:, ::1], int32[:, ::1], int32[:, ::1], int32[:, ::1])")
 def rename_all(permutations, exchanged, scratch, moves):
-    """Sets moves[turn, x] to the image of case x under permutation number `turn`.  exchanged[x, i]:
-    the image of x when the elements i and i + 1 are swapped.
+    """Sets moves[perm, x] to the image of case x under each permutation.
+
+    exchanged[x, i] is the image of x when the elements i and i + 1 are swapped.
     """
-    for turn in range(len(permutations)):
-        count = as_swaps(permutations[turn], scratch[1], scratch[2])
-        for thing in range(len(exchanged)):
-            moves[turn, thing] = renamed(exchanged, thing, scratch[2], count)
+    for perm in range(len(permutations)):
+        count = to_swaps(permutations[perm], scratch[1], scratch[2])
+        for x in range(len(exchanged)):
+            moves[perm, x] = rename(exchanged, x, scratch[2], count)
     return 0
 
 
@@ -584,12 +592,16 @@ def rename_all(permutations, exchanged, scratch, moves):
     "int64[::1], int32[::1], int32[::1],"
     " int64[::1])"
 )
-def nearest(ends, targets, turns, moves, marks, order, levels, before, queue, found):
-    """Finds the nearest nodes marked STOPS or ENDLESS, by paths from BEGINS within STAYS.  Returns
-    their number.
+def nearest(
+    ends, targets, edge_perms, moves, marks, order, levels, predecessors, queue, nearest_nodes
+):
+    """Finds the nearest nodes marked STOPS or RECURRENT, by paths from BEGINS within STAYS.
 
-    `order`: the states, sorted by depth; `levels`: where each depth ends in it.  `before`: for each
-    node its predecessor + 1, or -1 at the start of a path.
+    Returns their number.
+
+    order: the states, sorted by depth.
+    levels: where each depth ends in `order`.
+    predecessors: gets the predecessor + 1 of each node, or -1 at the start of a path.
     """
     head = 0
     tail = 0
@@ -601,8 +613,8 @@ def nearest(ends, targets, turns, moves, marks, order, levels, before, queue, fo
         if level < len(levels):
             for i in range(first * cases, levels[level] * cases):
                 node = order[i // cases] * cases + i % cases
-                if marks[node] & g.BEGINS and marks[node] & g.STAYS and not before[node]:
-                    before[node] = -1
+                if marks[node] & g.BEGINS and marks[node] & g.STAYS and not predecessors[node]:
+                    predecessors[node] = -1
                     queue[tail] = node
                     tail += 1
             first = levels[level]
@@ -611,14 +623,14 @@ def nearest(ends, targets, turns, moves, marks, order, levels, before, queue, fo
             node = np.int64(queue[head])
             head += 1
             if marks[node] & (g.STOPS | g.RECURRENT):
-                found[count] = node
+                nearest_nodes[count] = node
                 count += 1
-                if count == len(found):
+                if count == len(nearest_nodes):
                     return count
             for edge in range(ends[node // cases], ends[node // cases + 1]):
-                target = node_after(targets, turns, moves, edge, node % cases)
-                if target >= 0 and marks[target] & g.STAYS and not before[target]:
-                    before[target] = node + 1
+                target = node_after(targets, edge_perms, moves, edge, node % cases)
+                if target >= 0 and marks[target] & g.STAYS and not predecessors[target]:
+                    predecessors[target] = node + 1
                     queue[tail] = target
                     tail += 1
         level += 1

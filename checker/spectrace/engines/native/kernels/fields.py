@@ -1,88 +1,111 @@
-"""Constants shared by the search and its kernels.
+"""Constants that the search shares with its kernels.
 
-An array of 64-bit words, indexed by FIELDS, describes a partition.
+An array of 64-bit words, called `p` in the kernels, describes a partition of the states. The first
+constants here are the indices of its fields.
 """
+
+from itertools import count
 
 import numpy as np
 
-# fmt: off
-FIELDS = (
-    # the compiled spec
-    "WORDS",  # words of a state
-    # addresses of its functions, and of the plan for CANON
-    "EXPAND", "CHECK", "TOUCHED", "CANON", "PLAN",
-    "WANT", "DEADLOCK",  # mask of the predicates to look for; whether a deadlock is an event
-    # the partition
-    "ME", "PARTS",  # its number; the number of partitions
-    "ARENA", "ARENAS", "PARENTS", "TABLE",  # addresses; ARENAS lists the arenas of all partitions
-    # log2 of the number of groups in the table; the greatest distance of an entry from its home
-    # group
-    "BITS", "MAX_PROBE",
-    # rows stored, rows that fit, rows allowed; whether more than QUOTA were found
-    "COUNT", "ROOM", "QUOTA", "FULL",
-    # the current level
-    "SOURCE", "END",  # the next row to expand; the first row of the next level
-    "DEPTH", "LAST",  # its number; the last level to expand
-    "ENDS", "ENDED",  # the ends of the levels that the kernel has finished, and their number
-    # buffers
-    # the successors of one state; how many fit; how many there were, if they did not fit
-    "OUT", "CAP", "NEED",
-    "BATCH_ROWS", "HASHES",  # the size of a batch; its hashes
-    # caches of recent rows, after and before canonisation; their greatest index
-    "RECENT", "RECENT_RAW", "RECENT_MASK",
-    # the lanes to all partitions; rows that fit in one; the read position in an incoming lane
-    "LANES", "LANE_ROOM", "CURSOR",
-    # results
-    # transitions of each action; (cut, fault, step properties, terminal) of one expansion
-    "STATS", "EVENT",
-    # for each event, its least state + 1; whether any event is recorded
-    "EVENT_STATES", "HAS_EVENT",
-    "TRANSITIONS", "BUDGET",  # transitions so far; transitions left for this call
-    # transitions (all, cut, of each action) as of the last level; the number of actions
-    "LEVEL_COUNTERS", "ACTIONS",
+_index = count()
 
-    # address of a flag that is 1 when the search must stop at once; results of the spec's functions
-    # are then invalid
-    "HALT",
-    # the spec's functions that take a memo, and the memo's address
-    "SUCCESSORS", "SCREEN", "SUSPECTS", "MEMO",
-    "COMPARED",  # the number of leading words that decide whether two rows are the same state
-    # two buffers with an address for each row of a batch: of a stored row, and of a slot of the
-    # table
-    "PLACES", "SLOTS",
-)
-(
-    WORDS, EXPAND, CHECK, TOUCHED, CANON, PLAN, WANT, DEADLOCK, ME, PARTS,
-    ARENA, ARENAS, PARENTS, TABLE, BITS, MAX_PROBE, COUNT, ROOM, QUOTA, FULL,
-    SOURCE, END, DEPTH, LAST, ENDS, ENDED,
-    OUT, CAP, NEED, BATCH_ROWS, HASHES, RECENT, RECENT_RAW, RECENT_MASK, LANES, LANE_ROOM, CURSOR,
-    STATS, EVENT, EVENT_STATES, HAS_EVENT, TRANSITIONS, BUDGET,
-    LEVEL_COUNTERS, ACTIONS,
-    HALT,
-    SUCCESSORS, SCREEN, SUSPECTS, MEMO,
-    COMPARED, PLACES, SLOTS,
-) = range(len(FIELDS))
+# the compiled spec
+WORDS = next(_index)  # the words of a state
+EXPAND = next(_index)  # the address of the function that computes successors
+CHECK = next(_index)  # of the function that evaluates predicates
+TOUCHED = next(_index)  # of the function that finds the predicates that a step may have changed
+CANON = next(_index)  # of the function for canonical forms; 0 if no states are merged
+PLAN = next(_index)  # of the plan for CANON
+WANT = next(_index)  # the mask of the predicates to look for
+DEADLOCK = next(_index)  # whether a deadlock is an event
 
-# why a kernel returned; RUNNING: no reason to stop
+# the partition
+ME = next(_index)  # its number
+PARTS = next(_index)  # the number of partitions
+ARENA = next(_index)  # the address of its rows
+ARENAS = next(_index)  # of a list of the arenas of all partitions
+PARENTS = next(_index)  # of the predecessor of each row
+TABLE = next(_index)  # of the hash table
+BITS = next(_index)  # log2 of the number of groups in the table
+MAX_PROBE = next(_index)  # the greatest distance of an entry from its home group
+COUNT = next(_index)  # the rows that are stored
+ROOM = next(_index)  # the rows that fit before the arena or the table has to grow
+QUOTA = next(_index)  # the rows that the limit on states allows
+FULL = next(_index)  # whether more than QUOTA were found
+
+# the current level
+SOURCE = next(_index)  # the next row to expand
+END = next(_index)  # the first row of the next level
+DEPTH = next(_index)  # the number of the level
+LAST = next(_index)  # the last level to expand
+ENDS = next(_index)  # the address of the ends of the levels that the kernel has finished
+ENDED = next(_index)  # the number of these
+
+# buffers
+OUT = next(_index)  # the address of the successors of one state
+CAP = next(_index)  # how many successors fit
+NEED = next(_index)  # how many there were, if they did not fit
+BATCH_ROWS = next(_index)  # the size of a batch
+HASHES = next(_index)  # the address of the hashes of a batch
+RECENT = next(_index)  # of a cache of recent rows in canonical form
+RECENT_RAW = next(_index)  # of a cache of recent rows before canonisation
+RECENT_MASK = next(_index)  # the greatest index of these caches
+LANES = next(_index)  # the address of the lanes: the outgoing buffers to all partitions
+LANE_ROOM = next(_index)  # the rows that fit in a lane
+CURSOR = next(_index)  # the read position in an incoming lane
+
+# results
+STATS = next(_index)  # the address of the number of transitions of each action
+EVENT = next(_index)  # of the events of one expansion (event_fields.py)
+EVENT_STATES = next(_index)  # of the least state + 1 of each event
+HAS_EVENT = next(_index)  # whether any event is recorded
+TRANSITIONS = next(_index)  # the transitions so far
+BUDGET = next(_index)  # the transitions left for this call
+LEVEL_COUNTERS = next(_index)  # the address of the transitions (all, cut, by action) at level's end
+ACTIONS = next(_index)  # the number of actions
+
+# The address of a flag that is 1 when the search must stop at once. The results of the spec's
+# functions are then invalid.
+HALT = next(_index)
+
+# the spec's functions that use a memo (../codegen/memos.py)
+SUCCESSORS = next(_index)  # EXPAND with a memo
+SCREEN = next(_index)  # CHECK with a memo
+SUSPECTS = next(_index)  # finds the rows for which SCREEN has to be called
+MEMO = next(_index)  # the address of the memo
+
+COMPARED = next(_index)  # the leading words that decide whether two rows are the same state
+PLACES = next(_index)  # a buffer with the address of a stored row for each row of a batch
+SLOTS = next(_index)  # a buffer with the address of a slot of the table for each row of a batch
+
+FIELDS = tuple(name for name in globals() if name.isupper())  # the names above, by index
+
+# why a kernel returned; RUNNING means that there is no reason to stop
 RUNNING, BUDGET_SPENT, LEVEL_DONE, ARENA_FULL, BUFFER_FULL, LANE_FULL, STATE_LIMIT = range(7)
-# fmt: on
 
-# successors that are looked up together, to overlap cache misses; fewer if they are wide
-BATCH = 512
+# the words that describe a lane
+LANE_ROWS = 0  # the address of its rows
+LANE_PARENTS = 1  # the address of their parents
+LANE_FILL = 2  # the number of rows in it
+LANE_WORDS = 3
+
+BATCH = 512  # successors that are looked up together, to overlap cache misses; fewer if wide
 NARROW_WORDS = 4  # up to this many words, a row is cheaper to compare and copy than to look up
 PARENTS_AT_ONCE = 24  # parents that are written with one vector store
 BATCH_WORK = 4096  # expanded states and successors per batch, duplicates included
-RECENT_ROWS = 1 << 15  # size of the cache of recent successors; fewer if they are wide
-# size of the memo for guards and properties; only the words in use take memory
-MEMO_WORDS = 1 << 20
-FILTER_MEMO_BYTES = 1 << 25  # size of the tables of filters, which follow the memo
+RECENT_ROWS = 1 << 15  # the size of the cache of recent successors; fewer if they are wide
+MEMO_WORDS = 1 << 20  # the size of the memo for guards and properties; only used pages take memory
+FILTER_MEMO_BYTES = 1 << 25  # the size of the tables of filters, which follow the memo
 MAX_ENDS = 1024  # levels that one call may finish
 NO_PARENT = 0xFFFFFFFF
-LANE_WORDS = 3  # words of a lane: address of rows, address of parents, rows in it
 
 # where each kind of event starts in EVENT_STATES
-PREDICATES, STEPS, DEADLOCKS, FAULTS = (np.int64(n) for n in (0, 64, 128, 129))
-MAX_FAULTS = 1 << 20  # fault sites that are told apart
+PREDICATES = np.int64(0)
+STEPS = np.int64(64)
+DEADLOCKS = np.int64(128)
+FAULTS = np.int64(129)
+MAX_FAULTS = 1 << 20  # the sites of evaluation errors that are told apart
 
 GROUP = 8  # entries of the table that are compared at once: a cache line
 GROUP_BYTES = 64

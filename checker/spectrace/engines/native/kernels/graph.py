@@ -1,16 +1,13 @@
-"""Kernels that build the state graph for liveness checking.  The search keeps only states, so
-successors are computed again.
+"""Kernels that build the state graph for liveness checking.
 
-`q` describes the labelled program (liveness/edges.py).  After each successor, that program writes
-the way that was taken
-(the action with its parameter values), and its fairness (0: none, 1: weak, 2: strong).  Every step
-that changes a state is
-an edge.  The edges of state n are targets[ends[n]:ends[n + 1]], in the order of the successors; the
-target -1 is outside
-the graph.
+The search keeps only states, so successors are computed again. `q` describes the labelled program
+(../liveness/edges.py). After each successor, that program writes the label of the step (the action
+with its parameter values) and its fairness. Every step that changes a state is an edge. The edges
+of state n are targets[ends[n]:ends[n + 1]], in the order of the successors; the target -1 is
+outside the graph.
 
-With symmetry, a state stands for its orbit.  turns[edge] is the number of the permutation that made
-the target canonical: the identity x of the source is permutations[turn, x] in the target.
+With symmetry, a state stands for its orbit. edge_perms[edge] is the number of the permutation that
+made the target canonical: the identity x of the source is permutations[perm, x] in the target.
 """
 
 import numpy as np
@@ -18,29 +15,31 @@ from numba import njit
 
 from . import graph_fields as g
 from .canon import last_permutation
+from .event_fields import ERROR_SITE
 from .fields import ARENA, BITS, CANON, HALT, NO_PARENT, PLAN, TABLE, WORDS
-from .instructions import call3, call5, get, load, lowest, prefetch, put, store, tagged
+from .instructions import call3, call5, get, load, lowest_bit, match_tag, prefetch, put, store
 from .kernel_code import kernel
-from .table import CALLED, INLINED, LOW, copy, differ, digest, group_of, owner, seek
+from .table import CALLED, INLINED, LOW, copy, differ, find_owner, hash_row, home_group, seek
 
 # what is true in the states
 
 
 @kernel("int64(int64[::1], int64, int64, int64, int64, int64[:, ::1], uint8[:, ::1])")
-def evaluate_cases(p, check, bit, row, place, cases, found):
-    """Evaluates two predicates, bits `bit` and `bit + 1` of `check`, for each state of a partition
-    and each case.  Returns the number of states done.  A case is written into a copy of the state,
-    at word `place`.  `row`: the address for that copy.
+def evaluate_cases(p, check, bit, row, case_word, cases, results):
+    """Evaluates the predicates `bit` and `bit + 1` of `check` for each state and case.
+
+    The state is copied to the address `row`, and the case is written into that copy at `case_word`.
+    Returns the number of states done.
     """
-    for state in range(len(found)):
+    for state in range(len(results)):
         if load(p[HALT], 0):
             return state
         copy(p[ARENA] + 8 * p[WORDS] * state, row, p[WORDS])
         for case in range(len(cases)):
             for i in range(cases.shape[1]):
-                store(row, place + i, cases[case, i])
-            found[state, case] = call3(check, row, 0, np.int64(3) << bit) >> bit
-    return len(found)
+                store(row, case_word + i, cases[case, i])
+            results[state, case] = call3(check, row, 0, np.int64(3) << bit) >> bit
+    return len(results)
 
 
 # edges
@@ -48,11 +47,9 @@ def evaluate_cases(p, check, bit, row, place, cases, found):
 
 @njit(**CALLED)
 def expand(p, q, state, filled):
-    """Writes the successors of a state of this partition to OUT, after `filled` rows; returns their
-    number.
-    """
+    """Writes the successors of a state to OUT, after `filled` rows, and returns their number."""
     copy(p[ARENA] + 8 * p[WORDS] * state, q[g.ROW], p[WORDS])
-    store(q[g.EVENT], 1, 0)
+    store(q[g.EVENT], ERROR_SITE, 0)
     return call5(
         q[g.EXPAND],
         q[g.ROW],
@@ -70,44 +67,41 @@ def successors(p, q, state):
 
 
 @njit(**INLINED)
-def mix(mixed, word):
-    mixed = (mixed ^ np.uint64(word)) * np.uint64(0x9E3779B97F4A7C15)
-    return mixed ^ (mixed >> np.uint64(29))
+def mix(hashed, word):
+    hashed = (hashed ^ np.uint64(word)) * np.uint64(0x9E3779B97F4A7C15)
+    return hashed ^ (hashed >> np.uint64(29))
 
 
 @njit(**CALLED)
-def slot_of(rows, number, slots):
-    """The slot at which `entry_of` starts probing for a row."""
-    mixed = np.uint64(0)
+def home_slot(rows, number, slots):
+    """The slot at which `intern_row` starts probing for a row."""
+    hashed = np.uint64(0)
     for i in range(rows.shape[1]):
-        mixed = mix(mixed, rows[number, i])
-    return np.int64(mixed & np.uint64(len(slots) - 1))
+        hashed = mix(hashed, rows[number, i])
+    return np.int64(hashed & np.uint64(len(slots) - 1))
 
 
 @njit(**CALLED)
-def entry_of(key, words, rows, slots, known):
-    """The number of a key in a table of rows; a new key is added.
-
-    -1 if the table is full.  `known`: the rows in use.
-    """
-    mixed = np.uint64(0)
+def intern_row(key, words, rows, slots, count):
+    """The number of a key in a table of `count` rows. A new key is added; -1 if it is full."""
+    hashed = np.uint64(0)
     for i in range(words):
-        mixed = mix(mixed, load(key, i))
-    slot = np.int64(mixed & np.uint64(len(slots) - 1))
+        hashed = mix(hashed, load(key, i))
+    slot = np.int64(hashed & np.uint64(len(slots) - 1))
     while slots[slot]:
         number = slots[slot] - 1
-        alike = True
+        matches = True
         for i in range(words):
-            alike &= rows[number, i] == load(key, i)
-        if alike:
+            matches &= rows[number, i] == load(key, i)
+        if matches:
             return number
         slot = (slot + 1) & (len(slots) - 1)
-    if known == len(rows):
+    if count == len(rows):
         return -1
     for i in range(words):
-        rows[known, i] = load(key, i)
-    slots[slot] = known + 1
-    return known
+        rows[count, i] = load(key, i)
+    slots[slot] = count + 1
+    return count
 
 
 @kernel("int64(int64[:, ::1], int64[:, ::1], int64[::1])")
@@ -116,7 +110,7 @@ def rehash(old, rows, slots):
     for number in range(len(old)):
         for i in range(old.shape[1]):
             rows[number, i] = old[number, i]
-        slot = slot_of(rows, number, slots)
+        slot = home_slot(rows, number, slots)
         while slots[slot]:
             slot = (slot + 1) & (len(slots) - 1)
         slots[slot] = number + 1
@@ -124,66 +118,68 @@ def rehash(old, rows, slots):
 
 
 @kernel("int64(int64, int64[:, ::1], int64[::1], int64, int32[::1])")
-def merge(first, rows, slots, known, numbers):
+def merge(first, rows, slots, count, numbers):
     """Adds the rows at the address `first` to a table, and writes their `numbers`.
 
     Returns the new size of the table.
     """
     for i in range(len(numbers)):
-        numbers[i] = entry_of(first + 8 * rows.shape[1] * i, rows.shape[1], rows, slots, known)
-        known = max(known, numbers[i] + 1)
-    return known
+        numbers[i] = intern_row(first + 8 * rows.shape[1] * i, rows.shape[1], rows, slots, count)
+        count = max(count, numbers[i] + 1)
+    return count
 
 
 @njit(**CALLED)
-def canonise(p, q, row, edge, slot, turns, permutations, turn_slots, at):
-    """The address of the canonical form of a successor.  0: an earlier edge has the same successor,
-    and ROWS refers to that edge.  -1: the table of permutations is full.
+def canonise(p, q, row, edge, slot, edge_perms, permutations, perm_slots, progress):
+    """The address of the canonical form of a successor.
+
+    Returns 0 if an earlier edge has the same successor; ROWS then refers to that edge. Returns -1
+    if the table of permutations is full.
     """
     words = p[WORDS]
-    recent = q[g.RECENT] + (np.int64(digest(row, words)) & q[g.RECENT_MASK]) * 8 * (words + 1)
-    known = load(recent, words) - 1
-    if 0 <= known < edge and not differ(row, recent, words):
-        store(q[g.ROWS], slot, -1 - known)
+    recent = q[g.RECENT] + (np.int64(hash_row(row, words)) & q[g.RECENT_MASK]) * 8 * (words + 1)
+    earlier = load(recent, words) - 1
+    if 0 <= earlier < edge and not differ(row, recent, words):
+        store(q[g.ROWS], slot, -1 - earlier)
         return 0
     form = q[g.FORMS] + 8 * words * slot
     call3(p[CANON], row, form, p[PLAN])
-    turn = entry_of(
+    perm = intern_row(
         last_permutation(p[PLAN]),
         permutations.shape[1],
         permutations,
-        turn_slots,
-        at[g.PERMUTATIONS],
+        perm_slots,
+        progress[g.PERMUTATIONS],
     )
-    if turn < 0:
+    if perm < 0:
         return -1
-    at[g.PERMUTATIONS] = max(at[g.PERMUTATIONS], turn + 1)
-    turns[edge] = turn
+    progress[g.PERMUTATIONS] = max(progress[g.PERMUTATIONS], perm + 1)
+    edge_perms[edge] = perm
     copy(row, recent, words)
     store(recent, words, edge + 1)
     return form
 
 
 @njit(**CALLED)
-def find_targets(parts, firsts, q, first, last, targets, turns):
+def find_targets(parts, firsts, q, first, last, targets, edge_perms):
     """Looks up the targets of the edges first..last-1, whose hashes and rows are in the buffers."""
     words = parts[0, WORDS]
     for slot in range(last - first):  # their groups were prefetched
-        mixed = get(q[g.HASHES], slot)
-        k = owner(mixed, len(parts))
-        group = parts[k, TABLE] + group_of(mixed, parts[k, BITS])
-        entry = get(group, lowest(tagged(group, mixed)) & 7)
+        hashed = get(q[g.HASHES], slot)
+        k = find_owner(hashed, len(parts))
+        group = parts[k, TABLE] + home_group(hashed, parts[k, BITS])
+        entry = get(group, lowest_bit(match_tag(group, hashed)) & 7)
         prefetch(parts[k, ARENA] + (np.int64(entry & LOW) - 1) * 8 * words)
     for slot in range(last - first):
         edge = first + slot
         row = load(q[g.ROWS], slot)
         if row < 0:
             targets[edge] = targets[-1 - row]
-            turns[edge] = turns[-1 - row]
+            edge_perms[edge] = edge_perms[-1 - row]
             continue
-        mixed = get(q[g.HASHES], slot)
-        k = owner(mixed, len(parts))
-        state = seek(parts[k, TABLE], parts[k, BITS], parts[k, ARENA], words, words, row, mixed)
+        hashed = get(q[g.HASHES], slot)
+        k = find_owner(hashed, len(parts))
+        state = seek(parts[k, TABLE], parts[k, BITS], parts[k, ARENA], words, words, row, hashed)
         targets[edge] = -1 if state < 0 else firsts[k] + state
 
 
@@ -193,19 +189,32 @@ def find_targets(parts, firsts, q, first, last, targets, turns):
     " int64[::1], int64[:, ::1], int64[::1], int64[::1])"
 )
 def find_edges(
-    parts, firsts, q, k, ends, targets, turns, idle, ways, way_slots, permutations, turn_slots, at
+    parts,
+    firsts,
+    q,
+    k,
+    ends,
+    targets,
+    edge_perms,
+    idle,
+    labels,
+    label_slots,
+    permutations,
+    perm_slots,
+    progress,
 ):
-    """Computes the edges from the states of partition k.  Marks in `idle` the states without a fair
-    step, and collects the ways of fair actions.  Returns a status.
+    """Computes the edges from the states of partition k, and returns a status.
+
+    It also marks in `idle` the states without a fair step, and collects the labels of fair steps.
     """
     p = parts[k]
     begin = firsts[k]
     words = p[WORDS]
     width = 8 * q[g.WIDTH]
     symmetric = p[CANON] != 0
-    state = at[g.AT]
+    state = progress[g.AT]
     while state < firsts[k + 1]:
-        at[g.AT] = state
+        progress[g.AT] = state
         first = ends[state]
         edge = ends[state]
         filled = 0
@@ -213,43 +222,55 @@ def find_edges(
             if load(p[HALT], 0):
                 return g.HALTED
             n = expand(p, q, state - begin, filled)
-            free = True
+            is_idle = True
             if n > q[g.CAP] - filled:
                 if filled:
                     break
-                at[g.NEED] = n
+                progress[g.NEED] = n
                 return g.BUFFER_FULL
             for row in range(q[g.OUT] + width * filled, q[g.OUT] + width * (filled + n), width):
                 if not differ(row, q[g.ROW], words):
                     continue
                 if load(row, q[g.FAIR]):
-                    free = False
-                    way = entry_of(
-                        row + 8 * q[g.LABEL], q[g.LABEL_WORDS], ways, way_slots, at[g.LABELS]
+                    is_idle = False
+                    label = intern_row(
+                        row + 8 * q[g.LABEL],
+                        q[g.LABEL_WORDS],
+                        labels,
+                        label_slots,
+                        progress[g.LABELS],
                     )
-                    if way < 0:
+                    if label < 0:
                         return g.LABELS_FULL
-                    at[g.LABELS] = max(at[g.LABELS], way + 1)
+                    progress[g.LABELS] = max(progress[g.LABELS], label + 1)
                 form = row
                 if symmetric:
                     form = canonise(
-                        p, q, row, edge, edge - first, turns, permutations, turn_slots, at
+                        p,
+                        q,
+                        row,
+                        edge,
+                        edge - first,
+                        edge_perms,
+                        permutations,
+                        perm_slots,
+                        progress,
                     )
                     if form < 0:
                         return g.PERMUTATIONS_FULL
                 if form:
-                    mixed = digest(form, words)
-                    put(q[g.HASHES], edge - first, mixed)
+                    hashed = hash_row(form, words)
+                    put(q[g.HASHES], edge - first, hashed)
                     store(q[g.ROWS], edge - first, form)
-                    home = owner(mixed, len(parts))
-                    prefetch(parts[home, TABLE] + group_of(mixed, parts[home, BITS]))
+                    home = find_owner(hashed, len(parts))
+                    prefetch(parts[home, TABLE] + home_group(hashed, parts[home, BITS]))
                 edge += 1
-            idle[state] = free
+            idle[state] = is_idle
             filled += n
             state += 1
             ends[state] = edge
-        find_targets(parts, firsts, q, first, edge, targets, turns)
-    at[g.AT] = state
+        find_targets(parts, firsts, q, first, edge, targets, edge_perms)
+    progress[g.AT] = state
     return g.DONE
 
 
@@ -260,7 +281,7 @@ def find_edges(
 def find_depths(parents, firsts, heads, depth):
     """Computes the depth of all states.
 
-    `heads`: the next state of each partition; their states are sorted by depth.
+    The states of each partition are sorted by depth, and `heads` has the next one of each.
     """
     left = len(depth)
     while left:
@@ -281,8 +302,9 @@ def find_depths(parents, firsts, heads, depth):
 
 @kernel("int64(int64[::1], int32[::1], uint8[::1], int64[::1], int32[::1], int32[::1])")
 def mark_reaching(ends, targets, marks, starts, sources, queue):
-    """Marks as ENDLESS each state that can reach one marked VISITS; returns their number.  The
-    reversed edges are built in `starts` and `sources`.
+    """Marks as RECURRENT each state that can reach one marked VISITS, and returns their number.
+
+    The reversed edges are built in `starts` and `sources`.
     """
     n = len(marks)
     for edge in range(ends[n]):

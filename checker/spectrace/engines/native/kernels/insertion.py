@@ -7,6 +7,7 @@ import numpy as np
 from numba import njit
 
 from . import fields as f
+from .event_fields import ERROR_SITE, NO_DEADLOCK, VIOLATED
 from .instructions import (
     BLOCK_WORDS,
     call2,
@@ -15,18 +16,18 @@ from .instructions import (
     get,
     get32,
     load,
-    lowest,
+    lowest_bit,
+    match_tag,
+    match_tag_or_vacant,
+    match_vacant,
     prefetch,
     put,
     put32,
     store,
-    tagged,
-    tagged_or_vacant,
-    vacant,
 )
-from .table import CALLED, HIGH, INLINED, LOW, copy, differ, digest, group_of, less
+from .table import CALLED, HIGH, INLINED, LOW, copy, differ, hash_row, home_group, is_less
 
-# Common row sizes, for which the innermost loop is specialised.  Typed, or Numba would compile a
+# Common row sizes, for which the innermost loop is specialised. Typed, or Numba would compile a
 # function for each literal.
 W1, W2, W3, W4 = (np.int64(n) for n in (1, 2, 3, 4))
 
@@ -37,41 +38,44 @@ MASK_ROWS = 60  # rows of a batch that are handled together, with one bit each i
 
 
 @njit(**INLINED)
-def record_event(p, place, state):
-    """Record an event.
+def record_event(p, index, state):
+    """Records an event in a state.
 
     The least row of a level represents it, so the result does not depend on the order of the
     search.
     """
     words = p[f.WORDS]
     arena = p[f.ARENA]
-    best = p[f.EVENT_STATES]
-    kept = load(best, place) - 1
-    if kept < 0 or less(arena + 8 * words * state, arena + 8 * words * kept, words):
-        store(best, place, state + 1)
+    representatives = p[f.EVENT_STATES]
+    previous = load(representatives, index) - 1
+    if previous < 0 or is_less(arena + 8 * words * state, arena + 8 * words * previous, words):
+        store(representatives, index, state + 1)
     p[f.HAS_EVENT] = 1
 
 
 @njit(**INLINED)
-def record_events(p, place, bits, state):
+def record_events(p, index, bits, state):
+    """Records event `index + i` for each bit i that is set."""
     while bits:
         if bits & 1:
-            record_event(p, place, state)
+            record_event(p, index, state)
         bits >>= 1
-        place += 1
+        index += 1
 
 
 @njit(**CALLED)
 def record_expansion(p, source, successors, cut):
-    """Record the events of one expansion: violated step properties, a fault, or a deadlock."""
+    """Records the events of one expansion: violated step properties, an error, or a deadlock."""
     event = p[f.EVENT]
-    fault = load(event, 1)
-    record_events(p, f.STEPS, load(event, 2), source)
-    if fault:
+    error_site = load(event, ERROR_SITE)
+    record_events(p, f.STEPS, load(event, VIOLATED), source)
+    if error_site:
         record_event(
-            p, f.FAULTS + (fault - 1 if fault <= f.MAX_FAULTS else f.MAX_FAULTS - 1), source
+            p,
+            f.FAULTS + (error_site - 1 if error_site <= f.MAX_FAULTS else f.MAX_FAULTS - 1),
+            source,
         )
-    elif successors == 0 and cut == 0 and load(event, 3) == 0 and p[f.DEADLOCK]:
+    elif successors == 0 and cut == 0 and load(event, NO_DEADLOCK) == 0 and p[f.DEADLOCK]:
         record_event(p, f.DEADLOCKS, source)
 
 
@@ -99,26 +103,27 @@ def hash_all(p, rows, n, words, compared):
     hashes = p[f.HASHES]
     table = p[f.TABLE]
     bits = p[f.BITS]
-    # here LLVM removes the branches and loops of `digest`
+    # here LLVM removes the branches and loops of `hash_row`
     if f.NARROW_WORDS < compared <= BLOCK_WORDS:
         for j in range(n):
-            put(hashes, j, digest(rows + j * 8 * words, compared))
+            put(hashes, j, hash_row(rows + j * 8 * words, compared))
     else:
         for j in range(n):
-            put(hashes, j, digest(rows + j * 8 * words, compared))
+            put(hashes, j, hash_row(rows + j * 8 * words, compared))
     for j in range(n):
-        prefetch(table + group_of(get(hashes, j), bits))
+        prefetch(table + home_group(get(hashes, j), bits))
 
 
 @njit(**CALLED)
 def prefetch_rows(p, n):
-    """For each of the `n` hashes in HASHES, put into SLOTS the first slot of its group that has its
-    tag or is vacant, and into PLACES the address of that slot's row (of the arena, if the slot is
-    vacant).
+    """Finds and prefetches the stored row that each of the `n` hashes in HASHES probably matches.
 
-    The caller has prefetched the groups; this prefetches the rows.  Prefetches belong in short
-    loops: each waits for the translation of its address, and the processor translates several at
-    once only if they follow each other closely.
+    SLOTS gets the first slot of the hash's group that has its tag or is vacant. PLACES gets the
+    address of that slot's row, or of the arena if the slot is vacant.
+
+    The caller has prefetched the groups. Prefetches belong in short loops: each waits for the
+    translation of its address, and the processor translates several at once only if they follow
+    each other closely.
     """
     arena = p[f.ARENA]
     table = p[f.TABLE]
@@ -128,11 +133,11 @@ def prefetch_rows(p, n):
     places = p[f.PLACES]
     slots = p[f.SLOTS]
     for j in range(n):
-        mixed = get(hashes, j)
-        group = table + group_of(mixed, bits)
-        at = lowest(tagged_or_vacant(group, mixed) | 1 << f.GROUP)
-        prefetch(group + 8 * at)  # in the next group, if this one has overflowed
-        slot = group + 8 * (at & f.GROUP - 1)
+        hashed = get(hashes, j)
+        group = table + home_group(hashed, bits)
+        position = lowest_bit(match_tag_or_vacant(group, hashed) | 1 << f.GROUP)
+        prefetch(group + 8 * position)  # in the next group, if this one has overflowed
+        slot = group + 8 * (position & f.GROUP - 1)
         number = np.int64(get(slot, 0) & LOW)
         store(slots, j, slot)
         row = arena + (number - np.int64(number != 0)) * width
@@ -143,36 +148,36 @@ def prefetch_rows(p, n):
 
 
 @njit(**CALLED)
-def free_slot(p, row, mixed):
+def find_free_slot(p, row, hashed):
     """The address of the slot for a new row; 0 if the table has the row."""
     table = p[f.TABLE]
     width = 8 * p[f.WORDS]
     mask = (f.GROUP_BYTES << p[f.BITS]) - 1
-    offset = group_of(mixed, p[f.BITS])
-    away = 0
+    offset = home_group(hashed, p[f.BITS])
+    distance = 0
     while True:
-        alike = tagged(table + offset, mixed)
-        while alike:
+        matches = match_tag(table + offset, hashed)
+        while matches:
             if not differ(
-                p[f.ARENA] + (np.int64(get(table + offset, lowest(alike)) & LOW) - 1) * width,
+                p[f.ARENA] + (np.int64(get(table + offset, lowest_bit(matches)) & LOW) - 1) * width,
                 row,
                 p[f.COMPARED],
             ):
                 return np.int64(0)
-            alike &= alike - 1
-        free = vacant(table + offset)
+            matches &= matches - 1
+        free = match_vacant(table + offset)
         if free:
-            p[f.MAX_PROBE] = away if away > p[f.MAX_PROBE] else p[f.MAX_PROBE]
-            return table + offset + 8 * lowest(free)
+            p[f.MAX_PROBE] = distance if distance > p[f.MAX_PROBE] else p[f.MAX_PROBE]
+            return table + offset + 8 * lowest_bit(free)
         offset = (offset + f.GROUP_BYTES) & mask
-        away += 1
+        distance += 1
 
 
 @njit(**INLINED)
 def insert(p, rows, parents, n, words, compared):
-    """Insert the `n` rows whose hashes are in HASHES, after `prefetch_rows`.
+    """Inserts the `n` rows whose hashes are in HASHES, after `prefetch_rows`.
 
-    Known rows are filtered out first, without branches, which would be mispredicted.  Groups fill
+    Known rows are filtered out first, without branches, which would be mispredicted. Groups fill
     from the front, so if the slot of a row is still vacant, its group has not changed and the row
     is new.
     """
@@ -183,7 +188,7 @@ def insert(p, rows, parents, n, words, compared):
     hashes = p[f.HASHES]
     places = p[f.PLACES]
     slots = p[f.SLOTS]
-    stored = p[f.PARENTS]
+    stored_parents = p[f.PARENTS]
     for start in range(0, n, MASK_ROWS):
         new = 0
         last = (start + MASK_ROWS if start + MASK_ROWS < n else n) - 1
@@ -195,27 +200,27 @@ def insert(p, rows, parents, n, words, compared):
                 )
         else:
             for j in range(start, last + 1):
-                likely = load(places, j)
+                candidate = load(places, j)
                 new |= np.int64(
-                    (likely == arena) | (differ(likely, rows + j * width, compared) != 0)
+                    (candidate == arena) | (differ(candidate, rows + j * width, compared) != 0)
                 ) << (j - start)
         while new:
-            j = start + lowest(new)
+            j = start + lowest_bit(new)
             new &= new - 1
-            mixed = get(hashes, j)
+            hashed = get(hashes, j)
             row = rows + j * width
             slot = load(slots, j)
             if load(slot, 0):
-                slot = free_slot(p, row, mixed)
+                slot = find_free_slot(p, row, hashed)
                 if slot == 0:
                     continue
             if count == quota:
                 p[f.FULL] = 1
                 continue
             copy(row, arena + count * width, words)
-            put32(stored, count, get32(parents, j))
+            put32(stored_parents, count, get32(parents, j))
             count += 1
-            put(slot, 0, (mixed & HIGH) | np.uint64(count))
+            put(slot, 0, (hashed & HIGH) | np.uint64(count))
     p[f.COUNT] = count
 
 
@@ -228,21 +233,18 @@ def evaluate(p, first):
     width = 8 * p[f.WORDS]
     for start in range(first, p[f.COUNT], MASK_ROWS):
         n = MASK_ROWS if start + MASK_ROWS < p[f.COUNT] else p[f.COUNT] - start
-        suspects = (
-            call4(p[f.SUSPECTS], p[f.ARENA] + start * width, n, p[f.WANT], p[f.MEMO])
-            if p[f.SUSPECTS]
-            else (1 << n) - 1
-        )
+        if p[f.SUSPECTS]:
+            suspects = call4(p[f.SUSPECTS], p[f.ARENA] + start * width, n, p[f.WANT], p[f.MEMO])
+        else:
+            suspects = (1 << n) - 1
         while suspects:
-            state = start + lowest(suspects)
+            state = start + lowest_bit(suspects)
             suspects &= suspects - 1
             row = p[f.ARENA] + state * width
             old = parent_row(p, get32(p[f.PARENTS], state))
-            want = (
-                p[f.WANT] & call2(p[f.TOUCHED], row, old)
-                if old and p[f.SCREEN] == p[f.CHECK]
-                else p[f.WANT]
-            )
+            want = p[f.WANT]
+            if old and p[f.SCREEN] == p[f.CHECK]:
+                want &= call2(p[f.TOUCHED], row, old)
             hits = call4(p[f.SCREEN], row, old, want, p[f.MEMO]) if want else 0
             if hits:
                 record_events(p, f.PREDICATES, hits, state)

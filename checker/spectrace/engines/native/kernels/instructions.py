@@ -1,5 +1,7 @@
-"""Numba intrinsics for raw memory: loads, stores, prefetch, comparisons of several words at once, a
-128-bit multiplication, and calls of C functions by their address.
+"""Numba intrinsics for raw memory.
+
+They cover loads, stores, prefetches, comparisons of several words at once, a 128-bit
+multiplication, and calls of C functions by their address.
 """
 
 from __future__ import annotations
@@ -43,31 +45,31 @@ def _write(word: Any) -> Any:
 
 @intrinsic
 def get(_context: Any, base: Any, index: Any) -> Any:
-    """Word number `index` (u64) from the address `base` on."""
+    """The unsigned word `base[index]`."""
     return _read(types.uint64)
 
 
 @intrinsic
 def put(_context: Any, base: Any, index: Any, value: Any) -> Any:
-    """Store a word (u64)."""
+    """Stores an unsigned word."""
     return _write(types.uint64)
 
 
 @intrinsic
 def load(_context: Any, base: Any, index: Any) -> Any:
-    """Word number `index` as a signed number."""
+    """The signed word `base[index]`."""
     return _read(types.int64)
 
 
 @intrinsic
 def store(_context: Any, base: Any, index: Any, value: Any) -> Any:
-    """Store a signed number."""
+    """Stores a signed word."""
     return _write(types.int64)
 
 
 @intrinsic
 def get32(_context: Any, base: Any, index: Any) -> Any:
-    """Half word number `index` (u32, widened) from the address `base` on."""
+    """The unsigned 32-bit number `base[index]`, widened to a word."""
 
     def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
         return builder.zext(builder.load(_pointer(builder, args[0], args[1], _I32), typ=_I32), _I64)
@@ -77,7 +79,7 @@ def get32(_context: Any, base: Any, index: Any) -> Any:
 
 @intrinsic
 def put32(_context: Any, base: Any, index: Any, value: Any) -> Any:
-    """Store the low half of a word (u32)."""
+    """Stores the low half of a word as a 32-bit number."""
 
     def emit(context: Any, builder: Any, _s: Any, args: Any) -> Any:
         builder.store(builder.trunc(args[2], _I32), _pointer(builder, args[0], args[1], _I32))
@@ -95,13 +97,13 @@ def _splat(builder: Any, value: Any, n: int) -> Any:
 
 @intrinsic
 def fill32(_context: Any, base: Any, index: Any, value: Any) -> Any:
-    """`put32` to PARENTS_AT_ONCE consecutive places."""
+    """`put32` to PARENTS_AT_ONCE consecutive indices."""
 
     def emit(context: Any, builder: Any, _s: Any, args: Any) -> Any:
-        every = _splat(builder, builder.trunc(args[2], _I32), PARENTS_AT_ONCE)
+        copies = _splat(builder, builder.trunc(args[2], _I32), PARENTS_AT_ONCE)
         builder.store(
-            every,
-            builder.bitcast(_pointer(builder, args[0], args[1], _I32), every.type.as_pointer()),
+            copies,
+            builder.bitcast(_pointer(builder, args[0], args[1], _I32), copies.type.as_pointer()),
             align=4,
         )
         return context.get_dummy_value()
@@ -126,13 +128,13 @@ def _copy(words: int) -> Any:
 
 @intrinsic
 def copy2(_context: Any, source: Any, target: Any) -> Any:
-    """Copy 2 words."""
+    """Copies 2 words."""
     return _copy(2)
 
 
 @intrinsic
 def copy4(_context: Any, source: Any, target: Any) -> Any:
-    """Copy 4 words."""
+    """Copies 4 words."""
     return _copy(4)
 
 
@@ -149,7 +151,7 @@ def differ2(_context: Any, a: Any, b: Any) -> Any:
     return types.int64(types.int64, types.int64), emit
 
 
-def _covering(builder: Any, base: Any, words: Any) -> list[Any]:
+def _load_block(builder: Any, base: Any, words: Any) -> list[Any]:
     """Three vectors of four words that cover 4 to BLOCK_WORDS words at `base`; they may overlap."""
     last = builder.sub(words, _I64(4))
     starts = (_I64(0), builder.lshr(last, _I64(1)), last)
@@ -165,20 +167,23 @@ def differ_block(_context: Any, a: Any, b: Any, words: Any) -> Any:
     def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
         different = reduce(
             builder.or_,
-            map(builder.xor, _covering(builder, args[0], args[2]), _covering(builder, *args[1:])),
+            map(
+                builder.xor, _load_block(builder, args[0], args[2]), _load_block(builder, *args[1:])
+            ),
         )
-        some = builder.bitcast(
+        lanes = builder.bitcast(
             builder.icmp_unsigned("!=", different, ir.Constant(different.type, None)), ir.IntType(4)
         )
-        return builder.zext(builder.icmp_unsigned("!=", some, some.type(0)), _I64)
+        return builder.zext(builder.icmp_unsigned("!=", lanes, lanes.type(0)), _I64)
 
     return types.int64(types.int64, types.int64, types.int64), emit
 
 
 @intrinsic
 def hash_block(_context: Any, base: Any, words: Any) -> Any:
-    """The NH hash of 4 to BLOCK_WORDS words (Black et al., UMAC, 1999): a key is added to each half
-    of a word, and the products of the halves are summed.
+    """The NH hash of 4 to BLOCK_WORDS words (Black et al., UMAC, 1999).
+
+    A key is added to each half of a word, and the products of the halves are summed.
     """
 
     def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
@@ -187,7 +192,7 @@ def hash_block(_context: Any, base: Any, words: Any) -> Any:
         low = ir.Constant(whole, [0xFFFFFFFF] * 4)
         half = ir.Constant(whole, [32] * 4)
         products = []
-        for i, vector in enumerate(_covering(builder, *args)):
+        for i, vector in enumerate(_load_block(builder, *args)):
             keyed = builder.add(
                 builder.bitcast(vector, halves), ir.Constant(halves, _NH_KEY[8 * i : 8 * i + 8])
             )
@@ -216,7 +221,7 @@ def prefetch(_context: Any, address: Any) -> Any:
 
 
 @intrinsic
-def fold(_context: Any, a: Any, b: Any) -> Any:
+def fold_multiply(_context: Any, a: Any, b: Any) -> Any:
     """High xor low half of the 128-bit product (the step of wyhash)."""
 
     def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
@@ -227,8 +232,8 @@ def fold(_context: Any, a: Any, b: Any) -> Any:
     return types.uint64(types.uint64, types.uint64), emit
 
 
-def _with_tag(builder: Any, base: Any, mixed: Any) -> Any:
-    """Which of the 8 aligned words at `base` have the upper half of `mixed`, as a vector of
+def _compare_tags(builder: Any, base: Any, hashed: Any) -> Any:
+    """Which of the 8 aligned words at `base` have the upper half of `hashed`, as a vector of
     bits.
     """
     vector = ir.VectorType(_I32, 16)
@@ -238,49 +243,50 @@ def _with_tag(builder: Any, base: Any, mixed: Any) -> Any:
         halves, halves, ir.Constant(ir.VectorType(_I32, 8), list(range(1, 16, 2)))
     )
     return builder.icmp_unsigned(
-        "==", tags, _splat(builder, builder.trunc(builder.lshr(mixed, _I64(32)), _I32), 8)
+        "==", tags, _splat(builder, builder.trunc(builder.lshr(hashed, _I64(32)), _I32), 8)
     )
 
 
-def _mask(builder: Any, bits: Any) -> Any:
+def _to_mask(builder: Any, bits: Any) -> Any:
     return builder.zext(builder.bitcast(bits, _I8), _I64)
 
 
 @intrinsic
-def tagged(_context: Any, base: Any, mixed: Any) -> Any:
-    """Bit i is set if word i of the 8 aligned ones at `base` has the upper half of `mixed`."""
+def match_tag(_context: Any, base: Any, hashed: Any) -> Any:
+    """Bit i is set if word i of the 8 aligned ones at `base` has the upper half of `hashed`."""
 
     def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
-        return _mask(builder, _with_tag(builder, *args))
+        return _to_mask(builder, _compare_tags(builder, *args))
 
     return types.int64(types.int64, types.uint64), emit
 
 
 @intrinsic
-def vacant(_context: Any, base: Any) -> Any:
+def match_vacant(_context: Any, base: Any) -> Any:
     """Bit i is set if the upper half of word i of the 8 aligned ones at `base` is zero."""
 
     def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
-        return _mask(builder, _with_tag(builder, args[0], _I64(0)))
+        return _to_mask(builder, _compare_tags(builder, args[0], _I64(0)))
 
     return types.int64(types.int64), emit
 
 
 @intrinsic
-def tagged_or_vacant(_context: Any, base: Any, mixed: Any) -> Any:
-    """`tagged` | `vacant`."""
+def match_tag_or_vacant(_context: Any, base: Any, hashed: Any) -> Any:
+    """`match_tag` | `match_vacant`."""
 
     def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
-        return _mask(
-            builder, builder.or_(_with_tag(builder, *args), _with_tag(builder, args[0], _I64(0)))
+        return _to_mask(
+            builder,
+            builder.or_(_compare_tags(builder, *args), _compare_tags(builder, args[0], _I64(0))),
         )
 
     return types.int64(types.int64, types.uint64), emit
 
 
 @intrinsic
-def lowest(_context: Any, mask: Any) -> Any:
-    """Number of the lowest bit set; 64 if none is."""
+def lowest_bit(_context: Any, mask: Any) -> Any:
+    """The index of the lowest bit that is set; 64 if none is."""
 
     def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
         return builder.cttz(args[0], ir.Constant(ir.IntType(1), 0))
@@ -289,8 +295,9 @@ def lowest(_context: Any, mask: Any) -> Any:
 
 
 def _call(arity: int) -> Any:
-    """Call the C function at an address with `arity` words; the result is a word (meaningless if it
-    returns void).
+    """Calls the C function at an address with `arity` words.
+
+    The result is a word, which is meaningless if the function returns void.
     """
 
     def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:

@@ -1,8 +1,8 @@
 """Calls functions that Numba has compiled, without Numba.
 
-The kernels of a file are C functions.  Their LLVM IR is kept in the folder `read_generated_ir`
+The kernels of a file are C functions. Their LLVM IR is kept in the folder `generated`
 beside it, so only the choice of instructions is left to do on the user's machine, and the object
-code is cached (base/cache.py).  Numba is needed only after a change of the sources.
+code is cached (base/cache.py). Numba is needed only after a change of the sources.
 """
 
 from __future__ import annotations
@@ -13,7 +13,6 @@ import importlib.util
 import os
 import re
 import subprocess
-import sys
 import threading
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -24,11 +23,12 @@ import numpy as np
 
 from spectrace.base import cache
 from spectrace.base.exits import Error
+from spectrace.base.python_process import python_command
 from spectrace.engines.native.jit.machine import create_engine, emit_object_code, machine_key
 
 HERE = Path(__file__).parent
 IMPORT = re.compile(
-    rb"^from (?:\. import |\.|spectrace\.checker\.engines\.native\.kernels\.)?(\w+)", re.MULTILINE
+    rb"^from (?:\. import |\.|spectrace\.engines\.native\.kernels\.)?(\w+)", re.MULTILINE
 )
 NOT_COMPILED = {b"kernel_code"}  # imported files that do not affect the compiled code
 # starts the first line of a generated file; a hash of the sources follows
@@ -45,9 +45,8 @@ SETTINGS = {
 CHILD_SCRIPT = """
 import gc, sys
 gc.disable()
-sys.path[:] = sys.argv[2:]
-from spectrace.engines.native.kernels.kernel_compiler import ir_of
-sys.stdout.write(ir_of(sys.argv[1]))
+from spectrace.engines.native.kernels.kernel_compiler import compile_kernels
+sys.stdout.write(compile_kernels(sys.argv[1]))
 """
 
 
@@ -76,15 +75,16 @@ class KernelModule:
         self._lock = threading.Lock()
 
     def __getattr__(self, name: str) -> Callable[..., int]:
-        """Arrays are passed as address and shape.  The GIL is released while a kernel runs."""
+        """Arrays are passed as address and shape. The GIL is released while a kernel runs."""
         function = ctypes.CFUNCTYPE(ctypes.c_int64)(self.address(name))
 
         def call(*args: Any) -> int:
-            words = [
-                w
-                for a in args
-                for w in ((a.ctypes.data, *a.shape) if isinstance(a, np.ndarray) else (int(a),))
-            ]
+            words: list[int] = []
+            for arg in args:
+                if isinstance(arg, np.ndarray):
+                    words += (arg.ctypes.data, *arg.shape)
+                else:
+                    words.append(int(arg))
             return int(function(*map(ctypes.c_int64, words)))
 
         setattr(self, name, call)
@@ -96,10 +96,10 @@ class KernelModule:
 
     def address(self, name: str) -> int:
         """The address of the C function, or of a global variable."""
-        found = int(self._engine.get_function_address(name))
-        if not found:
+        address = int(self._engine.get_function_address(name))
+        if not address:
             raise AttributeError(name)
-        return found
+        return address
 
     @property
     def _engine(self) -> Any:
@@ -112,17 +112,17 @@ class KernelModule:
     def _load_engine(self) -> Any:
         made_from = hash_sources(self._source)
         key = f"{self._source.stem} {made_from} {machine_key()}"
-        engine = self._cached(key)
+        engine = self._load_cached(key)
         if engine is None:
             with cache.lock_entry(key):
-                engine = self._cached(key) or self._compiled(key, made_from)
+                engine = self._load_cached(key) or self._compile(key, made_from)
         return engine
 
-    def _cached(self, key: str) -> Any:
-        known = cache.read(key)
-        return create_engine(known) if known else None
+    def _load_cached(self, key: str) -> Any:
+        code = cache.read(key)
+        return create_engine(code) if code else None
 
-    def _compiled(self, key: str, made_from: str) -> Any:
+    def _compile(self, key: str, made_from: str) -> Any:
         code = emit_object_code(
             read_generated_ir(self._source, made_from) or compile_with_numba(self._source)
         )
@@ -135,17 +135,13 @@ def hash_sources(source: Path) -> str:
     texts: dict[Path, bytes] = {}
     todo = [source]
     for path in todo:
-        if path not in texts:
-            texts[path] = path.read_bytes().replace(b"\r\n", b"\n")  # a checkout may have either
-            names = [
-                name.decode() for name in IMPORT.findall(texts[path]) if name not in NOT_COMPILED
-            ]
-            todo += [
-                file
-                for name in names
-                for folder in (path.parent, HERE)
-                if (file := folder / f"{name}.py").exists()
-            ]
+        if path in texts:
+            continue
+        texts[path] = path.read_bytes().replace(b"\r\n", b"\n")  # a checkout may have either
+        for name in IMPORT.findall(texts[path]):
+            if name not in NOT_COMPILED:
+                candidates = [folder / f"{name.decode()}.py" for folder in (path.parent, HERE)]
+                todo += filter(Path.exists, candidates)
     return hashlib.sha256(b"\0".join(texts.values())).hexdigest()
 
 
@@ -163,12 +159,12 @@ def read_generated_ir(source: Path, made_from: str) -> str | None:
 
 
 def compile_with_numba(source: Path) -> str:
-    """Compiles a file with kernels to LLVM IR.  Raises Error if Numba is not installed."""
+    """Compiles a file with kernels to LLVM IR. Raises Error if Numba is not installed."""
     if importlib.util.find_spec("numba") is None:
         raise Error(
             f"{source} was changed, and only Numba can compile it: python -m pip install numba"
         )
-    command = [sys.executable, "-P", "-c", CHILD_SCRIPT, str(source), *sys.path]
+    command = python_command(CHILD_SCRIPT, str(source))
     return subprocess.run(
         command, env={**os.environ, **SETTINGS}, stdout=subprocess.PIPE, check=True
     ).stdout.decode()

@@ -1,13 +1,14 @@
-"""Kernels → LLVM IR for any processor, by Numba.  Only developers need it: the IR is in the
-repository (kernel_code.py).
+"""Compiles kernels with Numba to LLVM IR for any processor.
+
+Only developers need this module: the IR is in the repository (kernel_code.py).
 
 In Numba's own calling convention a function takes a result pointer, an exception pointer, and seven
-words for each array.  A wrapper turns each kernel into a C function of 64-bit integers.  All other
+words for each array. A wrapper turns each kernel into a C function of 64-bit integers. All other
 functions become internal, and unused ones are removed.
 
 Numba must not optimise for the processor of this machine, so it needs the environment that
-kernel_code.py gives it.  On the user's machine only instruction selection remains; more passes
-there give no speed-up.
+kernel_code.py gives it. On the user's machine only instruction selection remains; more passes there
+give no speed-up.
 """
 
 from __future__ import annotations
@@ -30,44 +31,47 @@ NO_DESTRUCTOR = "define void @NRT_MemInfo_call_dtor(ptr) { ret void }"  # kernel
 # Comments, metadata and newer attributes: only some LLVM versions can parse them, and instruction
 # selection does not need them.
 ANNOTATIONS = re.compile(
-    r"^(?:;|source_filename|target |attributes |!|.* void @llvm\.lifetime\.).*\n|^\n| +; preds = .*|, !\w[\w.]* !\d+"
+    r"^(?:;|source_filename|target |attributes |!|.* void @llvm\.lifetime\.).*\n"
+    r"|^\n| +; preds = .*|, !\w[\w.]* !\d+"
     r"| (?:local_)?unnamed_addr| ?\b(?:captures|range)\([^)]*\)| #\d+(?=$| \{$)",
     re.MULTILINE,
 )
 
 
-def ir_of(source: str) -> str:
+def compile_kernels(source: str) -> str:
     """LLVM IR with a C function for each kernel of a file."""
     from numba import njit
 
-    whole = llvm.parse_assembly(NO_DESTRUCTOR)
+    linked = llvm.parse_assembly(NO_DESTRUCTOR)
     exported = []
-    for name, kernel in vars(_module(Path(source))).items():
+    for name, kernel in vars(_import_source(Path(source))).items():
         if isinstance(kernel, KernelDefinition):
             compiled: Any = njit(**OPTIONS)(kernel.function)
             compiled.compile(kernel.signature)
             (result,) = compiled.overloads.values()
-            whole.link_in(llvm.parse_assembly(_without_python(result.library.get_llvm_str())))
-            whole.link_in(
+            linked.link_in(
+                llvm.parse_assembly(_strip_python_runtime(result.library.get_llvm_str()))
+            )
+            linked.link_in(
                 llvm.parse_assembly(
-                    _wrapper(name, result.fndesc.llvm_func_name, result.signature.args)
+                    _write_wrapper(name, result.fndesc.llvm_func_name, result.signature.args)
                 )
             )
             exported.append(name)
-    for defined in whole.functions:
+    for defined in linked.functions:
         if not defined.is_declaration and defined.name not in exported:
             defined.linkage = "internal"
-    _optimise(whole)
+    _optimise(linked)
     missing = [
-        f.name for f in whole.functions if f.is_declaration and not f.name.startswith("llvm.")
+        f.name for f in linked.functions if f.is_declaration and not f.name.startswith("llvm.")
     ]
     assert not missing, missing
     return re.sub(
-        r"^(define .*) {$", r"\1 nounwind {", ANNOTATIONS.sub("", str(whole)), flags=re.MULTILINE
+        r"^(define .*) {$", r"\1 nounwind {", ANNOTATIONS.sub("", str(linked)), flags=re.MULTILINE
     )
 
 
-def _module(source: Path) -> Any:
+def _import_source(source: Path) -> Any:
     if source.parent == HERE:
         return import_module(f"{__package__}.{source.stem}")
     sys.path.insert(0, str(source.parent))
@@ -80,18 +84,14 @@ def versions() -> str:
     return f"Numba {version('numba')}, llvmlite {version('llvmlite')}, Python {python}"
 
 
-def _without_python(ir: str) -> str:
-    """Makes Numba's per-function environment globals internal, and removes the stores that report
-    exceptions.
-    """
-    alone = re.sub(r"^(@_ZN08NumbaEnv\S+ = )common ", r"\1internal ", ir, flags=re.MULTILINE)
-    return re.sub(r"^  store .*!numba_exception_output.*\n", "", alone, flags=re.MULTILINE)
+def _strip_python_runtime(ir: str) -> str:
+    """Makes Numba's environment globals internal, and removes the stores that report exceptions."""
+    internal = re.sub(r"^(@_ZN08NumbaEnv\S+ = )common ", r"\1internal ", ir, flags=re.MULTILINE)
+    return re.sub(r"^  store .*!numba_exception_output.*\n", "", internal, flags=re.MULTILINE)
 
 
 def _optimise(module: Any) -> None:
-    """Runs the optimisations that need no knowledge of the processor and do not make the code
-    longer.
-    """
+    """Runs the optimisations that suit any processor and do not make the code longer."""
     llvm.initialize_native_target()
     target = llvm.Target.from_default_triple().create_target_machine(cpu="generic", features="")
     options = llvm.create_pipeline_tuning_options(speed_level=2)
@@ -108,7 +108,7 @@ def _optimise(module: Any) -> None:
     passes.run(module, builder)
 
 
-def _wrapper(name: str, native: str, kinds: Sequence[Any]) -> str:
+def _write_wrapper(name: str, native: str, kinds: Sequence[Any]) -> str:
     """The IR of a C function `name` that calls Numba's function `native`.
 
     An array is passed as its address and shape.
@@ -156,4 +156,4 @@ define i64 @{name}({", ".join(params)}) {{
 """
 
 
-__all__ = ["ir_of", "versions"]
+__all__ = ["compile_kernels", "versions"]

@@ -1,21 +1,41 @@
-"""The fields of a plan (searching/plan.py), which canon.py reads."""
+"""The fields of a plan (../searching/plan.py): the data and scratch space of canon.py."""
 
-# fmt: off
-# From OFFSETS on, each field is the address of an array.
-(
-    # the number of words in a row, of sorts, and of the elements of all sorts
-    WORDS, SORTS, ELEMENTS,
-    # addresses of functions (0: absent), and of the tables for FORGET
-    REFINE, PERMUTE, KEY, FORGET, TABLES,
-    OFFSETS,  # the number of each sort's first element, then ELEMENTS
-    # scratch for one state; IMAGE is the state permuted by PERM
-    SIGNATURES, PERM, INVERSE, IMAGE, TWIN,
-    LEAF_IMAGE, LEAF_PERM,  # IMAGE and PERM of each stored leaf
-    COLOURS, ORDER, ORBIT,  # for each depth of the search tree, an entry per element
-    # for each depth: the individualised element; the target cell's start, end and next position
-    CHOSEN, FIRST, LAST, NEXT,
-    REDUCED,  # the output of FORGET
-    FIELDS,
-) = range(25)
-# fmt: on
+from itertools import count
+
+_index = count()
+WORDS = next(_index)  # the words of a row
+SORTS = next(_index)  # the number of sorts
+ELEMENTS = next(_index)  # the number of elements of all sorts
+
+# The addresses of functions; 0 if one is absent.
+REFINE = next(_index)
+PERMUTE = next(_index)
+KEY = next(_index)
+FORGET = next(_index)
+TABLES = next(_index)  # the address of the tables for FORGET
+
+# From here on, each field is the address of an array.
+OFFSETS = next(_index)  # the number of each sort's first element, and finally ELEMENTS
+SIGNATURES = next(_index)  # the output of REFINE
+PERM = next(_index)  # a permutation: the new number of each element within its sort
+INVERSE = next(_index)  # scratch for the inverse of a permutation
+IMAGE = next(_index)  # the state permuted by PERM
+TWIN = next(_index)  # for each element, the first one that it can be swapped with
+LEAF_IMAGE = next(_index)  # the IMAGE of each stored leaf
+LEAF_PERM = next(_index)  # the PERM of each stored leaf
+
+# For each depth of the search tree, an entry for each element.
+COLOURS = next(_index)
+ORDER = next(_index)  # the elements, sorted by colour
+ORBIT = next(_index)  # a union-find forest of the elements that are known to be equivalent
+
+# One entry for each depth.
+CHOSEN = next(_index)  # the individualised element
+FIRST = next(_index)  # the start of the target cell
+LAST = next(_index)  # its end
+NEXT = next(_index)  # the position in it to try next
+
+REDUCED = next(_index)  # the output of FORGET
+FIELDS = next(_index)  # the number of fields
+
 LEAVES = 2  # stored leaves of the search tree: the first, to find automorphisms, and the least

@@ -1,39 +1,57 @@
-"""Constants shared by the kernel in random_steps.py and its callers."""
+"""Constants that the kernel in random_steps.py shares with its callers.
 
-# fmt: off
-FIELDS = (
-    # the compiled spec
-    # words of a state; addresses of functions; the number of actions
-    "WORDS", "EXPAND", "CHECK", "TOUCHED", "ACTIONS",
-    "STOP", "WATCH",  # masks of predicates that end the walks, and of those that are only recorded
-    "DEADLOCK",  # whether a deadlock ends the walks
-    # settings
-    "INITIAL", "INITIALS",  # the initial states, and their number
-    # most steps of a walk; the seed; a weight for each action; the halt flag
-    "DEPTH", "SEED", "WEIGHTS", "HALT",
-    # buffers
-    "ROW", "BEFORE",  # the current state, and the previous one
-    "OUT", "CAP", "NEED",  # the successors; how many fit; how many there were, if they did not fit
-    "STATS", "EVENT",  # the statistics and the event of one expansion
-    # for each action, the sums of the weights and of the successors of the actions before it
-    "SUMS",
-    # the current walk
-    # its number; its steps so far (-1: not begun); the state of the random generator
-    "WALK", "AT", "RANDOM",
-    # the WATCH predicates that it has not reached; where its states are stored (0: nowhere)
-    "UNREACHED", "RECORD",
-    # results
-    "TAKEN", "STATS_UNION",  # for each action: its steps; the bitwise or of its statistics
-    "STEPS", "LONGEST",  # steps of all walks, and of the longest
-    # for each predicate, the fewest steps that reached it; the maximum of these
-    "LEAST_STEPS", "MAX_LEAST",
-    "WHICH",  # the predicate, fault site or step property that ended the walks
-)
-(
-    WORDS, EXPAND, CHECK, TOUCHED, ACTIONS, STOP, WATCH, DEADLOCK, INITIAL, INITIALS, DEPTH, SEED, WEIGHTS, HALT,
-    ROW, BEFORE, OUT, CAP, NEED, STATS, EVENT, SUMS, WALK, AT, RANDOM, UNREACHED, RECORD,
-    TAKEN, STATS_UNION, STEPS, LONGEST, LEAST_STEPS, MAX_LEAST, WHICH,
-) = range(len(FIELDS))
-# fmt: on
+The first ones are the indices of the fields of its array `q`.
+"""
 
-DONE, HALTED, BUFFER_FULL, PREDICATE, FAULT, STEP, DEADLOCKED = range(7)  # why the kernel returned
+from itertools import count
+
+_index = count()
+
+# the compiled spec
+WORDS = next(_index)  # the words of a state
+EXPAND = next(_index)  # the address of the function that computes successors
+CHECK = next(_index)  # of the function that evaluates predicates
+TOUCHED = next(_index)  # of the function that finds the predicates that a step may have changed
+ACTIONS = next(_index)  # the number of actions
+STOP = next(_index)  # the mask of the predicates that end the walks
+WATCH = next(_index)  # the mask of those that are only recorded
+DEADLOCK = next(_index)  # whether a deadlock ends the walks
+
+# settings
+INITIAL = next(_index)  # the address of the initial states
+INITIALS = next(_index)  # their number
+DEPTH = next(_index)  # the most steps of a walk
+SEED = next(_index)
+WEIGHTS = next(_index)  # the address of a weight for each action
+HALT = next(_index)  # the address of the halt flag
+
+# buffers
+ROW = next(_index)  # the current state
+BEFORE = next(_index)  # the previous state
+OUT = next(_index)  # the successors
+CAP = next(_index)  # how many successors fit
+NEED = next(_index)  # how many there were, if they did not fit
+STATS = next(_index)  # the statistics of one expansion
+EVENT = next(_index)  # its events (event_fields.py)
+SUMS = next(_index)  # for each action, the total weight and successors of the actions before it
+
+# the current walk
+WALK = next(_index)  # its number
+AT = next(_index)  # its steps so far; -1 if it has not begun
+RANDOM = next(_index)  # the state of the random generator
+UNREACHED = next(_index)  # the WATCH predicates that it has not reached
+RECORD = next(_index)  # where its states are stored; 0 if they are not
+
+# results
+TAKEN = next(_index)  # the address of the number of steps of each action
+STATS_UNION = next(_index)  # of the bitwise or of the statistics of each action
+STEPS = next(_index)  # the steps of all walks
+LONGEST = next(_index)  # the steps of the longest walk
+LEAST_STEPS = next(_index)  # the address of the fewest steps that reached each predicate
+MAX_LEAST = next(_index)  # the maximum of these
+WHICH = next(_index)  # the predicate, error site or step property that ended the walks
+
+FIELDS = tuple(name for name in globals() if name.isupper())  # the names above, by index
+
+# why the kernel returned
+DONE, HALTED, BUFFER_FULL, PREDICATE, FAULT, STEP, DEADLOCKED = range(7)

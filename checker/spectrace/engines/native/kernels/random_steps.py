@@ -1,8 +1,8 @@
 """The hot loop of `simulate`: random walks by the compiled functions of a spec.
 
 First an action is chosen among those that can change the state, by weight, then one of its steps
-that do.  So an action
-with many parameter values is not chosen more often.  The walk with number n depends on the seed and
+that do. So an action
+with many parameter values is not chosen more often. The walk with number n depends on the seed and
 n alone.
 """
 
@@ -10,7 +10,8 @@ import numpy as np
 from numba import njit
 
 from . import random_fields as f
-from .instructions import call2, call3, call5, get, load, lowest, put, store
+from .event_fields import CUT, ERROR_SITE, NO_DEADLOCK, VIOLATED
+from .instructions import call2, call3, call5, get, load, lowest_bit, put, store
 from .kernel_code import kernel
 from .table import CALLED, HALF, INLINED, LOW, copy, mix_bits
 from .table import SEED as GOLDEN
@@ -23,18 +24,18 @@ def random_below(bits, n):
 
 
 @njit(**CALLED)
-def record_reached(q, seen):
+def record_reached(q, hits):
     """Records predicates that this walk has reached, and in how few steps."""
-    q[f.UNREACHED] &= ~seen
-    while seen:
-        k = lowest(seen)
-        seen &= seen - 1
+    q[f.UNREACHED] &= ~hits
+    while hits:
+        k = lowest_bit(hits)
+        hits &= hits - 1
         if load(q[f.LEAST_STEPS], k) > q[f.AT]:
             store(q[f.LEAST_STEPS], k, q[f.AT])
     worst = np.int64(0)
     rest = q[f.WATCH]
     while rest:
-        k = lowest(rest)
+        k = lowest_bit(rest)
         rest &= rest - 1
         if load(q[f.LEAST_STEPS], k) > worst:
             worst = load(q[f.LEAST_STEPS], k)
@@ -43,7 +44,7 @@ def record_reached(q, seen):
 
 @njit(**INLINED)
 def choose(q):
-    """The index of a random successor; -1 if there is none, or all have the weight 0.  Counts the
+    """The index of a random successor; -1 if there is none, or all have the weight 0. Counts the
     step for its action.
 
     No branch depends on which actions are enabled: in a random walk it would be mispredicted.
@@ -52,12 +53,12 @@ def choose(q):
     stats = q[f.STATS]
     weights = q[f.WEIGHTS]
     sums = q[f.SUMS]
-    ever = q[f.STATS_UNION]
+    stats_union = q[f.STATS_UNION]
     # the sum of the weights in the upper half, of the successors in the lower one
     total = np.uint64(0)
     for i in range(actions):
         put(sums, i, total)
-        put(ever, i, get(ever, i) | get(stats, i))
+        put(stats_union, i, get(stats_union, i) | get(stats, i))
         steps = get(stats, i) & LOW
         total += steps | (get(weights, i) & ((np.uint64(0) - steps) >> HALF)) << HALF
     if total >> HALF == 0:
@@ -97,35 +98,37 @@ def run_walks(q, last):
             copy(row, q[f.RECORD] + 8 * words * q[f.AT], words)
         if q[f.AT]:  # the wanted predicates were false in the previous state
             wanted = q[f.STOP] | q[f.UNREACHED] if q[f.AT] < q[f.MAX_LEAST] else q[f.STOP]
-            seen = call2(q[f.TOUCHED], row, q[f.BEFORE]) & wanted
-            seen = call3(q[f.CHECK], row, q[f.BEFORE], seen) if seen else seen
+            hits = call2(q[f.TOUCHED], row, q[f.BEFORE]) & wanted
+            hits = call3(q[f.CHECK], row, q[f.BEFORE], hits) if hits else hits
         else:
             q[f.UNREACHED] = q[f.WATCH]
-            seen = call3(q[f.CHECK], row, 0, q[f.STOP] | q[f.WATCH])
-        if seen & q[f.WATCH]:
-            record_reached(q, seen & q[f.WATCH])
-        if seen & q[f.STOP]:
-            q[f.WHICH] = lowest(seen & q[f.STOP])
+            hits = call3(q[f.CHECK], row, 0, q[f.STOP] | q[f.WATCH])
+        if hits & q[f.WATCH]:
+            record_reached(q, hits & q[f.WATCH])
+        if hits & q[f.STOP]:
+            q[f.WHICH] = lowest_bit(hits & q[f.STOP])
             return f.PREDICATE
         if q[f.AT] == q[f.DEPTH]:
-            q[f.AT], q[f.WALK] = -1, q[f.WALK] + 1
+            q[f.AT] = -1
+            q[f.WALK] += 1
             continue
-        store(event, 0, 0)  # words 1 and 2 are 0 until something is found; word 3 is always written
+        store(event, CUT, 0)  # the other words are still 0, or are always written
         n = call5(q[f.EXPAND], row, out, q[f.CAP], stats, event)
         if n > q[f.CAP]:
             q[f.NEED] = n
             return f.BUFFER_FULL
-        if load(event, 1):
-            q[f.WHICH] = load(event, 1) - 1
+        if load(event, ERROR_SITE):
+            q[f.WHICH] = load(event, ERROR_SITE) - 1
             return f.FAULT
-        if load(event, 2):
-            q[f.WHICH] = lowest(load(event, 2))
+        if load(event, VIOLATED):
+            q[f.WHICH] = lowest_bit(load(event, VIOLATED))
             return f.STEP
-        if n == 0 and load(event, 0) == 0 and load(event, 3) == 0 and q[f.DEADLOCK]:
+        if n == 0 and load(event, CUT) == 0 and load(event, NO_DEADLOCK) == 0 and q[f.DEADLOCK]:
             return f.DEADLOCKED
         chosen = choose(q)
         if chosen < 0:
-            q[f.AT], q[f.WALK] = -1, q[f.WALK] + 1
+            q[f.AT] = -1
+            q[f.WALK] += 1
             continue
         copy(row, q[f.BEFORE], words)
         copy(out + 8 * words * chosen, row, words)

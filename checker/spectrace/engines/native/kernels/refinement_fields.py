@@ -1,23 +1,30 @@
-"""Constants shared by the kernels in refinement.py and their callers (see also fields.py)."""
+"""Constants that the kernels in refinement.py share with their callers."""
 
-# Fields of `q`.  EXPAND writes up to CAP successors to OUT; ABSTRACT does the same for the abstract
-# spec.  MAP copies ROW to IMAGES and appends its abstract row; WIDTH: the words of both.  READ: the
-# bits of a row that the mapping reads.  STEPS: the known abstract steps, each as two rows.
-(
-    EXPAND,
-    OUT,
-    CAP,
-    ABSTRACT,
-    ABSTRACT_OUT,
-    ABSTRACT_CAP,
-    MAP,
-    ROW,
-    IMAGES,
-    WIDTH,
-    READ,
-    STEPS,
-    STATS,
-    EVENT,
-) = range(14)
+from itertools import count
 
-DONE, HALTED, BUFFER_FULL, ABSTRACT_FULL, TABLE_FULL, VIOLATED = range(6)  # why the kernel returned
+# The fields of `q`.
+_index = count()
+EXPAND = next(_index)  # the address of the function that computes successors
+OUT = next(_index)  # of their buffer
+CAP = next(_index)  # how many fit
+ABSTRACT = next(_index)  # the same three for the abstract spec
+ABSTRACT_OUT = next(_index)
+ABSTRACT_CAP = next(_index)
+MAP = next(_index)  # the function that copies ROW to IMAGES and appends its abstract row
+ROW = next(_index)
+IMAGES = next(_index)
+WIDTH = next(_index)  # the words of a row together with its abstract row
+READ = next(_index)  # the address of a mask of the bits that the mapping reads
+STEPS = next(_index)  # of the known abstract steps, each as two rows
+STATS = next(_index)  # scratch for the functions
+EVENT = next(_index)
+
+# The fields of `progress`, from which `check_steps` resumes.
+_index = count()
+NEXT_STATE = next(_index)
+KNOWN_STEPS = next(_index)  # the number of known abstract steps
+NEED = next(_index)  # the number of successors, if they did not fit
+STATES = next(_index)  # the number of states
+
+# why the kernel returned
+DONE, HALTED, BUFFER_FULL, ABSTRACT_FULL, TABLE_FULL, VIOLATED = range(6)

@@ -1,10 +1,10 @@
 """Rows of words, and the hash table that finds them.
 
 `TABLE` uses open addressing and maps rows to local numbers; an entry is (upper half of the hash |
-number + 1).  Entries are in groups of eight, filled from the front, which one vector instruction
-compares; a full group overflows into the next one.  The *upper* bits of the hash select the group,
-so a table can be doubled in place, in one pass, without reading the arena.  Invariant: each row is
-in the arena once, and the table finds it.  Rows are equal if their words are, not only their tags.
+number + 1). Entries are in groups of eight, filled from the front, which one vector instruction
+compares; a full group overflows into the next one. The *upper* bits of the hash select the group,
+so a table can be doubled in place, in one pass, without reading the arena. Invariant: each row is
+in the arena once, and the table finds it. Rows are equal if their words are, not only their tags.
 """
 
 import numpy as np
@@ -17,13 +17,13 @@ from .instructions import (
     copy4,
     differ2,
     differ_block,
-    fold,
+    fold_multiply,
     get,
     hash_block,
-    lowest,
+    lowest_bit,
+    match_tag,
+    match_vacant,
     put,
-    tagged,
-    vacant,
 )
 from .kernel_code import kernel
 
@@ -54,28 +54,30 @@ def mix_bits(word):
 
 
 @njit(**INLINED)
-def digest(row, words):
+def hash_row(row, words):
     """The hash of a row; its upper half, the tag, is never 0."""
-    mixed = SEED
+    hashed = SEED
     if words > NARROW_WORDS:
         # the last block may overlap the one before
         last = words - BLOCK_WORDS if words > BLOCK_WORDS else 0
         i = 0
         while i < last:
-            mixed = fold(mixed ^ hash_block(row + 8 * i, BLOCK_WORDS), MULTIPLIER)
+            hashed = fold_multiply(hashed ^ hash_block(row + 8 * i, BLOCK_WORDS), MULTIPLIER)
             i += BLOCK_WORDS
-        return fold(mixed ^ hash_block(row + 8 * last, words - last), MULTIPLIER) | TAG_BIT
+        return (
+            fold_multiply(hashed ^ hash_block(row + 8 * last, words - last), MULTIPLIER) | TAG_BIT
+        )
     for i in range(0, words - 1, 2):
-        mixed = fold(get(row, i) ^ MULTIPLIER, get(row, i + 1) ^ mixed)
+        hashed = fold_multiply(get(row, i) ^ MULTIPLIER, get(row, i + 1) ^ hashed)
     if words & 1:
-        mixed ^= get(row, words - 1)
-    return mix_bits(mixed) | TAG_BIT
+        hashed ^= get(row, words - 1)
+    return mix_bits(hashed) | TAG_BIT
 
 
 @njit(**INLINED)
-def owner(mixed, parts):
+def find_owner(hashed, parts):
     """The partition of a hash, by its lower half: independent of the group in the table."""
-    return np.int64(((mixed & LOW) * np.uint64(parts)) >> HALF)
+    return np.int64(((hashed & LOW) * np.uint64(parts)) >> HALF)
 
 
 @njit(**INLINED)
@@ -100,6 +102,7 @@ def differ(a, b, words):
 
 @njit(**INLINED)
 def copy(source, target, words):
+    """Copies a row."""
     i = 0
     while i + 4 <= words:
         copy4(source + 8 * i, target + 8 * i)
@@ -112,7 +115,8 @@ def copy(source, target, words):
 
 
 @njit(**INLINED)
-def less(a, b, words):
+def is_less(a, b, words):
+    """Is row a lexicographically less than row b?"""
     for i in range(words):
         if get(a, i) != get(b, i):
             return get(a, i) < get(b, i)
@@ -120,38 +124,37 @@ def less(a, b, words):
 
 
 @njit(**INLINED)
-def group_of(mixed, bits):
-    """Offset in the table of the group where a search for this hash begins; the table has 2**bits
-    groups.
-    """
-    return np.int64(mixed >> np.uint64(64 - bits)) * GROUP_BYTES
+def home_group(hashed, bits):
+    """The offset of the group where probing for a hash begins, in a table of 2**bits groups."""
+    return np.int64(hashed >> np.uint64(64 - bits)) * GROUP_BYTES
 
 
 @njit(**CALLED)
 def add_entry(table, bits, entry):
-    """Adds the entry of a new row.  Returns how many groups it lies beyond its home group."""
-    offset = group_of(entry, bits)
+    """Adds the entry of a new row. Returns how many groups it lies beyond its home group."""
+    offset = home_group(entry, bits)
     mask = (GROUP_BYTES << bits) - 1
-    away = 0
-    free = vacant(table + offset)
+    distance = 0
+    free = match_vacant(table + offset)
     while free == 0:
         offset = (offset + GROUP_BYTES) & mask
-        free = vacant(table + offset)
-        away += 1
-    put(table + offset, lowest(free), entry)
-    return away
+        free = match_vacant(table + offset)
+        distance += 1
+    put(table + offset, lowest_bit(free), entry)
+    return distance
 
 
 @njit(**INLINED)
 def entry_count(group):
     """Entries in the group at this address."""
-    return lowest(vacant(group) | 1 << GROUP)
+    return lowest_bit(match_vacant(group) | 1 << GROUP)
 
 
 @njit(**CALLED)
 def split_group(table, bits, group):
-    """Moves the entries of a group of the old table to two groups of the new one, which has 2**bits
-    groups.  Returns the greatest probe distance.
+    """Moves the entries of an old group to two groups of the new table, which has 2**bits.
+
+    Returns the greatest probe distance.
     """
     farthest = 0
     old = table + group * GROUP_BYTES
@@ -166,8 +169,8 @@ def split_group(table, bits, group):
         odd = np.int64(entry >> np.uint64(64 - bits)) - 2 * group
         fill = in_even + (in_odd - in_even) * (odd & 1)  # a branch would be mispredicted
         if odd < 0 or odd > 1 or fill == GROUP:  # overflowed from another group, or into the next
-            away = add_entry(table, bits, entry)
-            farthest = away if away > farthest else farthest
+            distance = add_entry(table, bits, entry)
+            farthest = distance if distance > farthest else farthest
             in_even = entry_count(even)
             in_odd = entry_count(even + GROUP_BYTES)
         else:
@@ -178,50 +181,49 @@ def split_group(table, bits, group):
 
 
 @kernel("int64(int64[::1], int64, int64)")
-def double_table(p, held, room):
-    """Doubles the table in place, from its end: an entry of group g moves to about 2g, which holds
-    only moved entries.
+def double_table(p, spill, spill_words):
+    """Doubles the table in place, from its end.
 
-    That fails only for g < 2 * MAX_PROBE, and for entries that wrapped around.  These are first
-    moved to `held`, and
-    inserted last.  Returns 0, or the words that `held` needs if its `room` is too small.
+    An entry of group g moves to about 2g, which holds only moved entries. That fails only for g < 2
+    * MAX_PROBE, and for entries that wrapped around. These are first moved to `spill`, and inserted
+    last. Returns 0, or the words that `spill` needs if it is too small.
     """
     table = p[TABLE]
     bits = p[BITS]
     groups = 1 << bits
-    far = p[MAX_PROBE]
+    max_probe = p[MAX_PROBE]
     farthest = 0
-    low = 2 * far + 2 if 2 * far + 2 < groups else groups
-    if low * GROUP > room:
-        return low * GROUP
-    for slot in range(low * GROUP):
-        put(held, slot, get(table, slot))
+    spilled_groups = 2 * max_probe + 2 if 2 * max_probe + 2 < groups else groups
+    if spilled_groups * GROUP > spill_words:
+        return spilled_groups * GROUP
+    for slot in range(spilled_groups * GROUP):
+        put(spill, slot, get(table, slot))
         put(table, slot, EMPTY)
-    for group in range(groups - 1, low - 1, -1):
-        away = split_group(table, bits + 1, group)
-        farthest = away if away > farthest else farthest
-    for slot in range(low * GROUP):
-        if get(held, slot):
-            away = add_entry(table, bits + 1, get(held, slot))
-            farthest = away if away > farthest else farthest
+    for group in range(groups - 1, spilled_groups - 1, -1):
+        distance = split_group(table, bits + 1, group)
+        farthest = distance if distance > farthest else farthest
+    for slot in range(spilled_groups * GROUP):
+        if get(spill, slot):
+            distance = add_entry(table, bits + 1, get(spill, slot))
+            farthest = distance if distance > farthest else farthest
     p[BITS] = bits + 1
     p[MAX_PROBE] = farthest
     return 0
 
 
 @njit(**CALLED)
-def seek(table, bits, arena, words, compared, row, mixed):
+def seek(table, bits, arena, words, compared, row, hashed):
     """The local number of the row with this hash, or -1."""
     mask = (GROUP_BYTES << bits) - 1
-    offset = group_of(mixed, bits)
+    offset = home_group(hashed, bits)
     while True:
-        alike = tagged(table + offset, mixed)
-        while alike:
-            state = np.int64(get(table + offset, lowest(alike)) & LOW) - 1
+        matches = match_tag(table + offset, hashed)
+        while matches:
+            state = np.int64(get(table + offset, lowest_bit(matches)) & LOW) - 1
             if not differ(arena + 8 * words * state, row, compared):
                 return state
-            alike &= alike - 1
-        if vacant(table + offset):
+            matches &= matches - 1
+        if match_vacant(table + offset):
             return -1
         offset = (offset + GROUP_BYTES) & mask
 
@@ -229,7 +231,7 @@ def seek(table, bits, arena, words, compared, row, mixed):
 @njit(**CALLED)
 def find(p, row):
     """The local number of a row, or -1."""
-    return seek(p[TABLE], p[BITS], p[ARENA], p[WORDS], p[COMPARED], row, digest(row, p[COMPARED]))
+    return seek(p[TABLE], p[BITS], p[ARENA], p[WORDS], p[COMPARED], row, hash_row(row, p[COMPARED]))
 
 
 @kernel("int64(int64[::1], int64)")

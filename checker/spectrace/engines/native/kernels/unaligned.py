@@ -26,7 +26,7 @@ def get_byte(_context: Any, address: Any) -> Any:
 
 @intrinsic
 def put_byte(_context: Any, address: Any, value: Any) -> Any:
-    """Store the lowest byte of a number."""
+    """Stores the lowest byte of a number."""
 
     def emit(context: Any, builder: Any, _s: Any, args: Any) -> Any:
         builder.store(
@@ -49,7 +49,7 @@ def get_word(_context: Any, address: Any) -> Any:
 
 @intrinsic
 def put_word(_context: Any, address: Any, word: Any) -> Any:
-    """Store 8 bytes."""
+    """Stores 8 bytes."""
 
     def emit(context: Any, builder: Any, _s: Any, args: Any) -> Any:
         builder.store(args[1], builder.inttoptr(args[0], _I64.as_pointer()), align=1)
@@ -59,7 +59,7 @@ def put_word(_context: Any, address: Any, word: Any) -> Any:
 
 
 @intrinsic
-def bytes_of(_context: Any, word: Any) -> Any:
+def count_bytes(_context: Any, word: Any) -> Any:
     """How many bytes a number takes: 0 to 8."""
 
     def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:

@@ -1,4 +1,4 @@
-; made from c0c314c902886ebea7914ebc21f4fef506747e7f2749d4b03e5539dfc7cafbc5
+; made from c4fbbf2c70a643a14f741820ad578650b6518a5767569a22cc8a9f3e2552a850
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
@@ -1538,23 +1538,23 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %1328 = getelementptr i8, ptr %1, i64 48
   %1329 = load i64, ptr %1328, align 8
   %1330 = icmp eq i64 %1329, 0
-  br i1 %1330, label %1512, label %1331
+  br i1 %1330, label %1511, label %1331
 1331:
   %1332 = load i64, ptr %1, align 8
   %1333 = shl nsw i64 %1332, 3
   %1334 = sub i64 %1327, %7
   %1335 = icmp slt i64 %1334, 1
-  br i1 %1335, label %1512, label %1494
+  br i1 %1335, label %1511, label %1493
 1336:
-  %1337 = phi i64 [ %1499, %1501 ], [ %1339, %1492 ]
-  %1338 = phi i64 [ %7, %1501 ], [ %1340, %1492 ]
+  %1337 = phi i64 [ %1498, %1500 ], [ %1339, %1491 ]
+  %1338 = phi i64 [ %7, %1500 ], [ %1340, %1491 ]
   %1339 = add nsw i64 %1337, -1
   %1340 = add i64 %1338, 60
   %1341 = load i64, ptr %6, align 8
   %1342 = icmp slt i64 %1340, %1341
   %1343 = sub nsw i64 %1341, %1338
   %1344 = select i1 %1342, i64 60, i64 %1343
-  %1345 = load i64, ptr %1502, align 8
+  %1345 = load i64, ptr %1501, align 8
   %1346 = icmp eq i64 %1345, 0
   br i1 %1346, label %1355, label %1347
 1347:
@@ -1562,7 +1562,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %1349 = mul nsw i64 %1338, %1333
   %1350 = add nsw i64 %1348, %1349
   %1351 = load i64, ptr %1328, align 8
-  %1352 = load i64, ptr %1503, align 8
+  %1352 = load i64, ptr %1502, align 8
   %1353 = inttoptr i64 %1345 to ptr
   %1354 = tail call i64 %1353(i64 %1350, i64 %1344, i64 %1351, i64 %1352)
   br label %1358
@@ -1573,9 +1573,9 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
 1358:
   %1359 = phi i64 [ %1354, %1347 ], [ %1357, %1355 ]
   %1360 = icmp eq i64 %1359, 0
-  br i1 %1360, label %1492, label %1361
+  br i1 %1360, label %1491, label %1361
 1361:
-  %1362 = phi i64 [ %1366, %1490 ], [ %1359, %1358 ]
+  %1362 = phi i64 [ %1366, %1489 ], [ %1359, %1358 ]
   %1363 = tail call i64 @llvm.cttz.i64(i64 %1362, i1 true)
   %1364 = add nsw i64 %1363, %1338
   %1365 = add nsw i64 %1362, -1
@@ -1583,19 +1583,19 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %1367 = load i64, ptr %8, align 8
   %1368 = mul nsw i64 %1364, %1333
   %1369 = add nsw i64 %1368, %1367
-  %1370 = load i64, ptr %1504, align 8
+  %1370 = load i64, ptr %1503, align 8
   %1371 = shl i64 %1364, 2
   %1372 = add i64 %1371, %1370
   %1373 = inttoptr i64 %1372 to ptr
   %1374 = load i32, ptr %1373, align 4
   %1375 = zext i32 %1374 to i64
-  %1376 = load i64, ptr %1505, align 8
+  %1376 = load i64, ptr %1504, align 8
   %1377 = icmp eq i64 %1376, 0
   %1378 = icmp eq i32 %1374, -1
   %1379 = select i1 %1377, i1 true, i1 %1378
-  br i1 %1379, label %1432, label %1380
+  br i1 %1379, label %1420, label %1380
 1380:
-  %1381 = load i64, ptr %1506, align 8
+  %1381 = load i64, ptr %1505, align 8
   %1382 = icmp eq i64 %1381, 1
   br i1 %1382, label %1383, label %1388
 1383:
@@ -1603,16 +1603,16 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %1385 = load i64, ptr %1, align 8
   %1386 = mul nsw i64 %1384, %1385
   %1387 = add nsw i64 %1386, %1367
-  br label %1420
+  br label %1422
 1388:
-  %1389 = load i64, ptr %1507, align 8
+  %1389 = load i64, ptr %1506, align 8
   %1390 = icmp eq i64 %1381, 0
   br i1 %1390, label %1391, label %1395
 1391:
   %1392 = inttoptr i64 %1389 to ptr
   %1393 = load i64, ptr %1392, align 8
   %1394 = icmp eq i64 %1393, 0
-  br i1 %1394, label %1432, label %1407
+  br i1 %1394, label %1420, label %1407
 1395:
   %1396 = srem i64 %1375, %1381
   %1397 = sdiv i64 %1375, %1381
@@ -1625,14 +1625,14 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %1404 = inttoptr i64 %1403 to ptr
   %1405 = load i64, ptr %1404, align 8
   %1406 = icmp eq i64 %1405, 0
-  br i1 %1406, label %1432, label %1413
+  br i1 %1406, label %1420, label %1413
 1407:
   %1408 = phi i64 [ %1405, %1413 ], [ %1393, %1391 ]
   %1409 = phi i64 [ %1419, %1413 ], [ 0, %1391 ]
   %1410 = load i64, ptr %1, align 8
   %1411 = mul nsw i64 %1410, %1409
   %1412 = add nsw i64 %1411, %1408
-  br label %1420
+  br label %1422
 1413:
   %1414 = icmp slt i64 %1381, 0
   %1415 = icmp ne i64 %1396, 0
@@ -1642,120 +1642,119 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %1419 = shl nsw i64 %1418, 3
   br label %1407
 1420:
-  %1421 = phi i64 [ %1412, %1407 ], [ %1387, %1383 ]
-  %1422 = icmp eq i64 %1421, 0
-  br i1 %1422, label %1432, label %1423
-1423:
-  %1424 = load i64, ptr %1508, align 8
-  %1425 = load i64, ptr %1509, align 8
-  %1426 = icmp eq i64 %1424, %1425
-  br i1 %1426, label %1427, label %1432
-1427:
-  %1428 = load i64, ptr %1328, align 8
-  %1429 = inttoptr i64 %1376 to ptr
-  %1430 = tail call i64 %1429(i64 %1369, i64 %1421)
-  %1431 = and i64 %1430, %1428
-  br label %1435
-1432:
-  %1433 = phi i64 [ 0, %1420 ], [ %1421, %1423 ], [ 0, %1361 ], [ 0, %1395 ], [ 0, %1391 ]
-  %1434 = load i64, ptr %1328, align 8
-  br label %1435
-1435:
-  %1436 = phi i64 [ %1421, %1427 ], [ %1433, %1432 ]
-  %1437 = phi i64 [ %1431, %1427 ], [ %1434, %1432 ]
-  %1438 = icmp eq i64 %1437, 0
-  br i1 %1438, label %1490, label %1439
-1439:
-  %1440 = load i64, ptr %1508, align 8
-  %1441 = load i64, ptr %1503, align 8
-  %1442 = inttoptr i64 %1440 to ptr
-  %1443 = tail call i64 %1442(i64 %1369, i64 %1436, i64 %1437, i64 %1441)
-  %1444 = icmp eq i64 %1443, 0
-  br i1 %1444, label %1490, label %1445
-1445:
-  %1446 = add nsw i64 %1364, 1
-  br label %1447
-1447:
-  %1448 = phi i64 [ %1487, %1486 ], [ %1443, %1445 ]
-  %1449 = phi i64 [ %1488, %1486 ], [ 0, %1445 ]
-  %1450 = and i64 %1448, 1
-  %1451 = icmp eq i64 %1450, 0
-  br i1 %1451, label %1486, label %1452
-1452:
-  %1453 = load i64, ptr %1510, align 8
-  %1454 = shl i64 %1449, 3
-  %1455 = add i64 %1453, %1454
-  %1456 = inttoptr i64 %1455 to ptr
-  %1457 = load i64, ptr %1456, align 8
-  %1458 = icmp slt i64 %1457, 1
-  br i1 %1458, label %1484, label %1459
-1459:
-  %1460 = add nsw i64 %1457, -1
-  %1461 = load i64, ptr %8, align 8
-  %1462 = load i64, ptr %1, align 8
-  %1463 = shl nsw i64 %1462, 3
-  %1464 = mul nsw i64 %1463, %1364
-  %1465 = add nsw i64 %1464, %1461
-  %1466 = mul nsw i64 %1463, %1460
-  %1467 = add nsw i64 %1466, %1461
-  %1468 = tail call i64 @llvm.smax.i64(i64 %1462, i64 0)
-  br label %1469
-1469:
-  %1470 = phi i64 [ 0, %1459 ], [ %1475, %1474 ]
-  %1471 = icmp eq i64 %1470, %1468
-  br i1 %1471, label %1485, label %1474
-1472:
-  %1473 = icmp ult i64 %1479, %1482
-  br i1 %1473, label %1484, label %1485
-1474:
-  %1475 = add nuw i64 %1470, 1
-  %1476 = shl i64 %1470, 3
-  %1477 = add i64 %1465, %1476
-  %1478 = inttoptr i64 %1477 to ptr
-  %1479 = load i64, ptr %1478, align 8
-  %1480 = add i64 %1467, %1476
-  %1481 = inttoptr i64 %1480 to ptr
-  %1482 = load i64, ptr %1481, align 8
-  %1483 = icmp eq i64 %1479, %1482
-  br i1 %1483, label %1469, label %1472
+  %1421 = load i64, ptr %1328, align 8
+  br label %1434
+1422:
+  %1423 = phi i64 [ %1412, %1407 ], [ %1387, %1383 ]
+  %1424 = load i64, ptr %1328, align 8
+  %1425 = icmp eq i64 %1423, 0
+  br i1 %1425, label %1434, label %1426
+1426:
+  %1427 = load i64, ptr %1507, align 8
+  %1428 = load i64, ptr %1508, align 8
+  %1429 = icmp eq i64 %1427, %1428
+  br i1 %1429, label %1430, label %1434
+1430:
+  %1431 = inttoptr i64 %1376 to ptr
+  %1432 = tail call i64 %1431(i64 %1369, i64 %1423)
+  %1433 = and i64 %1432, %1424
+  br label %1434
+1434:
+  %1435 = phi i64 [ %1423, %1430 ], [ %1423, %1426 ], [ 0, %1422 ], [ 0, %1420 ]
+  %1436 = phi i64 [ %1433, %1430 ], [ %1424, %1426 ], [ %1424, %1422 ], [ %1421, %1420 ]
+  %1437 = icmp eq i64 %1436, 0
+  br i1 %1437, label %1489, label %1438
+1438:
+  %1439 = load i64, ptr %1507, align 8
+  %1440 = load i64, ptr %1502, align 8
+  %1441 = inttoptr i64 %1439 to ptr
+  %1442 = tail call i64 %1441(i64 %1369, i64 %1435, i64 %1436, i64 %1440)
+  %1443 = icmp eq i64 %1442, 0
+  br i1 %1443, label %1489, label %1444
+1444:
+  %1445 = add nsw i64 %1364, 1
+  br label %1446
+1446:
+  %1447 = phi i64 [ %1486, %1485 ], [ %1442, %1444 ]
+  %1448 = phi i64 [ %1487, %1485 ], [ 0, %1444 ]
+  %1449 = and i64 %1447, 1
+  %1450 = icmp eq i64 %1449, 0
+  br i1 %1450, label %1485, label %1451
+1451:
+  %1452 = load i64, ptr %1509, align 8
+  %1453 = shl i64 %1448, 3
+  %1454 = add i64 %1452, %1453
+  %1455 = inttoptr i64 %1454 to ptr
+  %1456 = load i64, ptr %1455, align 8
+  %1457 = icmp slt i64 %1456, 1
+  br i1 %1457, label %1483, label %1458
+1458:
+  %1459 = add nsw i64 %1456, -1
+  %1460 = load i64, ptr %8, align 8
+  %1461 = load i64, ptr %1, align 8
+  %1462 = shl nsw i64 %1461, 3
+  %1463 = mul nsw i64 %1462, %1364
+  %1464 = add nsw i64 %1463, %1460
+  %1465 = mul nsw i64 %1462, %1459
+  %1466 = add nsw i64 %1465, %1460
+  %1467 = tail call i64 @llvm.smax.i64(i64 %1461, i64 0)
+  br label %1468
+1468:
+  %1469 = phi i64 [ 0, %1458 ], [ %1474, %1473 ]
+  %1470 = icmp eq i64 %1469, %1467
+  br i1 %1470, label %1484, label %1473
+1471:
+  %1472 = icmp ult i64 %1478, %1481
+  br i1 %1472, label %1483, label %1484
+1473:
+  %1474 = add nuw i64 %1469, 1
+  %1475 = shl i64 %1469, 3
+  %1476 = add i64 %1464, %1475
+  %1477 = inttoptr i64 %1476 to ptr
+  %1478 = load i64, ptr %1477, align 8
+  %1479 = add i64 %1466, %1475
+  %1480 = inttoptr i64 %1479 to ptr
+  %1481 = load i64, ptr %1480, align 8
+  %1482 = icmp eq i64 %1478, %1481
+  br i1 %1482, label %1468, label %1471
+1483:
+  store i64 %1445, ptr %1455, align 8
+  br label %1484
 1484:
-  store i64 %1446, ptr %1456, align 8
+  store i64 1, ptr %1510, align 8
   br label %1485
 1485:
-  store i64 1, ptr %1511, align 8
-  br label %1486
-1486:
-  %1487 = ashr i64 %1448, 1
-  %1488 = add nuw nsw i64 %1449, 1
-  %1489 = icmp eq i64 %1487, 0
-  br i1 %1489, label %1490, label %1447
-1490:
-  %1491 = icmp eq i64 %1366, 0
-  br i1 %1491, label %1492, label %1361
-1492:
-  %1493 = icmp sgt i64 %1337, 1
-  br i1 %1493, label %1336, label %1512
-1494:
-  %1495 = urem i64 %1334, 60
-  %1496 = icmp ne i64 %1495, 0
-  %1497 = udiv i64 %1334, 60
-  %1498 = zext i1 %1496 to i64
-  %1499 = add nuw nsw i64 %1497, %1498
-  %1500 = icmp eq i64 %1499, 0
-  br i1 %1500, label %1512, label %1501
-1501:
-  %1502 = getelementptr i8, ptr %1, i64 384
-  %1503 = getelementptr i8, ptr %1, i64 392
-  %1504 = getelementptr i8, ptr %1, i64 96
-  %1505 = getelementptr i8, ptr %1, i64 24
-  %1506 = getelementptr i8, ptr %1, i64 72
-  %1507 = getelementptr i8, ptr %1, i64 88
-  %1508 = getelementptr i8, ptr %1, i64 376
-  %1509 = getelementptr i8, ptr %1, i64 16
-  %1510 = getelementptr i8, ptr %1, i64 312
-  %1511 = getelementptr i8, ptr %1, i64 320
+  %1486 = ashr i64 %1447, 1
+  %1487 = add nuw nsw i64 %1448, 1
+  %1488 = icmp eq i64 %1486, 0
+  br i1 %1488, label %1489, label %1446
+1489:
+  %1490 = icmp eq i64 %1366, 0
+  br i1 %1490, label %1491, label %1361
+1491:
+  %1492 = icmp sgt i64 %1337, 1
+  br i1 %1492, label %1336, label %1511
+1493:
+  %1494 = urem i64 %1334, 60
+  %1495 = icmp ne i64 %1494, 0
+  %1496 = udiv i64 %1334, 60
+  %1497 = zext i1 %1495 to i64
+  %1498 = add nuw nsw i64 %1496, %1497
+  %1499 = icmp eq i64 %1498, 0
+  br i1 %1499, label %1511, label %1500
+1500:
+  %1501 = getelementptr i8, ptr %1, i64 384
+  %1502 = getelementptr i8, ptr %1, i64 392
+  %1503 = getelementptr i8, ptr %1, i64 96
+  %1504 = getelementptr i8, ptr %1, i64 24
+  %1505 = getelementptr i8, ptr %1, i64 72
+  %1506 = getelementptr i8, ptr %1, i64 88
+  %1507 = getelementptr i8, ptr %1, i64 376
+  %1508 = getelementptr i8, ptr %1, i64 16
+  %1509 = getelementptr i8, ptr %1, i64 312
+  %1510 = getelementptr i8, ptr %1, i64 320
   br label %1336
-1512:
+1511:
   store ptr null, ptr %0, align 8
   ret void
 }

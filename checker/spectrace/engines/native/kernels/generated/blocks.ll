@@ -1,4 +1,4 @@
-; made from 01ff12ec4178abca3f55cc66da5e9205c4114f7129fd8bc594fc8fc4b0a39ca4
+; made from 9bf21e1a5a5d78e83374c539de6c2b3730359f6210870f01856c8bef8a18d8ea
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = shl nsw i64 %3, 3

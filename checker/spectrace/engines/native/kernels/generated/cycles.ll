@@ -1,4 +1,4 @@
-; made from 0ce1bd0f8fa98bc0f4357868214568436f2f462e427a39847b6f26014dacdea9
+; made from 4026c38f0957ab1ba916fa144951cf2ea05b3f1bcb1ce3dd20a6d75052fcbb58
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null

@@ -1,4 +1,4 @@
-; made from d73a2904dbe8f69c169a0e0fb982ef04ff5e41e466fbbb8fece4973ab9010ef4
+; made from d146f5be86b24585d2d8720560208b8753191af9461e183e4b626109c9bf8653
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
@@ -403,8 +403,8 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %334 = phi i64 [ %428, %328 ], [ -1, %335 ]
   br label %64
 335:
-  %336 = load i64, ptr %20, align 8
   store i64 -1, ptr %19, align 8
+  %336 = load i64, ptr %20, align 8
   %337 = add nsw i64 %336, 1
   store i64 %337, ptr %20, align 8
   %338 = load i64, ptr %13, align 8

@@ -1,4 +1,4 @@
-; made from e0e45e10ac5f7cec9fb647aa51b9cfaddf63b97b60fedcf7028966ac6b83a92e
+; made from a1a10d3b0991bda2c60b6f335b249699d90e19682f03dc2116a54b72f99f3e38
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
