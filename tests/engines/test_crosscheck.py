@@ -51,12 +51,12 @@ def test_stored_states_are_compared_with_their_identity_parameters() -> None:
 
 def test_both_engines_use_the_capacities_that_the_search_needed() -> None:
     instance = instance_of(
-        "protocol burst\nnetwork bag\nmessage Ping\nsingle process Node\n    var pings: 0..9 = 0\n"
-        "    action Send\n        require pings < 9\n        pings += 1\n        send Ping\n"
+        "protocol burst\nnetwork bag\nmessage Ping\nsingle process Node\n    var pings: 0..18 = 0\n"
+        "    action Send\n        require pings < 18\n        pings += 1\n        send Ping\n"
         "    on Ping\n        pass\ninstance one: expect holds\n"
     )
     result = crosscheck(instance)
-    assert result.states == 55 and not result.disagreements
+    assert result.states == 190 and not result.disagreements
 
 
 @settings(COMMON, max_examples=5, derandomize=True, phases=[Phase.generate])
