@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import msgspec
 import pytest
 
 from spectrace.base.errors import SpecErrors
@@ -60,3 +61,10 @@ def test_a_hint_that_does_not_fix_the_error_is_not_offered() -> None:
     with pytest.raises(SpecErrors) as why:
         load_model(Source("counter.spec", SPEC.replace("count += 1", "count++")))
     assert list(suggest_fixes(why.value.diagnostics)) == [None]
+
+
+@pytest.mark.parametrize("wrong", ["cuont += 1", "requires true"])
+def test_a_hint_with_a_fix_can_be_written_as_json(wrong: str) -> None:
+    with pytest.raises(SpecErrors) as why:
+        load_model(Source("counter.spec", SPEC.replace("count += 1", wrong)))
+    assert msgspec.json.encode(why.value.diagnostics[0].hint).startswith(b'"did you mean')

@@ -18,7 +18,7 @@ from spectrace.base.source import Source, Span
 from spectrace.language import syntax as s
 from spectrace.language.building.expressions import reserved_word_hint
 from spectrace.language.common_errors import COMMON_ERRORS, IN_STEPS, SYNONYMS
-from spectrace.language.hints import did_you_mean
+from spectrace.language.hints import FixableDiagnostic, did_you_mean
 from spectrace.language.lalr import parser
 from spectrace.language.layout import BadIndent
 from spectrace.language.pasted import describe_character
@@ -44,7 +44,7 @@ def explain(source: Source, error: Exception) -> Diagnostic:
     """The diagnostic for one failure of the parser."""
     if isinstance(error, BadIndent):
         columns = ", ".join(map(str, error.wanted[:-1])) + f" or {error.wanted[-1]}"
-        return Diagnostic(
+        return FixableDiagnostic(
             "E104",
             "this indentation matches no enclosing block",
             error.span,
@@ -83,10 +83,10 @@ def _match_common_error(source: Source, line: int, column: int) -> tuple[str, st
 def _explain_character(source: Source, e: UnexpectedCharacters) -> Diagnostic:
     common = _match_common_error(source, e.line, e.column)
     if common:
-        return Diagnostic("E103", common[0], common[2], source, None, common[1])
+        return FixableDiagnostic("E103", common[0], common[2], source, None, common[1])
     at = Span(e.line, e.column, e.line, e.column + 1)
     char, hint = describe_character(source.snippet(at))
-    return Diagnostic(
+    return FixableDiagnostic(
         "E102",
         f"{char} is not a valid character here",
         at,
@@ -110,7 +110,7 @@ def _explain_token(source: Source, e: UnexpectedToken) -> Diagnostic:
         source, line, column if token.type != "_NL" else _code_end(source.line(line))
     )
     if common:
-        return Diagnostic("E103", common[0], common[2], source, None, common[1])
+        return FixableDiagnostic("E103", common[0], common[2], source, None, common[1])
     before = (e.token_history or [None])[-1]
     if before is not None and before.type == "NAME" and before in s.RESERVED and "PLUS" in accepts:
         return _explain_reserved_word(source, before)
@@ -120,7 +120,7 @@ def _explain_token(source: Source, e: UnexpectedToken) -> Diagnostic:
 def _explain_reserved_word(source: Source, word: Token) -> Diagnostic:
     """A reserved word used as a name. The parser only notices at the next token."""
     at = Span(word.line or 1, word.column or 1, word.end_line or 1, word.end_column or 1)
-    return Diagnostic(
+    return FixableDiagnostic(
         "E103",
         f"`{word}` is not allowed here",
         at,
@@ -151,7 +151,7 @@ def _explain_missing_block(source: Source, line: int, first: bool) -> Diagnostic
         else "indented statements below it"
     )
     if "scenario" in text.split()[:2]:
-        return Diagnostic(
+        return FixableDiagnostic(
             "E105",
             "the block is missing",
             at,
@@ -159,7 +159,7 @@ def _explain_missing_block(source: Source, line: int, first: bool) -> Diagnostic
             "indented steps below it",
             "`...` stands for any steps",
         )
-    return Diagnostic(
+    return FixableDiagnostic(
         "E105",
         "the block is missing",
         at,
@@ -185,7 +185,7 @@ def _explain_first_word(source: Source, token: Token, accepts: frozenset[str]) -
             else "no spaces before a declaration"
         )
         expected += f", or the rest of line {above}"
-        return Diagnostic(
+        return FixableDiagnostic(
             "E104",
             f"this line is indented deeper than line {above}, so it continues it",
             at,
@@ -193,7 +193,7 @@ def _explain_first_word(source: Source, token: Token, accepts: frozenset[str]) -
             expected,
         )
     if token.type in ("_INDENT",) or (column > 1 and accepts & {"SORT", "PROTOCOL"}):
-        return Diagnostic(
+        return FixableDiagnostic(
             "E104",
             "this line is indented, but no line above opens a block",
             at,
@@ -205,7 +205,7 @@ def _explain_first_word(source: Source, token: Token, accepts: frozenset[str]) -
         start = source.line(above).index(word) + 1
         text = f"a line cannot begin with `{word}` here"
         other = "`choose` takes any element; `either` belongs inside `steps`"
-        return Diagnostic(
+        return FixableDiagnostic(
             "E103", text, Span(above, start, above, start + len(word)), source, None, other
         )
     if (
@@ -215,7 +215,7 @@ def _explain_first_word(source: Source, token: Token, accepts: frozenset[str]) -
         and not accepts & {"SORT", "REQUIRE", "ON"}
     ):
         end = _code_end(source.line(above))
-        return Diagnostic(
+        return FixableDiagnostic(
             "E103",
             f"line {above} is not finished",
             Span(above, end, above, end + 1),
@@ -233,7 +233,7 @@ def _explain_first_word(source: Source, token: Token, accepts: frozenset[str]) -
     hint = hint or (did_you_mean(near[0]) if near else _misplaced_keyword_hint(token))
     if {"WHILE", "EITHER"} <= accepts:
         hint = IN_STEPS.get(token) or "statements belong inside an `action` or `on`"
-    return Diagnostic(
+    return FixableDiagnostic(
         "E103",
         f"a line cannot begin with `{token}` here",
         at,
@@ -278,7 +278,7 @@ def _explain_other(source: Source, token: Token, accepts: frozenset[str]) -> Dia
             hint = SYNONYMS.get(word) or (
                 f"`{word}()` runs the block of a definition" if word.isidentifier() else hint
             )
-        return Diagnostic(
+        return FixableDiagnostic(
             "E103",
             "the line ends too early",
             Span(line, end, line, end + 1),
@@ -288,13 +288,13 @@ def _explain_other(source: Source, token: Token, accepts: frozenset[str]) -> Dia
         )
     at = Span(line, column, token.end_line or line, token.end_column or column + 1)
     if token.type in ("_INDENT", "_DEDENT"):
-        return Diagnostic(
+        return FixableDiagnostic(
             "E104", "the indentation changes here", at, source, describe_terminals(accepts)
         )
     hint = _missing_comma_hint(accepts) or (
         f"`{token}` is a reserved word" if token in s.RESERVED and "NAME" in accepts else None
     )
-    return Diagnostic(
+    return FixableDiagnostic(
         "E103", f"`{token}` is not allowed here", at, source, describe_terminals(accepts), hint
     )
 
@@ -322,7 +322,7 @@ def _explain_unknown_word(
     near = get_close_matches(word, STATEMENTS, 1, 0.7)
     hint = SYNONYMS.get(word) or (did_you_mean(near[0]) if near else _misplaced_keyword_hint(word))
     at = Span(line, column, line, column + len(word))
-    return Diagnostic(
+    return FixableDiagnostic(
         "E103",
         f"a line cannot begin with `{word}` here",
         at,

@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator
 
 from spectrace.base.errors import Diagnostic, SpecErrors
 from spectrace.base.source import Source, Span
-from spectrace.language.hints import FixHint
+from spectrace.language.hints import FixableDiagnostic
 from spectrace.language.load import read_text
 from spectrace.language.parts import parse_parts
 
@@ -38,10 +38,10 @@ def suggest_fixes(diagnostics: Iterable[Diagnostic]) -> Iterator[str | None]:
 
 
 def proposed_replacement(d: Diagnostic) -> str | None:
-    """The replacement that the hint carries, if any."""
-    if not isinstance(d.hint, FixHint) or d.span.line != d.span.end_line:
+    """The replacement that the diagnostic proposes, if any."""
+    if not isinstance(d, FixableDiagnostic) or d.span.line != d.span.end_line:
         return None
-    text = d.hint.replacement
+    text = d.replacement
     if not text:
         return text
     line = d.source.line(d.span.line)

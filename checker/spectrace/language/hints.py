@@ -2,11 +2,28 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+
+from spectrace.base.errors import Diagnostic
+
 
 class FixHint(str):
     """The text of a hint, together with the code that should replace the diagnostic's span."""
 
     replacement: str
+
+
+@dataclass(frozen=True)
+class FixableDiagnostic(Diagnostic):
+    """A diagnostic that takes over the replacement of its hint, if that has one."""
+
+    replacement: str | None = None
+
+    def __post_init__(self) -> None:
+        if isinstance(self.hint, FixHint):
+            object.__setattr__(self, "replacement", self.hint.replacement)
+            # The JSON encoder rejects subclasses of str.
+            object.__setattr__(self, "hint", str(self.hint))
 
 
 def with_fix(text: str, replacement: str) -> FixHint:

@@ -18,7 +18,7 @@ from spectrace.base.source import LINES_PER_MODULE, Source, Span
 from spectrace.core.typed import ir
 from spectrace.core.typed.types import Enum, Type, Unknown
 from spectrace.language import syntax as s
-from spectrace.language.hints import did_you_mean
+from spectrace.language.hints import FixableDiagnostic, did_you_mean
 from spectrace.language.uses import Uses
 
 if TYPE_CHECKING:
@@ -58,7 +58,7 @@ class Report:
         if code not in codes and not hides and not (codes and code == "E202"):
             codes.add(code)
             source, at = self.source.place(span)
-            self.errors.append(Diagnostic(code, message, at, source, expected, hint))
+            self.errors.append(FixableDiagnostic(code, message, at, source, expected, hint))
 
     def unknown(
         self,
@@ -83,7 +83,7 @@ class Report:
     def warning(self, code: str, message: str, span: Span, hint: str | None = None) -> None:
         # no warnings in imported modules: other specs may use the rest
         if span.line < LINES_PER_MODULE:
-            self.warnings.append(Diagnostic(code, message, span, self.source, None, hint))
+            self.warnings.append(FixableDiagnostic(code, message, span, self.source, None, hint))
 
 
 SYNONYMS = {

@@ -9,7 +9,7 @@ lines are returned as `unparsed_names`: later checks report no errors about them
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from difflib import get_close_matches
 
 from lark.exceptions import UnexpectedInput
@@ -177,10 +177,7 @@ class Chunk:
         return "\n" * (self.start - 1) + "\n".join(self.lines) + "\n"
 
     def _record(self, diagnostics: list[Diagnostic]) -> None:
-        self.diagnostics += [
-            Diagnostic(d.code, d.message, d.span, self.source, d.expected, d.hint)
-            for d in diagnostics
-        ]
+        self.diagnostics += [replace(d, source=self.source) for d in diagnostics]
 
     # ── brackets ──
 
