@@ -143,12 +143,14 @@ def test_proofs_have_pictures(copy_spec: Path) -> None:
 
 
 @pytest.mark.parametrize("limit", [TimeLimitExceeded, MemoryLimitExceeded])
-@pytest.mark.parametrize("where", ["reduction.explore.forgetting", "stepping.scenarios.judge"])
+@pytest.mark.parametrize(
+    "where", ["engines.reduction.explore.build_reduction", "checking.scenarios.check_scenarios"]
+)
 def test_a_limit_outside_the_search_is_no_error(
     where: str, limit: Any, copy_spec: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(f"spectrace.{where}", Mock(side_effect=limit))
-    options = {"reduce": True} if where.startswith("reduction") else {"engine": "python"}
+    options = {"reduce": True} if "reduction" in where else {"engine": "python"}
     result = spectrace.check(copy_spec, **options)
     assert (result.verdict, result.exit, result.data()["stopped_by"]) == ("unknown", 20, limit.kind)
 
