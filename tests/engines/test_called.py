@@ -1,6 +1,4 @@
-"""Recursive definitions with compiled bodies give the same results as the definition
-(`meaning`).
-"""
+"""Recursive definitions with compiled bodies give the same results as the interpreter."""
 
 from __future__ import annotations
 

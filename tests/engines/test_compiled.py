@@ -1,4 +1,4 @@
-"""The compiled form of an instance takes exactly the steps of `meaning`: the same choices,
+"""The compiled form of an instance takes exactly the steps of the interpreter: the same choices,
 messages, states and faults.
 """
 
@@ -70,7 +70,7 @@ def value(ask: Any, *args: Any) -> Any:
 
 
 def agree(instance: Instance, states: list[State]) -> int:
-    """Compares the compiled form with the definition in these states; returns the number of
+    """Compares the compiled form with the interpreter in these states; returns the number of
     outcomes.
     """
     compiled = CompiledInstance(instance)

@@ -1,4 +1,4 @@
-"""Filters of sets in slots, compared with the definition.
+"""Filters of sets in slots, compared with the interpreter.
 
 Slot layouts and conditions are random; the filter ends every action or only one; the code is made
 with and without BMI2.

@@ -1,4 +1,4 @@
-"""Branch-free quantifiers, compared with the definition.
+"""Branch-free quantifiers, compared with the interpreter.
 
 Random conditions are evaluated in random states, with and without BMI2.  The state has every kind
 of variable that lanes can gather bits from.
@@ -155,21 +155,21 @@ def compare(condition: str, other: str, seed: int) -> None:
 
 
 def compare_text(text: str, seed: int) -> None:
-    """Compares the machine code of the invariants and guards with the definition, in random
+    """Compares the machine code of the invariants and guards with the interpreter, in random
     states.
     """
     instance = instance_of(text)
     exploration = Exploration(instance, symmetry=False)
-    judge = NativeEvaluator(exploration)
+    evaluator = NativeEvaluator(exploration)
     random = Random(seed)
     for _ in range(8):
         state = {name: some_value(t, random) for name, t in exploration.program.vars.items()}
         world = EvaluationScope(instance, state)
         expected = [evaluate(p.expr, {}, world) for p in exploration.program.predicates]
-        judged = judge(state)
-        assert judged.hits == expected, f"{text}\n{state}"
+        evaluation = evaluator(state)
+        assert evaluation.hits == expected, f"{text}\n{state}"
         guards = [p.expr for p in instance.properties[: len(instance.actions)]]
-        assert judged.enabled == [evaluate(guard, {}, world) for guard in guards], (
+        assert evaluation.enabled == [evaluate(guard, {}, world) for guard in guards], (
             f"{text}\n{state}"
         )
 

@@ -144,10 +144,10 @@ def test_a_property_that_reads_too_much_for_a_key_is_evaluated_in_every_state(ea
 
 def test_optimised_code_of_another_version_is_not_used(tmp_path, monkeypatch):
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
-    objects.load_module("define i64 @f() { ret i64 1 }", name="its draft")
-    assert objects.load_cached_module("its draft", unoptimised=True)
+    objects.load_module("define i64 @f() { ret i64 1 }", name="module")
+    assert objects.load_cached_module("module", unoptimised=True)
     monkeypatch.setattr(objects, "code_version", lambda: "later")
-    assert not objects.load_cached_module("its draft", unoptimised=True)
+    assert not objects.load_cached_module("module", unoptimised=True)
 
 
 MESSAGES = """# deadlock: off
@@ -197,8 +197,8 @@ QUICK = {
 }
 
 
-def assert_like_draft(shape, addressed):
-    """Asserts that optimised code gives the same results as a draft, which has no memo."""
+def assert_like_unoptimised(shape, addressed):
+    """Asserts that optimised code gives the results of unoptimised code, which has no memo."""
     instance = instance_of(
         MESSAGES.format(**SHAPES[shape], to=" to a" * addressed)
         + "reachable Last: forall a: A. m[a] == 3"
@@ -234,7 +234,7 @@ def test_each_receiver_has_its_own_table(small_tables, shape, addressed, extract
     monkeypatch.setattr(
         filter_memos, "reserve_tables", lambda *args: made.append(reserved(*args)) or made[-1]
     )
-    assert_like_draft(shape, addressed)
+    assert_like_unoptimised(shape, addressed)
     (tables,) = made
     by_elements = shape.startswith("elements")
     assert (tables.log_entry_bytes > 6, len(tables.starts)) == (
@@ -254,14 +254,14 @@ def test_a_table_for_too_few_bits_is_noticed(small_tables, shape, addressed, mon
         lambda *a: tuple(mask & 0x5555555555555555 for mask in footprint(*a)),
     )
     with pytest.raises(AssertionError):
-        assert_like_draft(shape, addressed)
+        assert_like_unoptimised(shape, addressed)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("shape", SHAPES)
 def test_filters_whose_tables_do_not_fit(small_tables, shape, monkeypatch):
     monkeypatch.setattr(filter_memos, "MAX_TABLE_BYTES", 0)
-    assert_like_draft(shape, True)
+    assert_like_unoptimised(shape, True)
 
 
 @pytest.mark.parametrize("examples", [2, pytest.param(40, marks=pytest.mark.slow)])

@@ -1,4 +1,4 @@
-"""Numbers beyond 64 bits are stored, sent, summed and compared as the definition says."""
+"""Numbers beyond 64 bits are stored, sent, summed and compared as in the interpreter."""
 
 from __future__ import annotations
 

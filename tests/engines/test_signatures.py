@@ -1,4 +1,4 @@
-"""Canonical forms of random values of each shape with identities: one for each orbit, in drafts and
+"""Canonical forms of random values with identities: one for each orbit, in unoptimised and
 optimised code.
 """
 

@@ -1,5 +1,5 @@
 """Sets and bags in slots that fill several words, or share one: insertion, loops and filters
-against the definition.
+against the interpreter.
 
 Each spec has one behaviour, which inserts elements at scattered positions until the collection is
 full, and filters on the way.

@@ -37,8 +37,6 @@ from spectrace.engines.python.choices import (
     get_chosen_name,
     has_choices,
 )
-from spectrace.engines.python.choices import Disabled as Disabled
-from spectrace.engines.python.choices import unwrap_choice as unwrap_choice
 from spectrace.engines.python.expressions import ExpressionWriter
 from spectrace.engines.python.module import DomainTooLarge, GeneratedModule
 from spectrace.engines.python.source import write_action, write_property
@@ -209,8 +207,6 @@ class CompiledInstance:
                 except EvaluationError as error:
                     result = error
                 yield named, message, result
-
-    _ways = run_all  # the name that conformance/monitor/steps.py uses
 
     def _enumerate_choices(
         self, run: Callable[[Pick], Any], known: Mapping[str, Value]
