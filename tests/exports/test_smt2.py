@@ -51,7 +51,7 @@ def test_the_proof_for_any_size() -> None:
     text = next(t for n, t in files.items() if "implied_Consistent" in n)
     assert text.startswith(
         "; two_phase_commit, any sizes\n"
-        "; can Consistent be false where the others and the lemmas hold?"
+        "; can Consistent be false where the other invariants and the lemmas hold?"
     )
 
 
