@@ -351,7 +351,7 @@ def test_loop_invariants_are_hoisted() -> None:
     compiled = CompiledInstance(instance)
     rng = Random(1)
     (first,) = compiled.initial()
-    assert "is NEW" in compiled.module.source and "places(" in compiled.module.source
+    assert "is NEW" in compiled.module.source and "index_positions(" in compiled.module.source
     says: dict[str, set[Any]] = {}
     items = [Rec("Item", (n, m)) for n in range(3) for m in range(3)]
     for _ in range(400):
