@@ -1,4 +1,4 @@
-"""Networks and faults against TLA+ modules that were written from docs/semantics.md.
+"""Networks and faults against TLA+ modules that were written from docs/reference/semantics.md.
 
 Our own export is made after binding, so it repeats whatever binding does wrong.  These modules
 share

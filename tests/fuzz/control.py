@@ -1,6 +1,6 @@
 """Random `steps`, and the same control flow written with a program counter.
 
-The translation follows docs/semantics.md and shares nothing with the one in the front end.
+The translation follows docs/reference/semantics.md and shares nothing with the one in the front end.
 """
 
 from __future__ import annotations

@@ -9,12 +9,11 @@ from collections.abc import Callable
 from dataclasses import replace
 from importlib import import_module
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from spectrace.base.errors import UsageError
 from spectrace.core.typed.instance import Instance
 from spectrace.report import text as report
-from spectrace.report.trace import JsonEncoder
 
 if TYPE_CHECKING:
     from spectrace.checking.options import SearchOptions
@@ -52,16 +51,6 @@ def prepare_folders(
         raise UsageError("only the native engine can continue on disk")
     if not native or (given is None and disk is False):
         return None, None
-    plain = JsonEncoder(instance)
-    sizes = {name: plain.value(value) for name, value in instance.sizes.items()}
-    about = {
-        "spec": instance.model.name,
-        "instance": instance.name,
-        **sizes,
-        "faults": ", ".join(report.format_faults(instance)) or "none",
-        "symmetry": options.symmetry,
-        "deadlocks": options.deadlock,
-    }
     must_match = {
         "the text of the spec": hashlib.sha256(instance.model.source.whole.encode()).hexdigest()
     }
@@ -70,7 +59,7 @@ def prepare_folders(
         folder = SearchFolder(
             Path(given),
             resume is not None,
-            about,
+            _describe(instance, options),
             must_match,
             version,
             shared=options.ray is not None,
@@ -78,13 +67,15 @@ def prepare_folders(
         return folder, (lambda: folder) if disk else None
     if isinstance(disk, bool):
         return None, lambda: replace(
-            make_temporary_folder(instance.model.name, about, must_match, version),
+            make_temporary_folder(
+                instance.model.name, _describe(instance, options), must_match, version
+            ),
             resumable=not options.reduce,
         )
     place = SearchFolder(
         Path(disk),
         False,
-        about,
+        _describe(instance, options),
         must_match,
         version,
         temporary=True,
@@ -95,6 +86,22 @@ def prepare_folders(
     place.hold()()  # lock and release, to fail now and not when memory is full
     place.remove()
     return None, lambda: place
+
+
+def _describe(instance: Instance, options: SearchOptions) -> dict[str, Any]:
+    """The settings that must be the same to resume. They are stored: keep their text."""
+    from spectrace.report.trace import JsonEncoder  # slow to import, and rarely needed
+
+    plain = JsonEncoder(instance)
+    sizes = {name: plain.value(value) for name, value in instance.sizes.items()}
+    return {
+        "spec": instance.model.name,
+        "instance": instance.name,
+        **sizes,
+        "faults": ", ".join(report.format_faults(instance)) or "none",
+        "symmetry": options.symmetry,
+        "deadlocks": options.deadlock,
+    }
 
 
 __all__ = ["prepare_folders"]

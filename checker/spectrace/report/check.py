@@ -31,7 +31,6 @@ from spectrace.report.refinement import (
     find_refinement_mismatch,
 )
 from spectrace.report.stuck import BlockedAction, FaultReport, StuckStateExplainer
-from spectrace.report.trace import JsonEncoder
 from spectrace.report.watch import WatchedExpressions
 
 if TYPE_CHECKING:
@@ -252,6 +251,8 @@ class CheckReport(CommandResult):
     # ── JSON ──
 
     def data(self) -> dict[str, Any]:
+        from spectrace.report.trace import JsonEncoder  # slow to import
+
         self.explain()
         instance = self.instance
         result = self.result
@@ -356,6 +357,8 @@ def _reason_data(reason: Reason) -> dict[str, Any]:
 
 
 def _mismatch_data(instance: Instance, mismatch: RefinementMismatch) -> dict[str, Any]:
+    from spectrace.report.trace import JsonEncoder  # slow to import
+
     encoder = JsonEncoder(next(r.abstract for r in instance.refinements if r.name == mismatch.name))
     return {
         "refines": mismatch.name,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import field
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from rich.text import Text
 
@@ -12,7 +12,9 @@ from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import State
 from spectrace.report.display import Display
 from spectrace.report.text import BAD, DOUBT, Lines, format_state
-from spectrace.report.trace import JsonEncoder
+
+if TYPE_CHECKING:
+    from spectrace.report.trace import JsonEncoder
 from spectrace.report.units import format_count, format_seconds
 
 MAX_SHOWN = 3  # disagreements
