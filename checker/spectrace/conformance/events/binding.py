@@ -1,7 +1,8 @@
-"""The file format of bindings, which map the lines of a log to a spec. `explaining/rules`
-interprets them.
+"""The file format of bindings, which map the lines of a log to a spec.
 
-`spectrace docs validate` explains them by examples. UsageErrors name the line of the binding where
+`validation/rules` interprets them.
+
+`spectrace docs validate` explains them by examples. Errors name the line of the binding where
 possible; unknown keys are errors.
 """
 
@@ -20,9 +21,11 @@ Texts = dict[str, Any]
 
 @dataclass
 class EventSection:
-    """One kind of event. `do`: its steps (empty if the event only reports the state). `set`: the
-    initial values it gives. `at`, here and in the other lists of tables: the line of the table in
-    the binding, 0 if unknown.
+    """One kind of event.
+
+    `do`: its steps (empty if the event only reports the state).
+    `set`: the initial values it gives. `at`, here and in the other lists of tables: the line of the
+        table in the binding, 0 if unknown.
     """
 
     name: str = ""
@@ -66,9 +69,11 @@ class UnloggedSteps:
 
 @dataclass
 class Sends:
-    """The messages that an event sent. `each`: an expression for their list. `as_`: the name of
-    one item of it, in the expressions `message`, `id`, `to` and `lost`. `complete`: the list omits
-    no message.
+    """The messages that an event sent.
+
+    `each`: an expression for their list.
+    `as_`: the name of one item of it, in the expressions `message`, `id`, `to` and `lost`.
+    `complete`: the list omits no message.
     """
 
     each: str = "[]"
@@ -96,8 +101,10 @@ class Receives:
 
 @dataclass
 class OrderSection:
-    """The order of events. `by`: "file" (line order), "clock" (vector clocks), "time" (timestamps,
-    within an uncertainty), or "pairs" (each node's own order, and each send before its receive).
+    """The order of events.
+
+    `by`: "file" (line order), "clock" (vector clocks), "time" (timestamps, within an uncertainty),
+    or "pairs" (each node's own order, and each send before its receive).
     """
 
     by: str = "file"

@@ -22,9 +22,10 @@ class CausalOrder:
     """What has happened so far (the last clock of each node, and the messages sent), and the queues
     of waiting events.
 
-    `by`: "clock" or "pairs". `sent`, `received`: the message ids of an event. `forgets`: a
-    restarted node may have forgotten the clocks of others. `gaps`: collects the places where a
-    line of a node is missing.
+    `by`: "clock" or "pairs".
+    `sent`, `received`: the message ids of an event.
+    `forgets`: a restarted node may have forgotten the clocks of others.
+    `gaps`: collects the places where a line of a node is missing.
     """
 
     def __init__(
@@ -230,8 +231,11 @@ class CausalOrder:
 
 
 class PairClocks:
-    """Gives vector clocks to events that are ordered by pairs. `shared_ids`: collects the ids that
-    several nodes send. These order nothing, as it is unknown which send was received."""
+    """Gives vector clocks to events that are ordered by pairs.
+
+    `shared_ids`: collects the ids that several nodes send. These order nothing, as it is unknown
+    which send was received.
+    """
 
     def __init__(
         self, sent: Callable[[Fields], list[Any]], received: Getter, shared_ids: set[Any]

@@ -72,7 +72,9 @@ def key_of(x: Any) -> Any:
 
 
 class FieldCompiler:
-    """Compiles expressions. `defined`: names for other expressions (the binding's `[fields]`).
+    """Compiles expressions.
+
+    `defined`: names for other expressions (the binding's `[fields]`).
     `file`: their source file. Raises UsageError.
     """
 

@@ -41,9 +41,11 @@ ROTATED = re.compile(
 
 @dataclass
 class ExtractedEvent:
-    """An event with its fields and time. `after`: the event that sent the message it receives.
-    `done`: it has its place in the merged order. `written_time`: its time with all digits, as the
-    log has it.
+    """An event with its fields and time.
+
+    `after`: the event that sent the message it receives.
+    `done`: it has its place in the merged order.
+    `written_time`: its time with all digits, as the log has it.
     """
 
     fields: dict[str, Any]
@@ -61,8 +63,10 @@ class ExtractedEvent:
 def extract_events(
     rules: ExtractionRules, paths: list[Path], report: ExtractionReport | None = None
 ) -> Iterator[dict[str, Any]]:
-    """The events of some logs in one order, after a header line. `-` is standard input. `report`:
-    gets the counts and warnings. Raises UsageError.
+    """The events of some logs in one order, after a header line.
+
+    `-` is standard input.
+    `report`: gets the counts and warnings. Raises UsageError.
     """
     report = report or ExtractionReport(rules)
     names = _log_names(paths)

@@ -55,10 +55,14 @@ GROUP = "group of any pattern"
 
 @dataclass
 class ExtractionRule:
-    """One kind of event. `match`: groups of a line, each with a pattern that it must contain.
-    `give`: the fields of the event. `learn`: what is stored for later lines, as table → (key,
-    value). `when`: a further condition. `at`: its line in the file. `reads_text`: it also
-    applies to whole lines that are not JSON.
+    """One kind of event.
+
+    `match`: groups of a line, each with a pattern that it must contain.
+    `give`: the fields of the event.
+    `learn`: what is stored for later lines, as table → (key, value).
+    `when`: a further condition.
+    `at`: its line in the file.
+    `reads_text`: it also applies to whole lines that are not JSON.
     """
 
     match: list[tuple[str, Pattern]]
@@ -71,9 +75,10 @@ class ExtractionRule:
 
 @dataclass
 class MessagePairing:
-    """Matches messages with their receipts: those with equal keys, first in first out. `send`,
-    `receive`: whether an event sends or receives a message. `sent`, `received`: the key of that
-    message.
+    """Matches messages with their receipts: those with equal keys, first in first out.
+
+    `send`, `receive`: whether an event sends or receives a message.
+    `sent`, `received`: the key of that message.
     """
 
     send: Getter
@@ -87,11 +92,13 @@ class ExtractionRules:
     """A file of rules, compiled.
 
     `line`: the patterns that split a line into groups; without any, the whole line is one group
-    named "line". `json`, `logfmt`: the groups whose text is parsed in these notations, for more
-    fields. `each`: the list of objects in a line, if a line has several. `file`: a pattern for
-    the name of a log, which gives more groups. `time`: the time of a line as it is written (None
-    if lines have no time), which `times` parses. `meta`: more fields for the header. `give`:
-    fields of every event.
+        named "line".
+    `json`, `logfmt`: the groups whose text is parsed in these notations, for more fields.
+    `each`: the list of objects in a line, if a line has several.
+    `file`: a pattern for the name of a log, which gives more groups.
+    `time`: the time of a line as it is written (None if lines have no time), which `times` parses.
+    `meta`: more fields for the header.
+    `give`: fields of every event.
     """
 
     source: TomlFile

@@ -39,9 +39,10 @@ class _Group:
 
 @dataclass(order=True)
 class PartialMatch:
-    """How far a regular expression matches a text. `head`: the longest prefix of the pattern that
-    matches, of `length` characters. `pattern_left`, `text_left`: what remains of the pattern and
-    of the text.
+    """How far a regular expression matches a text.
+
+    `head`: the longest prefix of the pattern that matches, of `length` characters.
+    `pattern_left`, `text_left`: what remains of the pattern and of the text.
     """
 
     length: int
@@ -60,8 +61,9 @@ class PartialMatch:
 
 
 def cut_positions(pattern: str) -> list[tuple[int, int]]:
-    """The positions where a regular expression can be cut, with the number of groups open there. A
-    prefix up to a cut matches whatever the whole pattern matches.
+    """The positions where a regular expression can be cut, with the number of groups open there.
+
+    A prefix up to a cut matches whatever the whole pattern matches.
     """
     positions: list[tuple[int, int]] = []
     open_: list[_Group] = []

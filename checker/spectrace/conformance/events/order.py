@@ -118,8 +118,11 @@ class Ordering:
         return any(condition(e.data) for condition in self.ignore)
 
     def _with_deadlines(self, events: Iterator[LogEvent]) -> Iterator[LogEvent]:
-        """Sets how late each event may have happened. One that is not `loose` may only be as late
-        as the last loose event of its node, which it has to follow."""
+        """Sets how late each event may have happened.
+
+        One that is not `loose` may only be as late as the last loose event of its node, which it
+        has to follow.
+        """
         sent_ids: set[Any] = set()
         deadlines: dict[Any, float] = {}
         for e in events:

@@ -27,9 +27,10 @@ class TooCostly(Exception):
 
 
 class Watchdog(threading.local):
-    """Stops a search that lasts for too many ticks of the timer. Callers that search often set
-    `number` and `pattern` themselves. Each thread has its own fields; the timer sees those of the
-    main thread.
+    """Stops a search that lasts for too many ticks of the timer.
+
+    Callers that search often set `number` and `pattern` themselves. Each thread has its own fields;
+    the timer sees those of the main thread.
     """
 
     def __init__(self) -> None:

@@ -49,8 +49,6 @@ class TomlFile:
         at = next((i for f in forms if (i := self.text.find(f)) >= 0), -1)
         return self.text.count("\n", 0, at) + 1 if at >= 0 else 0
 
-    mistake = error  # the name that `spectrace_impl` uses
-
     def data(self) -> dict[str, Any]:
         """The content of the file. Raises UsageError."""
         try:

@@ -33,6 +33,7 @@ class UnreadableValue(Exception):
 
 class ForeignValue(UsageError):
     """A value that no state of the spec can have, in a field that was readable on other lines.
+
     This means that the log contradicts the spec, not that the binding is wrong.
     """
 
@@ -69,8 +70,10 @@ class Decoder:
         return known[1](j)
 
     def field(self, at: Any, t: types.Type, j: Any, text: str) -> Value:
-        """The value of a field of the event `at`. `text`: the field as the binding writes it. If
-        the value is not of type t, raises Foreign, or UsageError if the field was never readable.
+        """The value of a field of the event `at`.
+
+        `text`: the field as the binding writes it. If the value is not of type t, raises Foreign,
+        or UsageError if the field was never readable.
         """
         try:
             value = self.read(t, j)

@@ -75,9 +75,11 @@ def parse_date(text: str) -> datetime | None:
 
 
 class TimeReader:
-    """Reads times. `format`: "" (a number or an ISO 8601 date), a unit of numbers, "iso", or a
-    format of `strptime`. `zone`: the time zone of dates without one; default: that of the
-    machine.
+    """Reads times.
+
+    `format`: "" (a number or an ISO 8601 date), a unit of numbers, "iso", or a format of
+        `strptime`.
+    `zone`: the time zone of dates without one; default: that of the machine.
     """
 
     def __init__(self, format: str = "", zone: str = "") -> None:
@@ -106,8 +108,10 @@ class TimeReader:
         return self._number(x)
 
     def after(self, x: Any, last: float) -> float | None:
-        """The time of a log's next line. `last`: the time of the line before. A date without year
-        or day may be in the next year or on the next day.
+        """The time of a log's next line.
+
+        `last`: the time of the line before. A date without year or day may be in the next year or
+        on the next day.
         """
         t: float | None = self.read(x)
         if t is not None and self.period:

@@ -39,9 +39,11 @@ Evaluate = Callable[[ir.Expr, dict[str, Value]], Value]  # evaluates an expressi
 
 @dataclass(frozen=True)
 class ClauseInput:
-    """Something a body depends on besides the index.  kind: "items" of a sequence, up to the index
-    + `offset`; a "bound" that the index is compared with; or any other "value". `names`: values of
-    quantified variables in the expression.
+    """Something a body depends on besides the index.
+
+    kind: "items" of a sequence, up to the index + `offset`; a "bound" that the index is compared
+    with; or any other "value".
+    `names`: values of quantified variables in the expression.
     """
 
     kind: str
@@ -60,8 +62,10 @@ class ClauseInput:
 
 @dataclass
 class Scan:
-    """A body for every index of the sequence `over`. `name`: the variable of the index. `rest`:
-    the same quantifier, over the indices from FIRST to END only.
+    """A body for every index of the sequence `over`.
+
+    `name`: the variable of the index.
+    `rest`: the same quantifier, over the indices from FIRST to END only.
     """
 
     name: str
@@ -127,9 +131,13 @@ class Prefix:
 
 @dataclass
 class PropertyClause:
-    """A part of a property. `cells`: the variables that it reads, with the binders that index them
-    (None: read in other ways too). `rows`: all assignments of values to the binders. `frame`: the
-    inputs of the scan or prefix as one expression; its value is None if the guard is false.
+    """A part of a property.
+
+    `cells`: the variables that it reads, with the binders that index them (None: read in other ways
+        too).
+    `rows`: all assignments of values to the binders.
+    `frame`: the inputs of the scan or prefix as one expression; its value is None if the guard is
+        false.
     """
 
     property: Property

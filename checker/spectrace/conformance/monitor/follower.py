@@ -110,7 +110,8 @@ class MessageLog:
 class PropertyFinding:
     """A violated property.
 
-    kind: "invariant" | "step" | "fault". `fault`: set for the last kind.
+    kind: "invariant" | "step" | "fault".
+    `fault`: set for the last kind.
     """
 
     kind: str
@@ -274,7 +275,8 @@ class Follower:
     def start(self, who: Value, me: Value, own: State) -> PropertyFinding | None:
         """A process has started with the initial values `own`.
 
-        `who`: the name of its node. `me`: its identity.
+        `who`: the name of its node.
+        `me`: its identity.
         """
         before = self.state
         for v, x in own.items():

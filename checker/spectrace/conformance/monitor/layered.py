@@ -19,8 +19,10 @@ MAX_PREDECESSORS = 7  # how many a map remembers, besides the direct one
 
 
 class LayeredMap(Map):
-    """A total map with many keys. Invariant: the keys of `_upper` are also in `_lower`; `_sum` is
-    the sum of the hashes of all pairs.
+    """A total map with many keys.
+
+    Invariant: the keys of `_upper` are also in `_lower`; `_sum` is the sum of the hashes of all
+    pairs.
     """
 
     __slots__ = ("_lower", "_sum", "_upper")

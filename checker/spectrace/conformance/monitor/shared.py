@@ -20,9 +20,10 @@ from weakref import ref
 
 
 class Chain:
-    """Items from position `start` on. `before`: the chains on the path to it, with their starts in
-    `starts`. `forks`: the chains that branch off, by position; weak references, so unused ones are
-    freed.
+    """Items from position `start` on.
+
+    `before`: the chains on the path to it, with their starts in `starts`.
+    `forks`: the chains that branch off, by position; weak references, so unused ones are freed.
     """
 
     __slots__ = ("__weakref__", "before", "forks", "items", "root", "start", "starts")

@@ -49,10 +49,10 @@ class TooManyOpenValues(Exception):
 
 
 def is_overflow(fault: EvaluationError) -> bool:
-    """Is the fault only that a value outgrew a size that the spec leaves out? That is a limit of
-    this program.
-    Compiled code does not set `fault.needs`, so for its faults the types of the `Fit` are
-    compared.
+    """Is the fault only that a value outgrew a size that the spec leaves out?
+
+    That is a limit of this program. Compiled code does not set `fault.needs`, so for its faults the
+    types of the `Fit` are compared.
     """
     e = fault.node
     return bool(fault.needs) or (

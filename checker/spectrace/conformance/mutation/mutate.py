@@ -1,5 +1,6 @@
-"""Mutation testing: how many small changes of an accepted log are rejected? That measures how
-strict a spec and its binding are.
+"""Mutation testing: how many small changes of an accepted log are rejected?
+
+That measures how strict a spec and its binding are.
 
 The original is validated once. At the first change, the validation is copied and continues with
 the changed lines, until an event is rejected, or the copy is in the same state as the original and
@@ -32,9 +33,11 @@ NEAR_EVENTS = 3  # a rejection within this many events of the change is near
 
 @dataclass
 class MutantOutcome:
-    """The result of a mutant. `place`, `title`: of the changed line and its event. `is_`:
-    rejected, same, explained, unread or inconclusive. For a rejection, `distance` is the number of
-    events since the change, and `at` the place of the rejected event.
+    """The result of a mutant.
+
+    `place`, `title`: of the changed line and its event.
+    `is_`: rejected, same, explained, unread or inconclusive. For a rejection, `distance` is the
+        number of events since the change, and `at` the place of the rejected event.
     """
 
     mutant: Mutant
@@ -132,8 +135,10 @@ class Difference:
 
 
 class DifferenceFinder:
-    """Finds the events that mutants change. That is simple if each line is an event and the file
-    is in order; otherwise the changed log is ordered again.
+    """Finds the events that mutants change.
+
+    That is simple if each line is an event and the file is in order; otherwise the changed log is
+    ordered again.
     """
 
     def __init__(self, validator: Validator, files: list[list[LogLine]]) -> None:
@@ -207,8 +212,10 @@ def _alike(a: LogEvent, b: LogEvent) -> bool:
 
 
 class Mutation:
-    """Validates mutants of a log. `make()` creates fresh validators: cheaper ones first, and last
-    the one that decides. `horizon`: a mutant counts as accepted after this many further events.
+    """Validates mutants of a log.
+
+    `make()` creates fresh validators: cheaper ones first, and last the one that decides.
+    `horizon`: a mutant counts as accepted after this many further events.
     """
 
     def __init__(
@@ -293,9 +300,10 @@ class Mutation:
     def _run(
         self, validator: Validator, checkpoints: list[Validator] | None, p: Difference
     ) -> tuple[int, LogEvent, str] | None:
-        """Validates a mutant. None if it is accepted; otherwise the number of events from the
-        first change to the rejected one, that event, and the limit that the search reached (empty
-        if none).
+        """Validates a mutant.
+
+        None if it is accepted; otherwise the number of events from the first change to the rejected
+        one, that event, and the limit that the search reached (empty if none).
         """
         mutated = validator.copy()
         start = p.at + p.removed

@@ -1,5 +1,6 @@
-"""Validations that can be copied while they run. The original log and a mutant share a validation
-up to the first difference.
+"""Validations that can be copied while they run.
+
+The original log and a mutant share a validation up to the first difference.
 
 `LogValidator` uses a binding, `RecordValidator` a record of `spectrace run`.
 Invariant: copies do not affect each other.
@@ -55,8 +56,10 @@ class Validator(Protocol):
 
 
 class LogValidator:
-    """Validates a log with a binding. `frontier`: the configurations that explain the events so
-    far. `acted`: the nodes that have had an event, not counting events that set variables.
+    """Validates a log with a binding.
+
+    `frontier`: the configurations that explain the events so far.
+    `acted`: the nodes that have had an event, not counting events that set variables.
     """
 
     cheap_copies = True

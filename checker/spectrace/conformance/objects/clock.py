@@ -43,9 +43,11 @@ AMBIGUOUS_DAY = re.compile(r"\d\d?/\d\d?/(?:\d\d){1,2}", re.ASCII)
 
 
 class HistoryClock:
-    """Reads times. `units`: for each file, and each field whose name has a unit, the decimal
-    places of that unit (3 for milliseconds). `uncertainty`: the seconds by which two clocks may
-    differ.
+    """Reads times.
+
+    `units`: for each file, and each field whose name has a unit, the decimal places of that unit (3
+        for milliseconds).
+    `uncertainty`: the seconds by which two clocks may differ.
     """
 
     def __init__(self, units: dict[str, dict[str, int]], uncertainty: float = 0.0) -> None:

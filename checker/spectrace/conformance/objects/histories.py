@@ -1,5 +1,6 @@
-"""Reads histories: which operations the clients of an object called, with answers and times. A
-file is NDJSON, a JSON array, a table, EDN, or has the columns of Jepsen's history.txt. `fields`
+"""Reads histories: which operations the clients of an object called, with answers and times.
+
+A file is NDJSON, a JSON array, a table, EDN, or has the columns of Jepsen's history.txt. `fields`
 has the names that its fields can have.
 
 Three layouts are known:
@@ -85,9 +86,13 @@ HINT = "`spectrace docs linearizable` explains histories"
 
 @dataclass
 class ClientOperation:
-    """One operation. `f`: its name. `given`, `answer`: its argument and result as JSON, or
-    MISSING.  `call`, `ret`: the positions of call and answer in real time; `ret` is NEVER if the
-    outcome is unknown. `at`, `done`: the lines of both.
+    """One operation.
+
+    `f`: its name.
+    `given`, `answer`: its argument and result as JSON, or MISSING.
+    `call`, `ret`: the positions of call and answer in real time; `ret` is NEVER if the outcome is
+        unknown.
+    `at`, `done`: the lines of both.
     """
 
     f: str
@@ -112,9 +117,10 @@ class ClientOperation:
 
 @dataclass
 class History:
-    """All operations that may have taken effect, in the order of their calls. `failed`: the number
-    of those that certainly did not, and are left out. `ignored`: the number of lines that belong
-    to no operation.
+    """All operations that may have taken effect, in the order of their calls.
+
+    `failed`: the number of those that certainly did not, and are left out.
+    `ignored`: the number of lines that belong to no operation.
     """
 
     name: str
@@ -137,9 +143,11 @@ def read_history(
     uncertainty: float = 0.0,
     initial: Sequence[Any] = (),
 ) -> History:
-    """Reads a history from one or more files. `whole`: do not split pairs into key and value.
-    `uncertainty`: the maximum clock skew between clients, in seconds. `initial`: the values that
-    the object holds at first. Raises UsageError.
+    """Reads a history from one or more files.
+
+    `whole`: do not split pairs into key and value.
+    `uncertainty`: the maximum clock skew between clients, in seconds.
+    `initial`: the values that the object holds at first. Raises UsageError.
     """
     logs = [logs] if isinstance(logs, Log) else logs
     try:
@@ -282,9 +290,10 @@ def _event_kind(d: dict[str, Any]) -> str | None:
 
 
 def _positions(out: History, lines: list[LogLine], clock: HistoryClock) -> list[int]:
-    """The position of each line in real time. That is its timestamp with several files, with clock
-    skew, or if the timestamps are out of order and no `index` orders the lines. Otherwise it is
-    the position in the file.
+    """The position of each line in real time.
+
+    That is its timestamp with several files, with clock skew, or if the timestamps are out of order
+    and no `index` orders the lines. Otherwise it is the position in the file.
     """
     kinds = {*BEGIN, *END}
     events = [x for x in lines if _event_kind(x.data) in kinds]
@@ -544,6 +553,7 @@ class TimedOperation:
 
 def _rank(out: History, spans: list[TimedOperation], margin: int) -> None:
     """Fills the history with the operations that did not fail, their times replaced by ranks.
+
     `margin`: the ticks by which the interval of each operation is widened at both ends.
     """
     out.failed = sum(s.operation.failed for s in spans)

@@ -26,10 +26,13 @@ from spectrace.conformance.objects.histories import ClientOperation
 
 @dataclass(slots=True)
 class Level:
-    """The moment of one answer. `number`, `bit`: the index of the answered operation, and its bit
-    in the bit sets. `pending`: (bit, class, index, is read-only) of each open operation that gets
-    an answer, now or later. `unanswered`: how many operations that never get an answer have been
-    called so far, without the read-only ones.
+    """The moment of one answer.
+
+    `number`, `bit`: the index of the answered operation, and its bit in the bit sets.
+    `pending`: (bit, class, index, is read-only) of each open operation that gets an answer, now or
+        later.
+    `unanswered`: how many operations that never get an answer have been called so far, without the
+        read-only ones.
     """
 
     number: int
@@ -59,9 +62,12 @@ class OrderLink:
 
 @dataclass(slots=True)
 class LinearizationResult:
-    """The result of a search. `verdict`: accept, reject or inconclusive. `level`: the furthest
-    that was reached. `ends`: (state, operations that took effect) of the configurations there.
-    `seen[level]`: the visited configurations.
+    """The result of a search.
+
+    `verdict`: accept, reject or inconclusive.
+    `level`: the furthest that was reached.
+    `ends`: (state, operations that took effect) of the configurations there. `seen[level]`: the
+        visited configurations.
     """
 
     verdict: str
@@ -183,8 +189,9 @@ class Subhistory:
         return out
 
     def search(self, limit: int) -> LinearizationResult:
-        """Searches at most `limit` configurations. For a rejection, `level` is that of the first
-        answer that cannot be explained.
+        """Searches at most `limit` configurations.
+
+        For a rejection, `level` is that of the first answer that cannot be explained.
         """
         end = len(self.levels)
         rule = self._rule(end)

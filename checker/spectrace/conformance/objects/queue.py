@@ -18,7 +18,9 @@ Items = tuple[Value, ...]
 
 
 class Queue:
-    """Which contents of a queue may follow which. `puts`: the enqueued items, in any order.
+    """Which contents of a queue may follow which.
+
+    `puts`: the enqueued items, in any order.
     `taken`: the dequeued items, with the levels at which their dequeues were called and answered.
     `first`: the initial items. Items that occur twice are not constrained.
     """

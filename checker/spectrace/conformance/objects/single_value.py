@@ -1,5 +1,6 @@
-"""Objects that hold one value, like a register, a lock or a growing text. They allow a smaller
-search.
+"""Objects that hold one value, like a register, a lock or a growing text.
+
+They allow a smaller search.
 
 Such an object only compares its whole value with the values in operations. So all values that no
 operation mentions behave alike, and one state stands for them (`NamedValues`). A value that only
@@ -28,9 +29,12 @@ Call = tuple[Transition, dict[str, Value]]  # the action of an operation, and th
 
 @dataclass
 class SingleValue:
-    """The variable that holds the value. `text`: it is a sequence that can grow. `constants`: the
-    values that the spec itself assigns to it or compares it with. `sets`: action → its parameters
-    that become the value or a part of it. `reads`: the actions that only return the value.
+    """The variable that holds the value.
+
+    `text`: it is a sequence that can grow.
+    `constants`: the values that the spec itself assigns to it or compares it with.
+    `sets`: action → its parameters that become the value or a part of it.
+    `reads`: the actions that only return the value.
     """
 
     name: str
@@ -43,7 +47,8 @@ class SingleValue:
     def of(instance: Instance, shown: list[str], longest: int) -> SingleValue | None:
         """None if the object is not of this kind.
 
-        `shown`: its variables. `longest`: a bound on the length of the value.
+        `shown`: its variables.
+        `longest`: a bound on the length of the value.
         """
         if len(shown) != 1:
             return None
@@ -133,8 +138,9 @@ def _is_length(e: ir.Expr) -> bool:
 
 
 class NamedValues:
-    """The values that the spec or the operations name, and all prefixes of named texts. The values
-    of the actions in `overwriting` do not count, since these compare nothing.
+    """The values that the spec or the operations name, and all prefixes of named texts.
+
+    The values of the actions in `overwriting` do not count, since these compare nothing.
     """
 
     def __init__(self, held: SingleValue, calls: Iterable[Call], overwriting: set[str]) -> None:

@@ -233,8 +233,9 @@ class SpecObject:
         return self.classes[key]
 
     def _action(self, operation: ClientOperation) -> Transition:
-        """The action of an operation. If several names match, prefers one that takes arguments
-        exactly if the operation has any.
+        """The action of an operation.
+
+        If several names match, prefers one that takes arguments exactly if the operation has any.
         """
         candidates = [self.actions[n] for n in possible_actions(operation.f) if n in self.actions]
         if not candidates:

@@ -1,5 +1,7 @@
-"""A key-value store as a sequential object. Its operations are transactions that take effect
-atomically between call and answer, so this checks strict serializability.
+"""A key-value store as a sequential object.
+
+Its operations are transactions that take effect atomically between call and answer, so this checks
+strict serializability.
 
 As for other objects, states and classes of operations are numbers. A value is interned by its
 JSON; a list that grows by appending is interned as (previous list, new item), so long lists are
@@ -44,8 +46,10 @@ NAME = "transactions"
 
 @dataclass(frozen=True)
 class StoreCall:
-    """An operation with interned keys and values. `done`: did its conditions hold (None: unknown)?
-    `found`: the value that each step read (None: it does not read, or the value is unknown).
+    """An operation with interned keys and values.
+
+    `done`: did its conditions hold (None: unknown)? `found`: the value that each step read (None:
+    it does not read, or the value is unknown).
     """
 
     txn: Txn
@@ -54,8 +58,10 @@ class StoreCall:
 
 
 class StoreObject:
-    """The store for the keys and values of some operations. `initial`: the initial value of all
-    keys. `keys`: (key, value) for those that begin with another one. Raises UsageError.
+    """The store for the keys and values of some operations.
+
+    `initial`: the initial value of all keys.
+    `keys`: (key, value) for those that begin with another one. Raises UsageError.
     """
 
     name = NAME
@@ -183,8 +189,10 @@ class StoreObject:
         return {k: (set(prefixes), prefixes[0]) for k, prefixes in longest.items()}
 
     def _simplify(self, operation: ClientOperation) -> StoreCall:
-        """The Call for an operation. If it is unanswered, all written values that nobody observed
-        are replaced by one value, so that there are fewer distinct operations and states.
+        """The Call for an operation.
+
+        If it is unanswered, all written values that nobody observed are replaced by one value, so
+        that there are fewer distinct operations and states.
         """
         call = self.call_of[id(operation)]
         if operation.known:

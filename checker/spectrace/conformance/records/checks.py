@@ -345,8 +345,9 @@ class LineChecks:
     def _check_clock(
         self, d: dict[str, Any], node: RecordedNode, received: SentMessage | None, starts: bool
     ) -> None:
-        """Checks that the vector clock merges that of the received message and advances by one. If
-        the node `starts`, its own entry only has to grow.
+        """Checks that the vector clock merges that of the received message and advances by one.
+
+        If the node `starts`, its own entry only has to grow.
         """
         clock = d.get("clock")
         before = node.clock

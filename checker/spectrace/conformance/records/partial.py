@@ -84,8 +84,10 @@ class EarlierMessages:
         )
 
     def take(self, mid: str, source: str, once: bool) -> bool:
-        """Notes that a message was received. False if it cannot have been sent before its sender's
-        record begins, or if it was received before and may be received only `once`.
+        """Notes that a message was received.
+
+        False if it cannot have been sent before its sender's record begins, or if it was received
+        before and may be received only `once`.
         """
         node, _, rest = mid.rpartition(".")
         node, _, start = node.rpartition(".")

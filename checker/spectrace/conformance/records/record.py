@@ -42,8 +42,10 @@ def first_line(lines: Iterable[LogLine]) -> LogLine | None:
 
 @dataclass
 class RecordResult:
-    """The result for a record. `place`, `line`: of the rejected line. `counts`, `actions`: the
-    number of lines for each kind of event, and for each action.
+    """The result for a record.
+
+    `place`, `line`: of the rejected line.
+    `counts`, `actions`: the number of lines for each kind of event, and for each action.
     """
 
     instance: Instance

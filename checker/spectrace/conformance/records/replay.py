@@ -1,5 +1,6 @@
-"""Checks a record of `spectrace run` line by line against the spec. Records are complete, so each
-line is one step to check.
+"""Checks a record of `spectrace run` line by line against the spec.
+
+Records are complete, so each line is one step to check.
 
 The first line (`"event": "run"`) has the text of the spec and the sizes. For each other line, the
 spec takes the same step (`follow`), and everything in the line must agree: the step is enabled; the
@@ -439,6 +440,7 @@ class Replay(LineChecks):
         whole: Rec | None,
     ) -> tuple[CompiledAction, list[Rec]]:
         """Takes the first of `steps` that is enabled; returns it and the messages that it sends.
+
         `whole`: the received message with its receiver and sender. Raises LineRejected if none is
         enabled.
         """

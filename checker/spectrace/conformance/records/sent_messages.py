@@ -31,9 +31,11 @@ class SentMessage(NamedTuple):
 
 @dataclass(slots=True, eq=False)
 class Columns:
-    """The messages of one start of a node, in the order of their numbers. `payloads`: None for one
-    that is no longer in flight. `kinds`: for each, a number that stands for its type and its
-    receiver. `clocks`: their vector clocks, one after another.
+    """The messages of one start of a node, in the order of their numbers.
+
+    `payloads`: None for one that is no longer in flight.
+    `kinds`: for each, a number that stands for its type and its receiver.
+    `clocks`: their vector clocks, one after another.
     """
 
     payloads: list[Payload | None] = field(default_factory=list)

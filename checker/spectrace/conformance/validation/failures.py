@@ -19,8 +19,10 @@ class EventFailure:
 
 
 class EventFailures:
-    """The first failure of each event from `first_open` on. Some order explains all events before
-    that position."""
+    """The first failure of each event from `first_open` on.
+
+    Some order explains all events before that position.
+    """
 
     def __init__(self) -> None:
         self.first_open = 0
@@ -56,8 +58,10 @@ class EventFailures:
             failure.due = True
 
     def cause(self) -> EventFailure | None:
-        """The failure of an event that no order explains together with all events before it. An
-        event that was still waiting for help when the search ended is no such cause."""
+        """The failure of an event that no order explains together with all events before it.
+
+        An event that was still waiting for help when the search ended is no such cause.
+        """
         due = [failure for failure in self.by_position.values() if failure.due]
         candidates = due or list(self.by_position.values())
         return max(

@@ -82,8 +82,11 @@ Keys = dict[str, Any]  # local name → Argument or value
 
 
 class Footprints:
-    """Computes the footprints of events. Unless `exact`, they leave out ghosts and the removal of
-    discarded messages, which decide no step unless a property or a fault notices them."""
+    """Computes the footprints of events.
+
+    Unless `exact`, they leave out ghosts and the removal of discarded messages, which decide no
+    step unless a property or a fault notices them.
+    """
 
     def __init__(self, rules: BindingRules, exact: bool) -> None:
         self.rules = rules

@@ -38,8 +38,10 @@ class DiscardedId:
 
 @dataclass(frozen=True, slots=True)
 class Delivered:
-    """Stands for a message that was received and may arrive again as a duplicate. `by`: "id",
-    "content", or "channel" for the last message of a fifo channel."""
+    """Stands for a message that was received and may arrive again as a duplicate.
+
+    `by`: "id", "content", or "channel" for the last message of a fifo channel.
+    """
 
     by: str
     key: Any

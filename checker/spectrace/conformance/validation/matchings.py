@@ -14,9 +14,11 @@ from spectrace.core.typed.values import Rec
 def find_matchings(
     lines: list[SentLine], sent: dict[Rec, int], complete: bool, shared: bool
 ) -> Iterator[MessagesById]:
-    """All assignments of messages to lines, each as id → message. `sent`: message → how often it
-    was sent. `complete`: each message must have a line. `shared`: one message to several
-    receivers may have several lines.
+    """All assignments of messages to lines, each as id → message.
+
+    `sent`: message → how often it was sent.
+    `complete`: each message must have a line.
+    `shared`: one message to several receivers may have several lines.
     """
     seen: set[Any] = set()
     for assignment, left in _assign(lines, sent, shared):
@@ -29,8 +31,9 @@ def find_matchings(
 def _assign(
     lines: list[SentLine], sent: dict[Rec, int], shared: bool
 ) -> Iterator[tuple[MessagesById, bool]]:
-    """All assignments, and whether a message is left over. Depth first without recursion, as an
-    event may send thousands of messages.
+    """All assignments, and whether a message is left over.
+
+    Depth first without recursion, as an event may send thousands of messages.
     """
     if not lines:
         yield {}, bool(sent)

@@ -65,9 +65,11 @@ class AddressedMessage(Rec):
 
 @dataclass
 class ReceivedLine:
-    """What an event says about the message it received. `patterns`: one for each kind that it may
-    be. `open`: it may come from outside the log. `sender`: set only where the spec's message has
-    no sender.
+    """What an event says about the message it received.
+
+    `patterns`: one for each kind that it may be.
+    `open`: it may come from outside the log.
+    `sender`: set only where the spec's message has no sender.
     """
 
     patterns: list[MessagePattern]
@@ -78,7 +80,9 @@ class ReceivedLine:
 
 @dataclass
 class SentLine:
-    """What an event says about a message it sent. `lost`: the sender knows that it did not arrive.
+    """What an event says about a message it sent.
+
+    `lost`: the sender knows that it did not arrive.
     `to`: only where the spec's message has no receiver.
     """
 

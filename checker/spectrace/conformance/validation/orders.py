@@ -195,7 +195,9 @@ class AllOrders(Orders):
 
     def _due(self, waiting: Waiting) -> set[int]:
         """The waiting events that no later event can help, directly or through other waiting ones.
-        They can happen before all later events."""
+
+        They can happen before all later events.
+        """
         assert self.current
         if self.lookahead is None:
             held = [w for w in waiting if self.current.time <= w.decoded.event.deadline]

@@ -29,8 +29,10 @@ from spectrace.core.typed.types import Type
 
 @dataclass(frozen=True, eq=False)
 class ActionCall:
-    """One action with its arguments: name → (type, field, the field's text). `named`: parameters
-    that take their value from [names]. `indexed`: an argument uses the number of the round, `i`.
+    """One action with its arguments: name → (type, field, the field's text).
+
+    `named`: parameters that take their value from [names].
+    `indexed`: an argument uses the number of the round, `i`.
     `only_received`: only for the message that the event received.
     """
 

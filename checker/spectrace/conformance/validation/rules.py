@@ -82,8 +82,10 @@ class EventRule:
 
 @dataclass
 class SilentRule:
-    """A [[silent]] of the binding, compiled. Any process may take the steps of `plan`; in
-    `own_plan` it is the process of the next event."""
+    """A [[silent]] of the binding, compiled.
+
+    Any process may take the steps of `plan`; in `own_plan` it is the process of the next event.
+    """
 
     silent: SilentSteps
     when: Getter

@@ -52,8 +52,9 @@ class StatePath:
 
 @dataclass
 class BoundName:
-    """A name defined in the binding, with its type. `want` reads the field that it stands for, and
-    `text` is that field as the binding writes it.
+    """A name defined in the binding, with its type.
+
+    `want` reads the field that it stands for, and `text` is that field as the binding writes it.
     """
 
     type: Type

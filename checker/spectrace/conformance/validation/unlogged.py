@@ -75,8 +75,10 @@ def with_bare_restart(config: Config, restart: DecodedEvent) -> tuple[KilledProc
 
 
 def with_restart(config: Config, decoded: DecodedEvent, after: State) -> tuple[KilledProcess, ...]:
-    """The killed processes after an event with which a process restarts. Messages of its earlier
-    lives can still arrive, so their records stay."""
+    """The killed processes after an event with which a process restarts.
+
+    Messages of its earlier lives can still arrive, so their records stay.
+    """
     killed = last_step_before(config, decoded)
     others = tuple(
         g
