@@ -18,7 +18,8 @@ import spectrace
 
 DOMAINS: dict[str, list[Any]] = {
     "numbers": [0, 1, -1, 2.5, 10**20, 10**20 + 1],
-    "near_numbers": ["2.1", "2.10", "2.100", "31e900", "47e900", "1e3", "007", "-0", "1,5"],
+    # A cell 2.1 is a number, so a table cannot hold the text "2.1".
+    "near_numbers": [2.1, "2.10", "2.100", "31e900", "47e900", "1e3", "007", "-0", "1,5"],
     "words": ["NULL", "NA", "-", "nil", "ok", "timeout", ":a", "a", "(3)", "3a"],
     "texts": ["a", "a ", " a", 'say "a"', "a,b;c\td", "two\nlines", "x\u2028y", "Zoë"],
     "objects": [
