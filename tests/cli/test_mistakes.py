@@ -66,7 +66,11 @@ USAGE_ERRORS = {  # arguments, a part of the message, a part of the hint
     ),
     "no memory": (["check", "lock.spec", "--max-memory", "0"], "not an amount of memory", "500M"),
     "time": (["check", "lock.spec", "--time-limit", "soon"], "`soon` is not a time", "30s"),
-    "no time": (["check", "lock.spec", "--time-limit", "0s"], "a time limit of `0s`", "longer"),
+    "no time": (
+        ["check", "lock.spec", "--time-limit", "0s"],
+        "a time limit of `0s`",
+        "greater than zero",
+    ),
     "threads": (["check", "lock.spec", "--threads", "0"], "--threads", "spectrace check --help"),
     "states": (
         ["check", "lock.spec", "--max-states", "-1"],
