@@ -5,10 +5,12 @@ from __future__ import annotations
 import gzip
 import io
 import json
+import subprocess
 from pathlib import Path
 from typing import Any
 
 import pytest
+from called import command, environment
 
 from spectrace.cli import run
 
@@ -60,10 +62,13 @@ def test_json(capsys: Any) -> None:
     ("limit", "why"),
     [("--time-limit=1ms", "time limit of 0.001 s"), ("--max-memory=1M", "memory limit of 1 MiB")],
 )
-def test_limits(capsys: Any, limit: str, why: str) -> None:
+def test_limits(limit: str, why: str) -> None:
+    """In a new process: one that has run other tests has free memory that no limit counts."""
     log = TRACES / "zookeeper/accepted/five_servers.ndjson.gz"
-    assert run(["validate", "zookeeper", str(log), limit, "--json"]) == 20
-    data = json.loads(capsys.readouterr().out)
+    words = command("validate", "zookeeper", log, limit, "--json")
+    done = subprocess.run(words, capture_output=True, text=True, env=environment())
+    assert done.returncode == 20, done.stderr
+    data = json.loads(done.stdout)
     assert data["verdict"] == "inconclusive" and why in data["why"]
 
 
@@ -144,7 +149,7 @@ def test_itf(capsys: Any, tmp_path: Path) -> None:
     data["states"][5]["next"] = "x"
     file.write_text(json.dumps(data))
     assert run(["validate", "alternating_bit", str(file)]) == 1
-    assert f'{file}: state 5, `next`: `"x"` is no value' in capsys.readouterr().err
+    assert f'{file}: state 5, `next`: `"x"` is not a value' in capsys.readouterr().err
 
 
 def test_itf_of_other_tools(capsys: Any, tmp_path: Path) -> None:

@@ -98,7 +98,7 @@ MESSAGES: dict[str, Callable[[], Any]] = {
     "is bound already": lambda: s.simulate(s.bind(LOCK), "careless"),
     "pass the spec instead": lambda: s.graph(s.bind(LOCK), sizes={"Client": 3}),
     "faults cannot change": lambda: s.explorer(s.bind(LOCK), faults="loss"),
-    "is it of another spec": lambda: s.explorer("die_hard", start=s.explorer(LOCK).trace),
+    "is it from another spec": lambda: s.explorer("die_hard", start=s.explorer(LOCK).trace),
     'data["states"]=None': lambda: s.explorer(LOCK).replay({}),
     "cannot write /": lambda: s.simulate(LOCK, traces=2, depth=0, engine="python").save("/"),
     "this is the text of a spec": lambda: s.load("protocol p\nvar x: bool = true\n"),

@@ -19,8 +19,8 @@ FUNCTIONS = [name for name in spectrace.__all__ if inspect.isfunction(getattr(sp
 
 
 def examples(text: str) -> list[str]:
-    """The indented blocks of a text."""
-    blocks = re.findall(r"(?:^(?:    .*)?\n)+", text, flags=re.M)
+    """The indented blocks that follow an empty line, unlike the description of an argument."""
+    blocks = re.findall(r"^\n(?:(?:    .*)?\n)+", text, flags=re.M)
     return [inspect.cleandoc("\n" + block) for block in blocks if block.strip()]
 
 

@@ -30,7 +30,7 @@ from spectrace.engines.native.run import Exploration
     "address", ["", "here", "10.0.0.1", "ray://127.0.0.1:10001", ":6379", "127.0.0.1:x"]
 )
 def test_no_address(address: str) -> None:
-    with pytest.raises(Mistake, match="no address"):
+    with pytest.raises(Mistake, match="not the address"):
         spectrace.check("die_hard", ray=address)
 
 
@@ -51,7 +51,7 @@ def test_ray_is_missing(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.mark.parametrize("other", [{"reduce": True}, {"engine": "python"}, {"disk": "x"}])
 def test_what_does_not_go_together(other: dict[str, Any]) -> None:
-    with pytest.raises(Mistake, match="--ray does not go"):
+    with pytest.raises(Mistake, match="--ray cannot be combined"):
         spectrace.check("die_hard", ray="local", **other)
 
 
