@@ -186,7 +186,7 @@ def without_sends(
         pytest.param(
             DISCARDED,
             build,
-            "_discarded",
+            "_observable_discards",
             lambda _, graphs, __: [[None] * len(g.of) for g in graphs],
             id="discard",
         ),

@@ -198,7 +198,7 @@ def test_repeated_losses_in_the_same_level_end_the_search(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(distributed, "CHECKPOINT_SHARE", 1e9)  # after each level
-    with pytest.raises(ShareLost, match="again and again in level 3"):
+    with pytest.raises(ShareLost, match="keep dying in level 3"):
         spread(two_phase_kernel(3), tmp_path, losses=(11, 2, 2, 2))
 
 
