@@ -80,8 +80,9 @@ def run_tlc(
     exporter = Exporter(instance, symmetry, deadlock)
     module, config = exporter.text()
     if depth is not None:
+        # In a constraint, the level is that of the predecessor, counted from 1.
         module = module.replace(
-            "\nInit ==", f'\nFirstLevels == TLCGet("level") <= {depth + 1}\nInit ==', 1
+            "\nInit ==", f'\nFirstLevels == TLCGet("level") <= {depth}\nInit ==', 1
         )
         config += "CONSTRAINT FirstLevels\n"
     match = re.search(r"MODULE (\w+)", module)
@@ -263,8 +264,8 @@ def test_tlc_witnesses_a_large_instance(spec: str, name: str, tmp_path: Path) ->
         pytest.skip("it is small enough for every run")
     # TLC checks the successors of its last level, so the level after that must be known to hold.
     levels = result.levels[:-1]
-    if not is_whole and not levels:
-        pytest.skip("the first two levels are too large")
+    if not is_whole and len(levels) < 2:
+        pytest.skip("the first three levels are too large")
     try:
         depth = None if is_whole else len(levels) - 1
         tlc = run_tlc(instance, result.symmetry, tmp_path, depth=depth, seconds=ROTATING_SECONDS)
