@@ -1,8 +1,7 @@
-"""A search by the reference interpreter that tries to refute the claim that all safety properties
-hold.
+"""A search by the reference interpreter that tries to refute a `holds` for safety properties.
 
-It has no limit of its own: run it under a `Meter`. After `OutOfWork` its counts are valid, but it
-cannot continue.
+It has no limit of its own: run it under a `Meter`. After `WorkLimitExceeded` its counts are valid,
+but it cannot continue.
 """
 
 from __future__ import annotations
@@ -213,15 +212,15 @@ class ReferenceSearch:
         key = state_key(path.state)
         if key in self.checked:
             return True
-        world = EvaluationScope(self.instance, path.state)
+        scope = EvaluationScope(self.instance, path.state)
         bound = self.instance.bound
-        if bound is not None and not self._evaluate("the bound", bound, world, path):
+        if bound is not None and not self._evaluate("the bound", bound, scope, path):
             self.on_cut(path)
             return False
         for prop in self._state_properties:
             if prop.kind == "bound":
                 continue
-            value = self._evaluate(prop.name, prop.expr, world, path)
+            value = self._evaluate(prop.name, prop.expr, scope, path)
             if prop.kind in ("invariant", "lemma") and not value:
                 raise path.refute(f"{prop.name} is false")
             if prop.kind == "reachable" and value:
@@ -234,9 +233,9 @@ class ReferenceSearch:
 
     def _check_step(self, before: Path, after: Path) -> bool:
         """Checks a step and the state after it. Returns whether that is within the bound."""
-        world = EvaluationScope(self.instance, before.state, after.state)
+        scope = EvaluationScope(self.instance, before.state, after.state)
         for prop in self._step_properties:
-            if not self._evaluate(prop.name, prop.expr, world, after):
+            if not self._evaluate(prop.name, prop.expr, scope, after):
                 raise after.refute(f"{prop.name} is false of the last step")
         if not self.check_state(after):
             return False
@@ -252,12 +251,12 @@ class ReferenceSearch:
                 raise after.refute(f"{claim.name} does not allow the {what}")
 
     def _check_terminal(self, path: Path) -> None:
-        world = EvaluationScope(self.instance, path.state)
-        if self.deadlock and not self._evaluate("terminal", self.instance.terminal, world, path):
+        scope = EvaluationScope(self.instance, path.state)
+        if self.deadlock and not self._evaluate("terminal", self.instance.terminal, scope, path):
             raise path.refute("there is a deadlock")
 
-    def _evaluate(self, name: str, expr: Expr, world: EvaluationScope, path: Path) -> Value:
+    def _evaluate(self, name: str, expr: Expr, scope: EvaluationScope, path: Path) -> Value:
         try:
-            return evaluate(expr, {}, world)
+            return evaluate(expr, {}, scope)
         except EvaluationError as error:
             raise path.refute(f"{name} has a spec fault: {error.text}") from None

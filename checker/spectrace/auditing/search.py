@@ -31,8 +31,8 @@ if TYPE_CHECKING:
     from spectrace.engines.native.run import Exploration
 
 # The duration of a search is estimated from its counts, so that the audit is the same in every run.
-SECONDS_PER_TRANSITION = 20e-9
-SECONDS_PER_WORD = 15e-9  # of each successor
+SECONDS_PER_TRANSITION = 3e-9
+SECONDS_PER_WORD = 10e-9  # of each successor
 
 PHASES = 3  # breadth first, walks, stored states: each gets this part of the budget
 # the budget is stretched by this much if the whole instance can then be compared
