@@ -50,6 +50,32 @@ def test_found_lemmas_are_proved_with_the_added_faults(unbounded: bool, tmp_path
     assert "crash Door" in {query["action"] for query in result.data()["queries"]}
 
 
+@pytest.mark.parametrize(
+    ("options", "ignored"),
+    [
+        ({}, []),
+        ({"k": 2, "depth": 20}, ["--depth", "--k"]),
+        ({"k": 3, "unbounded": True}, ["--k"]),
+        ({"k": 3, "depth": 5, "method": "k-induction"}, ["--depth"]),
+        ({"k": 3, "depth": 5, "method": "bmc"}, ["--k"]),
+    ],
+)
+def test_options_that_the_method_ignores_get_a_warning(
+    options: dict[str, Any], ignored: list[str], tmp_path: Path
+) -> None:
+    result = prove(write(tmp_path, "var x: bool = false\ninvariant Off: not x\n"), **options)
+    assert result.verdict == "holds"
+    warnings = result.data()["warnings"]
+    assert [warning.split()[0] for warning in warnings] == ignored
+    assert all(f"warning: {warning}" in str(result) for warning in warnings)
+
+
+def test_results_keep_the_former_names_of_their_fields(tmp_path: Path) -> None:
+    result = prove(write(tmp_path, "var x: bool = false\ninvariant On: x\n"))
+    assert result.proof.found is result.proof.counterexample is not None
+    assert result.asked is result.options and result.found is result.lemma_search
+
+
 def test_found_lemmas_are_proved_with_the_capacities_that_were_needed(tmp_path: Path) -> None:
     counter = "var count: int = 0\naction Jump\n    count := 300\n"
     result = prove(write(tmp_path, counter + NEEDS_A_LEMMA), find_lemmas=True)

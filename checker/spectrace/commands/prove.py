@@ -9,6 +9,7 @@ from typer import Option
 from spectrace.commands import options
 from spectrace.language.settings import parse_definitions, parse_duration
 from spectrace.proving.api import prove
+from spectrace.proving.options import DEFAULT_DEPTH, DEFAULT_K
 
 
 def command(
@@ -20,11 +21,23 @@ def command(
         str, Option("--method", metavar="METHOD", help="induction, k-induction, or bmc.")
     ] = "induction",
     depth: Annotated[
-        int, Option("--depth", metavar="N", help="bmc: check traces of up to N steps.", min=0)
-    ] = 20,
+        int | None,
+        Option(
+            "--depth",
+            metavar="N",
+            help=f"bmc: check traces of up to N steps (default {DEFAULT_DEPTH}).",
+            min=0,
+        ),
+    ] = None,
     k: Annotated[
-        int, Option("--k", metavar="K", help="k-induction: states in the hypothesis.", min=1)
-    ] = 2,
+        int | None,
+        Option(
+            "--k",
+            metavar="K",
+            help=f"k-induction: states in the hypothesis (default {DEFAULT_K}).",
+            min=1,
+        ),
+    ] = None,
     jobs: Annotated[
         int, Option("--jobs", metavar="N", help="Number of solver processes.", min=1, max=64)
     ] = 2,

@@ -95,26 +95,26 @@ def prove_any(
     return AttemptAny(instance, settings, progress).run()
 
 
-def search_unread(proof: Proof) -> None:
+def search_unencoded(proof: Proof) -> None:
     """Explores the given instance if an expression that the proof had to leave out can have an
     error.
     """
 
     def search() -> None:
         partial = {x.name for x in lower(proof.instance).predicates if x.kind == "fault"}
-        if {STEP_BOUND, *partial}.isdisjoint(proof.unread):
+        if {STEP_BOUND, *partial}.isdisjoint(proof.unencoded):
             return
         report = search_counterexample(proof.instance, proof.settings)
         if report and report.result.error_kind is not ErrorKind.NETWORK_FULL:
-            proof.found = report
+            proof.counterexample = report
 
-    if proof.unread:
+    if proof.unencoded:
         stages(proof, explain=search)
 
 
 def _doubts_initial_values(proof: Proof) -> bool:
     """Is it not proved that all initial values are free of errors?"""
-    if any(initial_value_name(name) in proof.unread for name in proof.instance.vars):
+    if any(initial_value_name(name) in proof.unencoded for name in proof.instance.vars):
         return True
     return any(a.query.kind == START and a.status != "proved" for a in proof.answered)
 
@@ -149,10 +149,10 @@ def _find_counterexample(proof: Proof, encoded: Unbounded) -> None:
             )
             if proof.cti is None:
                 continue
-            proof.shown = small
+            proof.small_instance = small
             proof.confirmed = {q}
             examine_counterexample(proof)
-            if proof.found is None:
+            if proof.counterexample is None:
                 _explore(proof)
         proof.confirmed.add(q)
     if proof.cti is None:
@@ -175,7 +175,7 @@ def prepare(instance: Instance, settings: Settings) -> tuple[Proof, Unbounded]:
         settings.end,
     )
     proof.scope = tuple(encoded.scope())
-    proof.unread = tuple(encoded.unread)
+    proof.unencoded = tuple(encoded.unread)
     return proof, encoded
 
 
@@ -216,12 +216,12 @@ def _refute_at_small_sizes(
                 yield small, q, induction, finite
                 end = min(end, time.perf_counter() + SMALL_TIMEOUT)
         if decided:
-            proof.tried = small
+            proof.largest_proved = small
 
 
 def _explore(proof: Proof) -> None:
     """Looks for a counterexample from an initial state in the given instance, by native search."""
-    proof.found = search_counterexample(proof.instance, proof.settings)
+    proof.counterexample = search_counterexample(proof.instance, proof.settings)
 
 
 def _settle(proof: Proof) -> None:

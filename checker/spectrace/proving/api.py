@@ -30,7 +30,13 @@ from spectrace.engines.results import Limits, Progress, Result, Verdict
 from spectrace.engines.smt.lock import using_z3
 from spectrace.loading.api import bind, model_of
 from spectrace.loading.instances import with_faults
-from spectrace.proving.options import ProveArguments, validate_options
+from spectrace.proving.options import (
+    DEFAULT_DEPTH,
+    DEFAULT_K,
+    ProveArguments,
+    ignored_option_warnings,
+    validate_options,
+)
 from spectrace.proving.result import Bounded, Inductive
 from spectrace.report.check import CheckReport
 from spectrace.report.needed_sizes import describe_needed_sizes
@@ -70,8 +76,8 @@ def prove(
     sizes: Mapping[str, int | bool | str] | None = None,
     *,
     method: Literal["induction", "k-induction", "bmc"] = "induction",
-    depth: int = 20,
-    k: int = 2,
+    depth: int | None = None,
+    k: int | None = None,
     jobs: int = 2,
     timeout: float | None = None,
     max_states: int | None = 1_000_000,
@@ -91,8 +97,9 @@ def prove(
 
     spec, instance, sizes: as for `bind`.
     method: "induction", "k-induction" or "bmc" (bounded model checking).
-    depth: for "bmc", the maximum length of a counterexample.
-    k: for "k-induction", the number of states in the induction hypothesis.
+    depth: for "bmc", the maximum length of a counterexample (default 20).
+    k: for "k-induction", the number of states in the induction hypothesis (default 2). Other
+        methods ignore `depth` and `k`, with a warning.
     jobs: the number of solver processes.
     timeout: seconds for each query; with `unbounded`, for each attempt at a query.
     max_states: limits the search that tells whether a counterexample to induction is reachable.
@@ -110,8 +117,8 @@ def prove(
         instance=instance,
         sizes=sizes or {},
         method=method,
-        depth=depth,
-        k=k,
+        depth=DEFAULT_DEPTH if depth is None else depth,
+        k=DEFAULT_K if k is None else k,
         jobs=jobs,
         timeout=timeout,
         deadlock=deadlock,
@@ -121,6 +128,7 @@ def prove(
         time_limit=time_limit,
         max_memory=max_memory,
         show=show,
+        warnings=ignored_option_warnings(method, depth, k),
     )
     options = validate_options(options)
     with _reserve_solver(options):
@@ -254,7 +262,7 @@ def _prove_instance(options: ProveArguments, instance: Instance) -> Inductive:
 
 
 def _prove_any_size(options: ProveArguments, instance: Instance) -> Inductive:
-    from spectrace.proving.any_size import AttemptAny, prove_any, search_unread
+    from spectrace.proving.any_size import AttemptAny, prove_any, search_unencoded
 
     if options.find_lemmas:
         result = reporting_too_large(
@@ -263,7 +271,7 @@ def _prove_any_size(options: ProveArguments, instance: Instance) -> Inductive:
     else:
         result = Inductive(options, prove_any(instance, settings_of(options)))
     if result.verdict is Verdict.HOLDS:
-        search_unread(result.proof)
+        search_unencoded(result.proof)
     return result
 
 
@@ -391,8 +399,8 @@ def _claim_of_proof(result: Inductive, requested: Instance) -> Claim | None:
     if result.verdict is not Verdict.HOLDS:
         return None
     queries = len(result.proof.answered)
-    if result.found:
-        queries += result.found.tried.bad
+    if result.lemma_search:
+        queries += result.lemma_search.tried.bad
     if result.options.unbounded:
-        return Claim(requested, queries, any_size=True, unread=result.proof.unread)
+        return Claim(requested, queries, any_size=True, unencoded=result.proof.unencoded)
     return Claim(requested, queries, result.options.deadlock)

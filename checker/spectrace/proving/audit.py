@@ -57,7 +57,7 @@ class Claim:
     """How many queries the solver has answered."""
     deadlock: bool = False
     any_size: bool = False
-    unread: tuple[str, ...] = ()
+    unencoded: tuple[str, ...] = ()
     """The expressions for which a proof for any size does not exclude errors."""
     max_depth: int | None = None
     """The claim is only about traces of at most this many steps."""
@@ -199,15 +199,15 @@ def _claimed_model(claim: Claim) -> Model:
     if (decl := instances.get(claim.instance.name)) is not None:
         instances[decl.name] = replace(
             decl,
-            bound=None if "bound" in claim.unread else decl.bound,
-            steps=None if STEP_BOUND in claim.unread else decl.steps,
+            bound=None if "bound" in claim.unencoded else decl.bound,
+            steps=None if STEP_BOUND in claim.unencoded else decl.steps,
         )
     return replace(
         model,
         instances=instances,
-        properties=tuple(prop for prop in model.properties if prop.name not in claim.unread),
-        temporal=tuple(prop for prop in model.temporal if prop.name not in claim.unread),
-        terminal=None if "terminal" in claim.unread else model.terminal,
+        properties=tuple(prop for prop in model.properties if prop.name not in claim.unencoded),
+        temporal=tuple(prop for prop in model.temporal if prop.name not in claim.unencoded),
+        terminal=None if "terminal" in claim.unencoded else model.terminal,
         refinements=(),
         capacities=UNLIMITED_CAPACITIES,
     )

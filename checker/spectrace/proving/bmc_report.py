@@ -15,7 +15,9 @@ from spectrace.report.check import CheckReport
 from spectrace.report.trace import JsonEncoder
 
 
-def format_report(report: CheckReport, total: float, audit_lines: Sequence[str]) -> text.Lines:
+def format_report(
+    report: CheckReport, total: float, audit_lines: Sequence[str], warnings: Sequence[str]
+) -> text.Lines:
     """The report as text. `total` is the duration of the request in seconds."""
     result = report.result
     colour = text.COLOURS.get(result.verdict, text.BAD)
@@ -31,6 +33,7 @@ def format_report(report: CheckReport, total: float, audit_lines: Sequence[str])
     ]
     lines += [Text("  " + line) for line in (*_format_caveats(report), timing, *audit_lines)]
     lines += text.format_witnesses(result)
+    lines += text.format_warnings(warnings)
     if result.trace is not None:
         lines += [Text(""), *text.format_trace(report.instance, result.trace)]
     return lines + report.explain().why()

@@ -102,11 +102,11 @@ class Attempt:
             if not self.ask():
                 raise _encoding_timeout_error()
         self.proof.settings = replace(self.proof.settings, end=end)
-        if self.proof.late:
+        if self.proof.stopped:
             self.proof.answered = [
                 answer for answer in self.proof.answered if answer.status != "unknown"
             ]
-            self.proof.late = False
+            self.proof.stopped = False
             stages(self.proof, solve=self.solve)
         return self._explain_and_settle()
 
@@ -308,7 +308,7 @@ def _find_counterexample(proof: Proof, induction: Induction) -> None:
         with suspend_limits():
             base = bmc(proof.instance, settings.k - 1, settings.deadlock, rest)
         if base.trace is not None:
-            proof.found = explain_result(proof, base)
+            proof.counterexample = explain_result(proof, base)
             return
         if base.verdict is Verdict.UNKNOWN and base.stopped_by not in ("depth", None):
             proof.answered.append(Answered(Query(p.INITIALLY), "unknown", base.seconds["total"]))

@@ -12,6 +12,9 @@ from spectrace.base.errors import UsageError
 from spectrace.core.typed.model import Model
 from spectrace.language.settings import Size
 
+DEFAULT_DEPTH = 20
+DEFAULT_K = 2
+
 
 @dataclass(frozen=True)
 class ProveArguments:
@@ -25,9 +28,9 @@ class ProveArguments:
     """Overrides of sort sizes and parameters."""
     method: str = "induction"
     """One of "induction", "k-induction" and "bmc"."""
-    depth: int = 20
+    depth: int = DEFAULT_DEPTH
     """For bmc, the maximum length of a counterexample."""
-    k: int = 2
+    k: int = DEFAULT_K
     """For k-induction, the number of states in the induction hypothesis."""
     jobs: int = 1
     """The number of solver processes."""
@@ -47,6 +50,8 @@ class ProveArguments:
     """Bytes that the request may use."""
     show: str | None = None
     """With "epr", the quantifier alternation graph is returned instead of a proof."""
+    warnings: tuple[str, ...] = ()
+    """Warnings about the options themselves, which the result repeats."""
     started: float = field(default_factory=time.perf_counter, compare=False)
     """When the request began, by `time.perf_counter`."""
 
@@ -83,9 +88,19 @@ def validate_options(options: ProveArguments) -> ProveArguments:
         if given and options.method != "induction":
             raise UsageError(f"{flag} is for a proof by induction: omit --method")
     if options.show and not options.unbounded:
-        raise UsageError("--show epr is about a proof for any size: add --unbounded")
+        raise UsageError("--show epr needs a proof for any size: add --unbounded")
     return replace(
         options,
         timeout=arguments.validate_seconds(timeout=options.timeout),
         time_limit=arguments.validate_seconds(time_limit=options.time_limit),
     )
+
+
+def ignored_option_warnings(method: str, depth: int | None, k: int | None) -> tuple[str, ...]:
+    """A warning for each option that was given although `method` does not use it."""
+    warnings = []
+    if depth is not None and method != "bmc":
+        warnings.append("--depth is ignored: it applies only to --method bmc")
+    if k is not None and method != "k-induction":
+        warnings.append("--k is ignored: it applies only to --method k-induction")
+    return tuple(warnings)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
+from operator import attrgetter
 from typing import Any
 
 from spectrace.core.instantiate.switches import find_disabled_actions
@@ -66,30 +67,40 @@ class Proof:
     """The queries that have an answer so far."""
     cti: Cti | None = None
     """The counterexample to induction."""
-    label: Reachability | None = None
+    reachability: Reachability | None = None
     """Whether its first state is reachable."""
-    found: CheckReport | None = None
+    counterexample: CheckReport | None = None
     """A real counterexample, which starts in an initial state."""
-    step: CheckReport | None = None
+    cti_report: CheckReport | None = None
     """The counterexample to induction, with its explanation."""
     scope: tuple[str, ...] | None = None
     """What a proof for any size covers, in words; None for a proof of one instance."""
-    shown: Instance | None = None
+    small_instance: Instance | None = None
     """The instance of the counterexample to induction, if it is not `instance`."""
     confirmed: set[Query] = field(default_factory=set)
     """In a proof for any size, the queries that a small instance refutes."""
-    tried: Instance | None = None
+    largest_proved: Instance | None = None
     """The largest small instance up to which all undecided queries were proved."""
     seconds: dict[str, float] = field(default_factory=dict)
     """The duration of each stage."""
-    late: bool = False
+    stopped: bool = False
     """Whether a limit ended the proof."""
     vacuous: str = ""
     """The reason, if there is no initial state to prove anything about."""
-    unread: tuple[str, ...] = ()
+    unencoded: tuple[str, ...] = ()
     """In a proof for any size, the expressions that are not proved free of evaluation errors."""
     assumed: list[str] = field(default_factory=list)
     """Inferred capacities that are only assumed to suffice."""
+
+    # Former names.
+    found = property(attrgetter("counterexample"))
+    label = property(attrgetter("reachability"))
+    step = property(attrgetter("cti_report"))
+    shown = property(attrgetter("small_instance"))
+    tried = property(attrgetter("largest_proved"))
+    late = property(attrgetter("stopped"))
+    unread = property(attrgetter("unencoded"))
+    where = property(attrgetter("cti_instance"))
 
     def status(self, status: str) -> list[Answered]:
         """The answers with this status, without those to POSSIBLE and IMPLIED queries."""
@@ -121,7 +132,7 @@ class Proof:
 
         A counterexample whose reachability was not checked is dropped.
         """
-        self.late = True
+        self.stopped = True
         answered = {a.query for a in self.answered}
         self.answered += [
             Answered(q, "unknown", 0.0) for q in self.plan.rest(self.implied) if q not in answered
@@ -129,20 +140,20 @@ class Proof:
         # the first k states are checked last
         if self.settings.k > 1 and self.verdict is Verdict.HOLDS:
             self.answered.append(Answered(Query(p.INITIALLY), "unknown", 0.0))
-        if self.label is None:
+        if self.reachability is None:
             self.cti = None
-            self.step = None
-            self.shown = None
+            self.cti_report = None
+            self.small_instance = None
 
     @property
-    def where(self) -> Instance:
+    def cti_instance(self) -> Instance:
         """The instance of the counterexample to induction."""
-        return self.shown or self.instance
+        return self.small_instance or self.instance
 
     @property
     def verdict(self) -> Verdict:
-        if self.found:
-            return self.found.result.verdict
+        if self.counterexample:
+            return self.counterexample.result.verdict
         if self.status("refuted"):
             return Verdict.NOT_INDUCTIVE
         if self.status("unknown") or self.vacuous or self.assumed:
@@ -151,14 +162,15 @@ class Proof:
 
     @property
     def impossible(self) -> list[str]:
-        """The actions that cannot happen where the lemmas and invariants hold, although no
-        parameter switches them off.
+        """The actions that are never enabled where the lemmas and invariants hold.
+
+        Those that a parameter switches off are left out.
         """
         disabled = [
-            a.query.action
-            for a in self.answered
-            if a.query.kind == p.POSSIBLE and a.status == "proved"
+            answer.query.action
+            for answer in self.answered
+            if answer.query.kind == p.POSSIBLE and answer.status == "proved"
         ]
         names = [self.actions[i] for i in disabled if i is not None]
-        off = find_disabled_actions(self.instance, names) if names else {}
-        return [name for name in names if name not in off]
+        switched_off = find_disabled_actions(self.instance, names) if names else {}
+        return [name for name in names if name not in switched_off]

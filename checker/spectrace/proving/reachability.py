@@ -32,18 +32,18 @@ def examine_counterexample(proof: Proof) -> None:
     """Explains the counterexample to induction, and checks whether it is reachable."""
     assert proof.cti
     settings = proof.settings
-    result = _to_result(proof.where, proof.cti)
-    proof.step = explain_result(proof, result)
+    result = _to_result(proof.cti_instance, proof.cti)
+    proof.cti_report = explain_result(proof, result)
     if proof.cti.query.kind == p.INITIALLY:
-        proof.found = proof.step
-        proof.label = Reachability(True, 1)
+        proof.counterexample = proof.cti_report
+        proof.reachability = Reachability(True, 1)
         return
-    label, real = _search_for_cti(proof.where, proof.cti, settings, proof.scope is None)
-    if proof.shown and real and real.error_kind is ErrorKind.NETWORK_FULL:
+    label, real = _search_for_cti(proof.cti_instance, proof.cti, settings, proof.scope is None)
+    if proof.small_instance and real and real.error_kind is ErrorKind.NETWORK_FULL:
         real = None  # proofs for any size ignore full networks
     if real:
-        proof.found = explain_result(proof, real)
-    proof.label = label
+        proof.counterexample = explain_result(proof, real)
+    proof.reachability = label
 
 
 def _to_result(instance: Instance, cti: Cti) -> Result:
@@ -66,7 +66,7 @@ def _to_result(instance: Instance, cti: Cti) -> Result:
 
 
 def explain_result(proof: Proof, result: Result) -> CheckReport:
-    return CheckReport(proof.where, result, proof.settings.deadlock).explain()
+    return CheckReport(proof.cti_instance, result, proof.settings.deadlock).explain()
 
 
 def precompile(instance: Instance, settings: Settings) -> None:

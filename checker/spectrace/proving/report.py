@@ -33,7 +33,9 @@ STATUS_COLOURS = {"proved": text.GOOD, "refuted": text.BAD, "unknown": text.DOUB
 GOALS = {p.FAULT: "no spec fault", p.DEADLOCK: "no deadlock"}
 
 
-def format_report(proof: Proof, total: float, audit_lines: Sequence[str] = ()) -> text.Lines:
+def format_report(
+    proof: Proof, total: float, audit_lines: Sequence[str] = (), warnings: Sequence[str] = ()
+) -> text.Lines:
     """The report as text. `total` is the duration of the request in seconds."""
     verdict = VERDICT_NAMES.get(proof.verdict, proof.verdict.value)
     colour = VERDICT_COLOURS.get(proof.verdict, text.BAD)
@@ -45,8 +47,8 @@ def format_report(proof: Proof, total: float, audit_lines: Sequence[str] = ()) -
     lines += [Text("  " + line) for line in details]
     if not proof.vacuous:
         lines += [Text(""), *_format_table(proof)]
-    lines += text.format_warnings(_warnings(proof))
-    counterexample = proof.found
+    lines += text.format_warnings([*warnings, *_warnings(proof)])
+    counterexample = proof.counterexample
     if counterexample and counterexample.result.trace is not None:
         trace = text.format_trace(counterexample.instance, counterexample.result.trace)
         return [*lines, Text(""), *trace, *counterexample.why()]
@@ -75,11 +77,11 @@ def _format_claim(proof: Proof) -> str:
             verb = "has" if len(refuted) == 1 else "have"
             queries = _count_queries(len(_obligations(proof)))
             return f"{goals} — {len(refuted)} of {queries} {verb} a counterexample to induction"
-    assert proof.found
+    assert proof.counterexample
     scope = text.VerdictScope(proof.settings.deadlock)
-    claim = text.format_claim(proof.found.instance, proof.found.result, scope)
+    claim = text.format_claim(proof.counterexample.instance, proof.counterexample.result, scope)
     if proof.scope is not None:
-        claim += f", at {_format_sizes(proof, proof.found.instance)}"
+        claim += f", at {_format_sizes(proof, proof.counterexample.instance)}"
     return claim
 
 
@@ -135,8 +137,10 @@ def _format_caveats(proof: Proof) -> list[str]:
     if proof.scope is not None:
         if proof.verdict is Verdict.UNKNOWN and not proof.vacuous:
             evidence = "no small instance was checked"
-            if proof.tried:
-                evidence = f"no counterexample at sizes up to {_format_sizes(proof, proof.tried)}"
+            if proof.largest_proved:
+                evidence = (
+                    f"no counterexample at sizes up to {_format_sizes(proof, proof.largest_proved)}"
+                )
             caveats.append(f"the undecided queries may be an artefact of the encoding: {evidence}")
         caveats.append("deadlocks were not checked: use `spectrace check`")
     else:
@@ -145,7 +149,7 @@ def _format_caveats(proof: Proof) -> list[str]:
         if proof.instance.bound is not None and proof.verdict is not Verdict.HOLDS:
             caveats.append("only within the bound of the instance")
     skipped = _reachability_properties(proof)
-    if skipped and not proof.found:
+    if skipped and not proof.counterexample:
         caveats.append(f"not checked: {', '.join(skipped)} (induction cannot show reachability)")
     return caveats + liveness.skipped_lines(proof.instance)
 
@@ -247,21 +251,21 @@ def _action_name(proof: Proof, answer: Answered) -> str | None:
 
 
 def _format_cti(proof: Proof) -> text.Lines:
-    if proof.step is None or proof.cti is None or proof.label is None:
+    if proof.cti_report is None or proof.cti is None or proof.reachability is None:
         if proof.verdict is not Verdict.NOT_INDUCTIVE:
             return []
         return [Text(""), Text("no counterexample was constructed in time: increase --timeout")]
-    trace = proof.step.result.trace
+    trace = proof.cti_report.result.trace
     assert trace is not None
     article = "the smallest" if proof.cti.minimal else "a"
     heading = f"{article} state in which all lemmas and invariants hold"
     lines = [Text("")]
-    if proof.shown:
-        lines.append(Text(f"at {_format_sizes(proof, proof.shown)}"))
-    lines += text.format_trace(proof.where, trace, heading)
-    lines += proof.step.why()
-    lines += [Text(""), Text(_format_reachability(proof.label), text.BOLD)]
-    if _has_duplicate_messages(proof.where, trace.initial):
+    if proof.small_instance:
+        lines.append(Text(f"at {_format_sizes(proof, proof.small_instance)}"))
+    lines += text.format_trace(proof.cti_instance, trace, heading)
+    lines += proof.cti_report.why()
+    lines += [Text(""), Text(_format_reachability(proof.reachability), text.BOLD)]
+    if _has_duplicate_messages(proof.cti_instance, trace.initial):
         lines.append(Text(COPIES_HINT))
     return lines
 
@@ -299,9 +303,9 @@ def _format_reachability(label: Reachability) -> str:
 # JSON
 
 
-def to_json(proof: Proof, total: float) -> dict[str, Any]:
+def to_json(proof: Proof, total: float, warnings: Sequence[str] = ()) -> dict[str, Any]:
     """The report as JSON."""
-    counterexample = proof.found
+    counterexample = proof.counterexample
     result = counterexample.result if counterexample else None
     first_refuted = next((answer.query.target for answer in proof.status("refuted")), None)
     data = {
@@ -320,7 +324,7 @@ def to_json(proof: Proof, total: float) -> dict[str, Any]:
         "implied": sorted(proof.implied),
         "not_asked": _reachability_properties(proof),
         "queries": [_query_to_json(proof, answer) for answer in proof.answered],
-        "warnings": _warnings(proof),
+        "warnings": [*warnings, *_warnings(proof)],
         "seconds": {**proof.seconds, "total": total},
         "cti": _cti_to_json(proof),
         "trace_sizes": None,
@@ -350,20 +354,20 @@ def _sizes_to_json(instance: Instance) -> dict[str, Any]:
 
 
 def _cti_to_json(proof: Proof) -> dict[str, Any] | None:
-    if proof.step is None or proof.cti is None or proof.label is None:
+    if proof.cti_report is None or proof.cti is None or proof.reachability is None:
         return None
     return {
         "kind": proof.cti.query.kind,
         "property": proof.cti.query.target,
         "minimal": proof.cti.minimal,
-        "sizes": _sizes_to_json(proof.where),
-        "reachable": proof.label.reachable,
+        "sizes": _sizes_to_json(proof.cti_instance),
+        "reachable": proof.reachability.reachable,
         "explored": {
-            "states": proof.label.states,
-            "depth": proof.label.depth,
-            "symmetry": proof.label.symmetry,
-            "cut": proof.label.cut,
+            "states": proof.reachability.states,
+            "depth": proof.reachability.depth,
+            "symmetry": proof.reachability.symmetry,
+            "cut": proof.reachability.cut,
         },
-        "trace": JsonEncoder(proof.where).trace(proof.step.result.trace),
-        "reason": proof.step.reason_data(),
+        "trace": JsonEncoder(proof.cti_instance).trace(proof.cti_report.result.trace),
+        "reason": proof.cti_report.reason_data(),
     }

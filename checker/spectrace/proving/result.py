@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import asdict, dataclass
+from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 
 from spectrace.base.command_result import CommandResult, to_lines
@@ -31,6 +32,8 @@ class Bounded(CommandResult):
     """The verdict and the counterexample, in the form that `check` uses."""
     audit: ProofAudit | None = None
     """What the reference interpreter has confirmed."""
+
+    asked = property(attrgetter("options"))  # the former name
 
     @property
     def verdict(self) -> Verdict:  # type: ignore[override]
@@ -61,12 +64,15 @@ class Bounded(CommandResult):
         return bmc_report.format_claim(self.report)
 
     def lines(self) -> list[str]:
-        return to_lines(bmc_report.format_report(self.report, self.total, _audit_lines(self.audit)))
+        audit = _audit_lines(self.audit)
+        warnings = self.options.warnings
+        return to_lines(bmc_report.format_report(self.report, self.total, audit, warnings))
 
     def data(self) -> dict[str, Any]:
         return {
             **_request_data(self.report.instance, self.options),
             **bmc_report.to_json(self.report, self.total),
+            "warnings": list(self.options.warnings),
             "audit": asdict(self.audit) if self.audit else None,
         }
 
@@ -79,10 +85,14 @@ class Inductive(CommandResult):
     """The request."""
     proof: Proof
     """The proof obligations, their status, and any counterexample."""
-    found: FoundLemmas | None = None
+    lemma_search: FoundLemmas | None = None
     """With `find_lemmas`, the result of the lemma search."""
     audit: ProofAudit | None = None
     """What the reference interpreter has confirmed, if the verdict is `holds`."""
+
+    # Former names.
+    asked = property(attrgetter("options"))
+    found = property(attrgetter("lemma_search"))
 
     @property
     def verdict(self) -> Verdict:  # type: ignore[override]
@@ -91,25 +101,26 @@ class Inductive(CommandResult):
     @property
     def trace(self) -> Trace | None:
         """The counterexample, or the counterexample to induction, which need not be reachable."""
-        report = self.proof.found or self.proof.step
+        report = self.proof.counterexample or self.proof.cti_report
         return TraceNamer(report.instance).trace(report.result.trace) if report else None
 
     def pictured(self) -> bool:
         return self.trace is not None
 
     def draw(self, form: str = "html") -> str:
-        if self.proof.found:
-            return _draw(self, self.proof.found, form)
+        if self.proof.counterexample:
+            return _draw(self, self.proof.counterexample, form)
         begin = "in a state in which all lemmas and invariants hold"
-        return _draw(self, self.proof.step, form, begin)
+        return _draw(self, self.proof.cti_report, form, begin)
 
     def lines(self) -> list[str]:
         from spectrace.proving import report
         from spectrace.proving.lemmas import report as lemma_report
 
-        lines = report.format_report(self.proof, self.total, _audit_lines(self.audit))
-        if self.found:
-            lines += lemma_report.format_report(self.found)
+        audit = _audit_lines(self.audit)
+        lines = report.format_report(self.proof, self.total, audit, self.options.warnings)
+        if self.lemma_search:
+            lines += lemma_report.format_report(self.lemma_search)
         return to_lines(lines)
 
     def data(self) -> dict[str, Any]:
@@ -118,8 +129,8 @@ class Inductive(CommandResult):
 
         return {
             **_request_data(self.proof.instance, self.options),
-            **report.to_json(self.proof, self.total),
-            **(lemma_report.to_json(self.found) if self.found else {}),
+            **report.to_json(self.proof, self.total, self.options.warnings),
+            **(lemma_report.to_json(self.lemma_search) if self.lemma_search else {}),
             "audit": asdict(self.audit) if self.audit else None,
         }
 
