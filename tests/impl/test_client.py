@@ -10,21 +10,26 @@ from collections.abc import Iterator
 from pathlib import Path
 from threading import Thread
 from typing import Any
+from unittest.mock import Mock
 
 import msgspec
 import pytest
 
 from spectrace.base.errors import NoReplyError, UsageError
 from spectrace.conformance.records.clients import began
+from spectrace.loading.api import load
 from spectrace_impl.runtime.folder import ClusterConfig
+from spectrace_impl.runtime.node.clients import ClientHandler
+from spectrace_impl.runtime.plan import make_plan
 from spectrace_impl.runtime.store.client import Session
-from spectrace_impl.runtime.store.kv import EXPIRED
+from spectrace_impl.runtime.store.kv import Command
 from spectrace_impl.runtime.wire import CLIENT, DECODER, encode_frame
 
 # replies of a node
 ELSEWHERE = (False, None)
 ACCEPTED = (False, True)
 DONE = (True, "ok")
+EXPIRED = (None, "any text that says expired")
 
 
 class Nodes:
@@ -53,22 +58,23 @@ class Nodes:
         )
 
     def answer(self, name: str, session: str, number: int) -> Any:
-        """The reply of a node.  Request 0 asks how many commands have been executed, which only
-        "replica" answers.  That node refuses a session as expired if it began before
-        `self.executed` commands had run.
+        """The reply of a node.
+
+        Request 0 asks how many commands have been executed, which only "replica" answers. That node
+        refuses a session as expired if it began before `self.executed` commands had run.
         """
         if not number:
             return (True, self.executed) if name == "replica" else ELSEWHERE
         self.asked.append(name)
         expired = name == "replica" and began(session) < self.executed
-        return (False, EXPIRED.why) if expired else self.replies[name]
+        return EXPIRED if expired else self.replies[name]
 
     def _handler(nodes, name: str) -> type[socketserver.StreamRequestHandler]:
         class Handler(socketserver.StreamRequestHandler):
             def handle(self) -> None:
                 assert self.read() == CLIENT
-                while (request := self.read()) and (said := nodes.answer(name, *request[:2])):
-                    self.wfile.write(encode_frame([request[1], *said]))
+                while (request := self.read()) and (reply := nodes.answer(name, *request[:2])):
+                    self.wfile.write(encode_frame([request[1], *reply]))
 
             def read(self) -> Any:
                 size = self.rfile.read(4)
@@ -87,9 +93,9 @@ class Nodes:
 
 @pytest.fixture
 def nodes(tmp_path: Path) -> Iterator[Nodes]:
-    made = Nodes(tmp_path, {"follower": ELSEWHERE, "leader": ACCEPTED, "replica": DONE})
-    yield made
-    for server in made.servers:
+    fakes = Nodes(tmp_path, {"follower": ELSEWHERE, "leader": ACCEPTED, "replica": DONE})
+    yield fakes
+    for server in fakes.servers:
         server.shutdown()
         server.server_close()
 
@@ -148,6 +154,18 @@ def test_an_expired_session_is_replaced(nodes: Nodes, tmp_path: Path) -> None:
     assert nodes.asked_for_a_request(session) == "leader replica leader replica"
 
 
+def test_a_node_marks_the_refusal_of_an_expired_session() -> None:
+    plan = make_plan(load("raft"), None, 1)
+    address = next(iter(plan.addresses.values()))
+    core = Mock(plan=plan, process=plan.process(address))
+    handler = ClientHandler(core, None, Mock(), Mock())
+    handler.replica.machine.floor = 9
+    writer = Mock(is_closing=lambda: False)
+    handler.request(Command("s@0", 1, "get", ("k",)), writer)
+    text = "the session has expired, as others were served since"  # earlier clients need it
+    writer.write.assert_called_once_with(encode_frame([1, None, text]))
+
+
 def test_a_repeated_request_of_an_expired_session_may_have_been_executed(
     nodes: Nodes, tmp_path: Path
 ) -> None:
@@ -161,12 +179,12 @@ def test_a_repeated_request_of_an_expired_session_may_have_been_executed(
 
 
 @pytest.mark.parametrize(
-    "said", [b"HTTP/1.1 400 Bad Request\r\n\r\n", b"\0\0\0\3abc", b"\0\0\0\1\1", b"\0\0\0\2\x92\1"]
+    "reply", [b"HTTP/1.1 400 Bad Request\r\n\r\n", b"\0\0\0\3abc", b"\0\0\0\1\1", b"\0\0\0\2\x92\1"]
 )
-def test_replies_of_other_programs_are_ignored(said: bytes, tmp_path: Path) -> None:
+def test_replies_of_other_programs_are_ignored(reply: bytes, tmp_path: Path) -> None:
     class Other(socketserver.StreamRequestHandler):
         def handle(self) -> None:
-            self.wfile.write(said)
+            self.wfile.write(reply)
 
     with socketserver.ThreadingTCPServer(("127.0.0.1", 0), Other) as server:
         Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()

@@ -6,6 +6,7 @@ An answer is [number, done, result]:
     [n, false, null]    another node has to be asked
     [n, false, true]    this node has accepted the command, and another one executes it and answers
     [n, false, "why"]   the command is refused
+    [n, null, "why"]    the command is refused because its session has expired
 
 Request number 0 asks how many commands this node has executed.
 """
@@ -49,13 +50,13 @@ class ClientHandler:
     def request(self, c: Command, writer: asyncio.StreamWriter) -> None:
         """Handles one request."""
 
-        def send(done: bool, result: Any) -> None:
+        def send(done: bool | None, result: Any) -> None:
             if not writer.is_closing():
                 writer.write(encode_frame([c.number, done, result]))
 
         def answer(result: Any) -> None:
             if isinstance(result, Refusal):
-                send(False, result.why)
+                send(None if result.expired else False, result.why)
                 return
             if self.recorder:
                 self._record("return", c, result=result)
@@ -74,7 +75,7 @@ class ClientHandler:
         self,
         replica: Replica,
         c: Command,
-        send: Callable[[bool, Any], None],
+        send: Callable[[bool | None, Any], None],
         answer: Callable[[Any], None],
     ) -> None:
         if self.recorder:

@@ -19,7 +19,7 @@ import msgspec
 from spectrace.base.errors import NoReplyError, UsageError
 from spectrace_impl.runtime.folder import read_config
 from spectrace_impl.runtime.protocol import COMMAND_BYTES
-from spectrace_impl.runtime.store.kv import EXPIRED, session_name
+from spectrace_impl.runtime.store.kv import session_name
 from spectrace_impl.runtime.store.locks import Script
 from spectrace_impl.runtime.wire import CLIENT, DECODER, encode_frame
 
@@ -31,6 +31,10 @@ CONNECT_TIMEOUT = 3.0
 
 class RefusedByNode(Exception):
     """A node refused a command; the message is its reason."""
+
+    def __init__(self, reason: str, expired: bool) -> None:
+        super().__init__(reason)
+        self.expired = expired  # the node has forgotten the session
 
 
 class Session:
@@ -76,7 +80,7 @@ class Session:
             try:
                 return self._ask_until_answered(request)
             except RefusedByNode as why:
-                if str(why) != EXPIRED.why:
+                if not why.expired:
                     raise UsageError(str(why)) from None
                 self._begin()
 
@@ -110,11 +114,12 @@ class Session:
                 pass
             except RefusedByNode as refused:
                 why = f"; {refused}"
-                expired = str(refused) == EXPIRED.why
-                # no earlier attempt can have been executed
-                if not self.unknown and self.accepted <= expired:
+                # Only the node that executes a command finds its session expired, so one
+                # acceptance belongs to the refused attempt itself.
+                earlier_attempts = self.unknown or self.accepted > int(refused.expired)
+                if not earlier_attempts:
                     raise
-                if expired:
+                if refused.expired:
                     raise NoReplyError(
                         f"{refused}, and the request may have been executed before"
                     ) from None
@@ -155,8 +160,9 @@ class Session:
                 time.sleep(step)
 
     def _ask_one_node(self, request: list[Any]) -> tuple[bool, Any]:
-        """Asks one node. Returns whether the command was executed, and its answer. A known leader
-        is asked first, at most once a second.
+        """Asks one node; returns whether the command was executed, and its answer.
+
+        A known leader is asked first, at most once a second.
         """
         if self.leader and request[1] and time.monotonic() - self.leader_asked >= ANSWER_TIMEOUT:
             leader = self.leader
@@ -181,8 +187,9 @@ class Session:
         return done, result
 
     def _exchange(self, node: socket.socket, request: list[Any]) -> tuple[bool, Any]:
-        """Sends a request and reads the reply (node/clients.py). Raises RefusedByNode; OSError or
-        EOFError if there is no valid reply.
+        """Sends a request and reads the reply, whose format is described in node/clients.py.
+
+        Raises RefusedByNode, or OSError or EOFError if there is no valid reply.
         """
         node.settimeout(ANSWER_TIMEOUT)
         self.unknown += 1
@@ -197,7 +204,7 @@ class Session:
                 break
         self.unknown -= 1
         if isinstance(result, str) and not done:
-            raise RefusedByNode(result)
+            raise RefusedByNode(result, expired=done is None)
         if result and not done:
             self.accepted += 1
             self.leader_asked = time.monotonic()

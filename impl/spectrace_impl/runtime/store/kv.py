@@ -57,10 +57,12 @@ class Refusal:
     """The answer to a command that was not executed."""
 
     why: str
+    # Whether the session was forgotten, so that the client has to begin a new one.
+    expired: bool = False
 
 
-# Clients recognise this refusal by its text, so the text is part of the wire protocol.
-EXPIRED = Refusal("the session has expired, as others were served since")
+# Keep this text: clients of earlier releases recognise the refusal by it.
+EXPIRED = Refusal("the session has expired, as others were served since", expired=True)
 
 
 def session_name(name: str, executed: int) -> str:
