@@ -19,7 +19,7 @@ from spectrace.conformance.api.validate import RecordAnswer, validate
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.records.record import is_record, validate_record
 from spectrace.language.load import load_model
-from spectrace_impl.runtime.cluster import launch
+from spectrace_impl.runtime.cluster import ClusterOptions, run_cluster
 from spectrace_impl.runtime.plan import make_plan
 from spectrace_impl.runtime.protocol import protocol_of
 from spectrace_impl.runtime.records.record import Recorder
@@ -425,10 +425,10 @@ def test_other_logs_are_no_records() -> None:
 def assert_real_run_is_accepted(name: str, folder: Path, seconds: float) -> None:
     """Validates the merged record of a real cluster, and the separate ones of its nodes."""
     plan = make_plan(load(name), None, None)
-    summary = launch(
-        plan, name, None, (), None, seconds, folder / "data", folder / "all.ndjson", False
+    options = ClusterOptions(
+        spec=name, seconds=seconds, data=folder / "data", record=folder / "all.ndjson"
     )
-    assert summary["exit"] == 0
+    assert run_cluster(plan, options).exit == 0
     found = validation(name, folder / "all.ndjson")
     assert found.verdict == "accept", (found.place, found.rejected)
     apart = validate_record(

@@ -27,7 +27,7 @@ from test_host import hosts, run_until
 from spectrace.cli import run
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.records.record import validate_record
-from spectrace_impl.runtime.cluster import launch
+from spectrace_impl.runtime.cluster import ClusterOptions, run_cluster
 from spectrace_impl.runtime.plan import make_plan
 from spectrace_impl.runtime.store.client import Session
 from spectrace_impl.runtime.wire import encode_frame
@@ -238,7 +238,10 @@ def test_the_record_is_valid_whichever_node_is_killed(name: str, size: str, tmp_
 
 def test_records_can_be_switched_off(tmp_path: Path) -> None:
     plan = make_plan(load("paxos"), None, 1)
-    launch(plan, "paxos", None, (), 1, 0.3, tmp_path, None, False, most=None)
+    options = ClusterOptions(
+        spec="paxos", nodes=1, seconds=0.3, data=tmp_path, max_record_bytes=None
+    )
+    run_cluster(plan, options)
     assert not list(tmp_path.glob("*.ndjson")) and re.search(
         '"record":false', (tmp_path / "cluster.json").read_text()
     )

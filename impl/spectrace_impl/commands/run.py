@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import asdict
 from pathlib import Path
 from typing import Annotated
 
@@ -9,11 +10,7 @@ from typer import Option
 
 from spectrace.base.errors import UsageError
 from spectrace.commands import options
-from spectrace.language.settings import (
-    parse_definitions,
-    parse_duration,
-    parse_memory,
-)
+from spectrace.language.settings import parse_definitions, parse_duration, parse_memory
 from spectrace.loading.api import model_of
 from spectrace.report.output import print_json, print_lines
 from spectrace_impl.runtime.simulation.api import plan_cluster, run
@@ -57,7 +54,7 @@ def command(
             help="Override timers: Timeout=150ms..300ms,Heartbeat=50ms (simulated).",
         ),
     ] = "",
-    duration_: Annotated[
+    duration: Annotated[
         str | None,
         Option(
             "--duration",
@@ -143,7 +140,7 @@ def command(
             seed=seed,
             faults=parse_rates(faults),
             timers=parse_timers(timers),
-            duration=parse_duration(duration_ or "60s"),
+            duration=parse_duration(duration or "60s"),
             record=record,
             whole_state=whole_state,
             check=not no_check,
@@ -154,36 +151,24 @@ def command(
         return options.print_result(result, json, aside)
     if faults or timers:
         raise UsageError(f"{'--faults' if faults else '--timers'} needs --simulate")
-    from spectrace_impl.runtime.cluster import launch
-
-    def report(line: str) -> None:
-        if not json:
-            print_lines([line], aside)
+    from spectrace_impl.runtime.cluster import ClusterOptions, run_cluster
 
     plan = plan_cluster(model_of(spec), instance, nodes, sizes)
-    seconds = parse_duration(duration_) if duration_ else None
-    max_bytes = None if no_record else parse_memory(record_size)
-    summary = launch(
-        plan,
-        spec,
-        instance,
-        tuple(define or ()),
-        nodes,
-        seconds,
-        data,
-        record,
-        whole_state,
-        report,
-        max_bytes,
+    cluster_options = ClusterOptions(
+        spec=spec,
+        instance=instance,
+        define=tuple(define or ()),
+        nodes=nodes,
+        seconds=parse_duration(duration) if duration else None,
+        data=data,
+        record=record,
+        whole_state=whole_state,
+        max_record_bytes=None if no_record else parse_memory(record_size),
     )
     if json:
-        print_json(summary)
+        summary = run_cluster(plan, cluster_options)
+        print_json(asdict(summary))
     else:
-        lines = []
-        if summary["verdict"] != "interrupted":
-            lines = [f"{name}: {steps:,} steps" for name, steps in summary["steps"].items()]
-        if summary["message"]:
-            location = f" ({summary['place']})" if summary["place"] else ""
-            lines.append(summary["message"] + location)
-        print_lines(lines, aside)
-    return int(summary["exit"])
+        summary = run_cluster(plan, cluster_options, lambda line: print_lines([line], aside))
+        print_lines(summary.lines(), aside)
+    return int(summary.exit)

@@ -13,6 +13,7 @@ import tempfile
 import threading
 import time
 from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
@@ -49,6 +50,9 @@ from spectrace_impl.runtime.node.process import main
 sys.exit(main())
 """
 
+# The name of a node, its process, and its report; None in place of a report: the process ended.
+NodeEvent = tuple[str, subprocess.Popen[bytes], dict[str, Any] | None]
+
 
 def spawn_node(folder: Path, name: str) -> subprocess.Popen[bytes]:
     """Starts one node. It ends when this process does, and does not get its Ctrl-C."""
@@ -67,27 +71,27 @@ def interruptible() -> Iterator[None]:
 
     is_main_thread = threading.current_thread() is threading.main_thread()
     signals = (signal.SIGTERM, signal.SIGHUP) if is_main_thread else ()
-    before = {number: signal.signal(number, end) for number in signals}
+    old_handlers = {number: signal.signal(number, end) for number in signals}
     with contextlib.suppress(KeyboardInterrupt):
         yield
-    for number, handler in before.items():
+    for number, handler in old_handlers.items():
         signal.signal(number, handler)
 
 
-def stop_node(p: subprocess.Popen[bytes]) -> dict[str, Any]:
+def stop_node(process: subprocess.Popen[bytes]) -> dict[str, Any]:
     """Stops a node and returns its last report ({} if none)."""
     with contextlib.suppress(ProcessLookupError):
-        p.send_signal(signal.SIGTERM)
+        process.send_signal(signal.SIGTERM)
     try:
-        out, _ = p.communicate(timeout=STOP_TIMEOUT)
+        out, _ = process.communicate(timeout=STOP_TIMEOUT)
     except subprocess.TimeoutExpired:
-        p.kill()
-        out, _ = p.communicate()
+        process.kill()
+        out, _ = process.communicate()
     return _parse_report((out.splitlines() or [b""])[-1])
 
 
 def _parse_report(line: bytes) -> dict[str, Any]:
-    """The object in a line of a node's output ({}: there is none)."""
+    """The JSON object in a line of a node's output, or {} if there is none."""
     try:
         report = msgspec.json.decode(line)
     except msgspec.DecodeError:
@@ -106,17 +110,14 @@ class Supervisor:
         self.plan = plan
         self.tell = tell
         self.running: dict[str, subprocess.Popen[bytes]] = {}
-        # None: it ended
-        self.reports: queue.Queue[tuple[str, subprocess.Popen[bytes], dict[str, Any] | None]] = (
-            queue.Queue()
-        )
+        self.reports = queue.Queue[NodeEvent]()
         self.last: dict[str, dict[str, Any]] = {}  # node → its last report
         self.listening: set[str] = set()  # nodes that have listened at least once
         self.restarts: dict[str, float] = {}  # node → when to start it again
-        self.down: dict[str, str] = {}  # node that stays down → why
+        self.down: dict[str, str] = {}  # node that stays down → the reason
         self.ended: set[subprocess.Popen[bytes]] = set()
         self.started = False  # every node has listened
-        self.failure: str | None = None  # why the cluster cannot go on
+        self.failure: str | None = None  # why the cluster cannot continue
 
     def start(self) -> None:
         """Starts every node and waits until each listens or has ended."""
@@ -128,16 +129,16 @@ class Supervisor:
         self.started = not waiting
 
     def _start(self, name: str) -> None:
-        p = self.running[name] = spawn_node(self.folder, name)
-        threading.Thread(target=self._read, args=(name, p), daemon=True).start()
+        process = self.running[name] = spawn_node(self.folder, name)
+        threading.Thread(target=self._read, args=(name, process), daemon=True).start()
 
-    def _read(self, name: str, p: subprocess.Popen[bytes]) -> None:
+    def _read(self, name: str, process: subprocess.Popen[bytes]) -> None:
         """Puts the output of a node into the queue."""
-        assert p.stdout is not None
-        for line in p.stdout:
-            self.reports.put((name, p, _parse_report(line)))
-        p.wait()
-        self.reports.put((name, p, None))
+        assert process.stdout is not None
+        for line in process.stdout:
+            self.reports.put((name, process, _parse_report(line)))
+        process.wait()
+        self.reports.put((name, process, None))
 
     def watch(self, seconds: float | None) -> None:
         """Keeps the nodes running for `seconds` (None: forever), or until something fails."""
@@ -154,12 +155,12 @@ class Supervisor:
         Returns the node's name if it has just started listening or has ended.
         """
         try:
-            name, p, report = self.reports.get(timeout=timeout)
+            name, process, report = self.reports.get(timeout=timeout)
         except queue.Empty:
             return None
         if report is None:
-            self.ended.add(p)
-            self._on_exit(name, p)
+            self.ended.add(process)
+            self._on_exit(name, process)
             return name
         self.last[name] = report
         if "failed" in report:
@@ -173,7 +174,7 @@ class Supervisor:
         elif "listening" in report:
             self.listening.add(name)
             again = ", again, with what is on its disk" if report["started"] > 1 else ""
-            self.tell(f"{name} is up, process {p.pid}{again}")
+            self.tell(f"{name} is up, process {process.pid}{again}")
         return name if "listening" in report else None
 
     def _on_failure(self, name: str, why: str, alone: bool) -> None:
@@ -184,115 +185,163 @@ class Supervisor:
         else:
             self.failure = why
 
-    def _on_exit(self, name: str, p: subprocess.Popen[bytes]) -> None:
+    def _on_exit(self, name: str, process: subprocess.Popen[bytes]) -> None:
         """Schedules a restart, unless the node stays down or the cluster has failed."""
         if name in self.down:
             return
-        if p.returncode > 0 and name not in self.listening:
-            self.failure = (
-                self.failure
-                or f"{name} cannot start: its process has stopped with code {p.returncode}"
-            )
-        if self.running.get(name) is p and not self.failure and not self._has_spec_fault():
-            how = (
-                f"was killed by signal {-p.returncode}"
-                if p.returncode < 0
-                else f"has stopped with code {p.returncode}"
-            )
+        code = process.returncode
+        if code > 0 and name not in self.listening and not self.failure:
+            self.failure = f"{name} cannot start: its process has stopped with code {code}"
+        if self.running.get(name) is process and not self.failure and not self._has_spec_fault():
+            how = f"was killed by signal {-code}" if code < 0 else f"has stopped with code {code}"
             self.tell(f"{name} {how}; it starts again in {RESTART_DELAY:g} s")
             self.restarts[name] = time.monotonic() + RESTART_DELAY
 
     def _has_spec_fault(self) -> bool:
-        return any(d.get("fault") for d in self.last.values())
+        return any(report.get("fault") for report in self.last.values())
 
     def stop(self) -> dict[str, dict[str, Any]]:
         """Stops all nodes and returns the summary of each ({} if none)."""
-        for p in self.running.values():
+        for process in self.running.values():
             with contextlib.suppress(ProcessLookupError):
-                p.send_signal(signal.SIGTERM)
+                process.send_signal(signal.SIGTERM)
         end = time.monotonic() + STOP_TIMEOUT
-        for p in self.running.values():
+        for process in self.running.values():
             try:
-                p.wait(max(0.0, end - time.monotonic()))
+                process.wait(max(0.0, end - time.monotonic()))
             except subprocess.TimeoutExpired:
-                p.kill()
-        left = {name for name, p in self.running.items() if p not in self.ended}
-        while left:
-            name, p, report = self.reports.get()
+                process.kill()
+        unfinished = {name for name, process in self.running.items() if process not in self.ended}
+        while unfinished:
+            name, process, report = self.reports.get()
             if report is not None:
                 self.last[name] = report
-            elif p is self.running[name]:
-                left.discard(name)
+            elif process is self.running[name]:
+                unfinished.discard(name)
         reports = {name: self.last.get(name, {}) for name in self.running}
         return {name: report if "steps" in report else {} for name, report in reports.items()}
 
 
-def launch(
-    plan: ClusterPlan,
-    spec: str,
-    instance: str | None,
-    define: tuple[str, ...],
-    nodes: int | None,
-    seconds: float | None,
-    data: Path | None,
-    record: Path | None,
-    whole: bool,
-    tell: Callable[[str], None] = lambda line: None,
-    most: int | None = RECORD_BYTES,
-) -> dict[str, Any]:
-    """Runs a cluster until the time is up, a spec fault occurs, or Ctrl-C; returns a summary.
+@dataclass(frozen=True, kw_only=True)
+class ClusterOptions:
+    """What a real cluster runs, for how long, and what it keeps."""
 
-    spec, instance, define, nodes: what the plan was made from; stored in the cluster's folder.
-    seconds: how long to run (None: forever).
-    data: the folder of the cluster (None: a temporary one).
-    record: a file for the merged records.
-    whole: record all variables in each step.
-    tell: called with lines for the user.
-    most: the size limit of each node's record in bytes (None: no records).
+    # A path, or the name of a shipped protocol.
+    spec: str
+    # None: the first instance.
+    instance: str | None = None
+    # The values of -D, each NAME=VALUE.
+    define: tuple[str, ...] = ()
+    # The number of nodes of each process. None: as in the instance.
+    nodes: int | None = None
+    # How long to run. None: until Ctrl-C.
+    seconds: float | None = None
+    # The folder of the cluster. None: a temporary one.
+    data: Path | None = None
+    # A file for the merged records of the nodes.
+    record: Path | None = None
+    # Whether each recorded step has all variables of its node.
+    whole_state: bool = False
+    # The size limit of each node's record. None: the nodes keep no records.
+    max_record_bytes: int | None = RECORD_BYTES
+
+    def to_config(self) -> ClusterConfig:
+        """The part of `cluster.json` that the options determine."""
+        path = Path(self.spec)
+        return ClusterConfig(
+            spec=str(path.resolve()) if path.is_file() else self.spec,
+            instance=self.instance,
+            define=list(self.define),
+            nodes=self.nodes,
+            endpoints={},
+            record=bool(self.max_record_bytes and (self.record or self.data)),
+            whole=self.whole_state,
+            most=self.max_record_bytes or RECORD_BYTES,
+        )
+
+
+@dataclass(frozen=True, kw_only=True)
+class ClusterSummary:
+    """The result of running a real cluster. The fields are the keys of `run --json`."""
+
+    # The name of the protocol.
+    spec: str
+    # "ran", "interrupted" (old_handlers every node was up) or "spec_fault".
+    verdict: str
+    # What went wrong, if anything.
+    message: str | None
+    # The location of a spec fault.
+    place: str | None
+    # How many steps each node took.
+    steps: dict[str, int]
+    # The folder of the cluster, unless it was temporary.
+    data: str | None
+    # The file with the merged records.
+    recorded: str | None
+    # The exit code of the command.
+    exit: int
+
+    def lines(self) -> list[str]:
+        """The text that the command prints at the end."""
+        lines = []
+        if self.verdict != "interrupted":
+            lines = [f"{name}: {steps:,} steps" for name, steps in self.steps.items()]
+        if self.message:
+            location = f" ({self.place})" if self.place else ""
+            lines.append(self.message + location)
+        return lines
+
+
+def run_cluster(
+    plan: ClusterPlan, options: ClusterOptions, report: Callable[[str], None] = lambda line: None
+) -> ClusterSummary:
+    """Runs a cluster until the time is up, a spec fault occurs, or the user presses Ctrl-C.
+
+    plan: made from the spec, instance, sizes and number of nodes in `options`.
+    report: called with lines for the user.
     """
-    if len(plan.addresses) > MAX_PROCESSES:
-        text = (
-            f"{len(plan.addresses):,} nodes, and a real cluster has at most {MAX_PROCESSES} "
-            "processes"
-        )
+    count = len(plan.addresses)
+    if count > MAX_PROCESSES:
+        text = f"{count:,} nodes, and a real cluster has at most {MAX_PROCESSES} processes"
         raise UsageError(text, "--simulate runs more")
-    if record:
-        check_writable(record)
+    if options.record:
+        check_writable(options.record)
     with contextlib.ExitStack() as stack:
-        folder = data or Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="spectrace-")))
-        read_config(folder)  # refuses a folder of a later version before anything is written
+        folder = options.data
+        if folder is None:
+            folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="spectrace-")))
+        read_config(folder)  # refuses a folder of a later version old_handlers anything is written
         stack.enter_context(lock_folder(folder))
-        absolute = str(Path(spec).resolve()) if Path(spec).is_file() else spec
-        keep = bool(most and (record or data))
-        given = ClusterConfig(
-            absolute, instance, list(define), nodes, {}, keep, whole, most=most or RECORD_BYTES
-        )
-        config = prepare_folder(plan, folder, given)
+        config = prepare_folder(plan, folder, options.to_config())
         if not runs_current_spec(config, plan.nodes.instance.model):
             plan = load_cluster_plan(config)
-            tell(
-                f"{folder} continues with {plan.nodes.instance.model.name} as it was when the "
-                "folder was made"
-            )
+            protocol = plan.nodes.instance.model.name
+            report(f"{folder} continues with {protocol} as it was when the folder was made")
         load_cluster_model(config)  # warms the cache, so that no node has to parse the spec
-        cluster = Supervisor(folder, plan, tell)
+        cluster = Supervisor(folder, plan, report)
         with interruptible():
             cluster.start()
-            cluster.watch(seconds)
+            cluster.watch(options.seconds)
         reports = cluster.stop()
         if cluster.failure:
             raise UsageError(cluster.failure)
-        if record:
-            with open_replacement(record) as file:
-                file.writelines(
-                    merge_records([folder / f"{name}.ndjson" for name in plan.addresses])
-                )
-    return _summarize(cluster, reports, data, record)
+        if options.record:
+            records = [folder / f"{name}.ndjson" for name in plan.addresses]
+            with open_replacement(options.record) as file:
+                file.writelines(merge_records(records))
+    return _summarize(cluster, reports, options)
+
+
+def launch(plan: ClusterPlan, *args: Any) -> dict[str, Any]:
+    """`run_cluster` with the first eight options and `report` as positional arguments."""
+    *values, report = args
+    names = ClusterOptions.__dataclass_fields__
+    return vars(run_cluster(plan, ClusterOptions(**dict(zip(names, values))), report))
 
 
 def _summarize(
-    cluster: Supervisor, reports: dict[str, dict[str, Any]], data: Path | None, record: Path | None
-) -> dict[str, Any]:
+    cluster: Supervisor, reports: dict[str, dict[str, Any]], options: ClusterOptions
+) -> ClusterSummary:
     """Combines the final reports of the nodes into the result of the run."""
     faulty = next((report for report in reports.values() if report.get("fault")), None)
     problems = list(cluster.down.values())
@@ -316,22 +365,22 @@ def _summarize(
         message = None
         code = Exit.OK
     else:
-        message = "interrupted before every node was up"
+        message = "interrupted old_handlers every node was up"
         code = Exit.INTERRUPTED
-    return {
-        "spec": cluster.plan.nodes.instance.model.name,
-        "verdict": verdict,
-        "message": message,
-        "place": faulty["place"] if faulty else None,
-        "steps": {name: report.get("steps", 0) for name, report in reports.items()},
-        "data": str(data) if data else None,
-        "recorded": str(record) if record else None,
-        "exit": code,
-    }
+    return ClusterSummary(
+        spec=cluster.plan.nodes.instance.model.name,
+        verdict=verdict,
+        message=message,
+        place=faulty["place"] if faulty else None,
+        steps={name: report.get("steps", 0) for name, report in reports.items()},
+        data=str(options.data) if options.data else None,
+        recorded=str(options.record) if options.record else None,
+        exit=code,
+    )
 
 
 def check_writable(path: Path) -> None:
-    """Finds out before a long run whether a file can be written. Raises UsageError."""
+    """Finds out old_handlers a long run whether a file can be written. Raises UsageError."""
     if str(path) == "-" or (path.exists() and not path.is_file()):
         return
     try:
@@ -341,4 +390,11 @@ def check_writable(path: Path) -> None:
         raise UsageError(f"cannot write {path}: {(why.strerror or str(why)).lower()}") from None
 
 
-__all__ = ["Supervisor", "launch", "spawn_node", "stop_node"]
+__all__ = [
+    "ClusterOptions",
+    "ClusterSummary",
+    "Supervisor",
+    "run_cluster",
+    "spawn_node",
+    "stop_node",
+]
