@@ -31,6 +31,15 @@ Defines = Annotated[
     list[str] | None,
     Option("-D", metavar="NAME=VALUE", help="Override a sort size or a parameter."),
 ]
+Binding = Annotated[
+    str | None,
+    Option(
+        "--binding",
+        "-b",
+        metavar="FILE",
+        help="Maps lines to steps (default: binding.toml beside the trace).",
+    ),
+]
 Faults = Annotated[
     str | None,
     Option(

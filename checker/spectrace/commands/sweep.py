@@ -2,26 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Annotated
 
 from typer import Argument, Option
 
-from spectrace.base.errors import Error
-from spectrace.base.exits import Exit
 from spectrace.commands import options
 from spectrace.report.output import is_stdout
-from spectrace.tools.sweeps.api import ProgressCallback, choose_store, run_plan
-from spectrace.tools.sweeps.plan import SweepPlan, read_plan
-from spectrace.tools.sweeps.result import Sweep, validate_output
-
-
-class Interrupted(Error):
-    """The user pressed Ctrl-C during a sweep."""
-
-    exit = Exit.INTERRUPTED
-    kind = "interrupted"
+from spectrace.tools.sweeps.api import choose_store, run_plan
+from spectrace.tools.sweeps.interactive import run_and_save
+from spectrace.tools.sweeps.plan import read_plan
 
 
 def command(
@@ -51,43 +41,13 @@ def command(
     interrupted.
     """
     plan = read_plan(file)
-    resume_hint = "run the same command to resume"
+    aside = any(is_stdout(path, json) for path in output or ())
     store_path = choose_store(file, store)
-    return run_and_report(
+    result, lines = run_and_save(
         plan,
         lambda bar: run_plan(plan, jobs, store_path, retry, bar, ray),
-        output,
-        json,
-        resume_hint,
-        Path(file).stem,
+        output or (),
+        resume_hint="run the same command to resume",
+        title=Path(file).stem,
     )
-
-
-def run_and_report(
-    plan: SweepPlan,
-    run: Callable[[ProgressCallback], Sweep],
-    output: Sequence[Path] | None,
-    json: bool,
-    resume_hint: str,
-    title: str = "",
-) -> int:
-    """Runs a plan with a progress bar, writes and prints its tables, and returns the exit code.
-
-    resume_hint: shown after an interrupt.
-    title: used if the plan has none.
-    """
-    from spectrace.tools.sweeps.progress import ProgressBar
-
-    aside = any(is_stdout(path, json) for path in output or ())
-    for path in output or ():
-        validate_output(path, plan)
-    with ProgressBar(plan.title or title) as bar:
-        try:
-            result = run(bar)
-        except KeyboardInterrupt:
-            raise Interrupted(
-                f"interrupted after {bar.done:,} of {len(plan.runs):,} runs", resume_hint
-            ) from None
-    files = [name for path in output or () for name in result.save(path)]
-    lines = [*result.lines(), *(f"wrote {name}" for name in files if name != "-")]
     return options.print_result(result, json, aside, lines=lines)

@@ -8,9 +8,10 @@ from typing import Annotated
 from typer import Argument, Option
 
 from spectrace.commands import options
-from spectrace.commands.sweep import run_and_report
 from spectrace.language.settings import parse_definitions
-from spectrace_impl.compare.api import SEEDS, _run, plan_comparison
+from spectrace.report.output import is_stdout
+from spectrace.tools.sweeps.interactive import run_and_save
+from spectrace_impl.compare.api import SEEDS, plan_comparison, run_comparison
 from spectrace_impl.compare.cluster import CONDITIONS
 from spectrace_impl.compare.figures import SPEC
 
@@ -61,4 +62,8 @@ def command(
     resume_hint = (
         "run the same command to resume" if store else "use --store FILE to make it resumable"
     )
-    return run_and_report(plan, lambda bar: _run(plan, jobs, store, bar), output, json, resume_hint)
+    aside = any(is_stdout(path, json) for path in output or ())
+    result, lines = run_and_save(
+        plan, lambda bar: run_comparison(plan, jobs, store, bar), output or (), resume_hint
+    )
+    return options.print_result(result, json, aside, lines=lines)

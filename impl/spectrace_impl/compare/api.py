@@ -64,7 +64,7 @@ def compare(
     plan = plan_comparison(
         [str(p) for p in protocols], instance, nodes, seed, conditions, sizes or {}
     )
-    return _run(plan, jobs, None if store is None else Path(store), progress)
+    return run_comparison(plan, jobs, None if store is None else Path(store), progress)
 
 
 @dataclass(eq=False)
@@ -168,7 +168,7 @@ def plan_comparison(
     )
 
 
-def _run(
+def run_comparison(
     plan: SweepPlan,
     jobs: int | None,
     store: Path | None,
