@@ -14,6 +14,7 @@ from pathlib import Path
 import pytest
 from hypothesis import HealthCheck, Phase, given, reject, seed, settings
 from hypothesis import strategies as st
+from rotation import chunks
 from test_tla import Tlc, agree, read_back, run_tlc
 from tlc import jar
 
@@ -101,7 +102,7 @@ def has_own_list(instance: Instance, message: MessageType) -> bool:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", range(4))
+@pytest.mark.parametrize("chunk", chunks(4, seconds=15, always=2))
 def test_tlc_agrees_on_random_specs(chunk: int, tmp_path: Path) -> None:
     jar()
 

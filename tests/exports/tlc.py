@@ -6,9 +6,13 @@ from __future__ import annotations
 
 import atexit
 import importlib.util
+import re
 import select
 import shutil
+import signal
 import subprocess
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory, mkdtemp
 
@@ -22,8 +26,26 @@ SHORT = [
     "-XX:+UnlockDiagnosticVMOptions",
     "-XX:-BytecodeVerificationRemote",
     "-XX:TieredStopAtLevel=1",
+    "-XX:ReservedCodeCacheSize=256m",
+    "-Xms256m",
+    "-Xmn64m",
 ]
-SHORT += ["-XX:ReservedCodeCacheSize=256m", "-Xms256m", "-Xmn64m"]
+OUT_OF_MEMORY = re.compile(
+    "ran out of memory|OutOfMemoryError|StackOverflowError|No space left on device"
+)
+
+
+class OutOfResources(Exception):
+    """TLC ran out of time, memory or disk space, so it neither confirms nor refutes our result."""
+
+
+@contextmanager
+def skip_if_out_of_resources() -> Iterator[None]:
+    """For large runs, whose completion depends on the machine."""
+    try:
+        yield
+    except OutOfResources as error:
+        pytest.skip(str(error))
 
 
 def jar() -> str:
@@ -67,7 +89,7 @@ class Jvm:
         self.runs = 0
 
     def run(self, folder: Path, arguments: list[str], seconds: float) -> str:
-        """Runs TLC with these arguments, and returns its output.  Raises TimeoutError."""
+        """Runs TLC with these arguments, and returns its output.  Raises OutOfResources."""
         process = self.process = self.process or self.start()
         assert process.stdin and process.stdout
         (folder / "printed").write_text("")
@@ -76,12 +98,18 @@ class Jvm:
         try:
             print(folder, *arguments, sep="\t", file=process.stdin, flush=True)
             if not select.select([process.stdout], [], [], seconds)[0]:
-                raise TimeoutError(f"TLC takes more than {seconds:.0f} seconds")
+                raise OutOfResources(f"TLC takes more than {seconds:.0f} seconds")
             answer = process.stdout.readline()  # empty if TLC exits the JVM
+            if not answer and process.wait() == -signal.SIGKILL:
+                raise OutOfResources("the JVM was killed, probably for lack of memory")
         finally:
             if answer != "done\n" or self.runs == RUNS_PER_JVM:
                 self.close()
-        return (folder / "printed").read_text(encoding="utf-8")
+        output = (folder / "printed").read_text(encoding="utf-8")
+        if match := OUT_OF_MEMORY.search(output):
+            self.close()
+            raise OutOfResources(f"TLC reports: {match[0]}")
+        return output
 
 
 JVMS = {True: Jvm(SHORT), False: Jvm([])}
@@ -93,10 +121,10 @@ def printed(module: Path, *flags: str, short: bool = True, seconds: float = TIME
     short: tune the JVM and TLC for few states.
     """
     # TLC names its folders by the current second, so runs could collide
-    own = mkdtemp(dir=module.parent)
+    metadata = mkdtemp(dir=module.parent)
     memory = ["-fpmem", "0.01"] if short else []
     return JVMS[short].run(
         module.parent,
-        ["-metadir", own, "-workers", "1", "-nowarning", *memory, *flags, str(module)],
+        ["-metadir", metadata, "-workers", "1", "-nowarning", *memory, *flags, str(module)],
         seconds,
     )

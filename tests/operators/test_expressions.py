@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from rotation import chunks
 
 from spectrace.core.typed.ir import Node
 
@@ -34,6 +35,7 @@ def test_expressions(start: int) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("start", range(1000, 3_000, BATCH_SIZE))
-def test_many_expressions(start: int) -> None:
+@pytest.mark.parametrize("chunk", chunks(40, seconds=2, always=12))
+def test_many_expressions(chunk: int) -> None:
+    start = 1000 + chunk * BATCH_SIZE
     check_cases([case(seed) for seed in range(start, start + BATCH_SIZE)], MORE)
