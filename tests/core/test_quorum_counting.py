@@ -2,13 +2,18 @@
 
 from __future__ import annotations
 
+from itertools import islice
+
 import pytest
 
 import spectrace
 from spectrace.base.source import Source
 from spectrace.core.instantiate import quorums
 from spectrace.core.instantiate.bind import bind
+from spectrace.core.instantiate.local import bind_local
+from spectrace.core.typed import types
 from spectrace.core.typed.traversal import parts
+from spectrace.engines.python.node import CompiledProcesses, LocalStep
 from spectrace.language.load import load_model
 
 JURY = """
@@ -46,6 +51,13 @@ CONDITIONS = [
     "exists p: Panel. not (forall j in p. j in ayes)",
     "exists p: Panel. forall j in p. j in ayes and len(p) == 3",
     "forall p: Panel. exists j in p. j in ayes",
+    "forall p: Panel. forall j in p. j in ayes",
+    "exists p: Panel. p subset ayes",
+    "forall p: Panel. p subset ayes implies len(ayes) == 3",
+    "forall p: Panel, k: Juror. k in ayes or not (forall j in p. j in ayes)",
+    "forall p: Panel. (exists j in p. j in ayes) or len(ayes) == 1",
+    "exists p: Panel. (exists j in p. j in ayes) implies len(ayes) == 4",
+    "forall p: Panel. ayes == {} if p subset ayes else len(ayes) == 1",
 ]
 
 
@@ -67,7 +79,7 @@ def test_counting_agrees_with_listing(family: str, monkeypatch: pytest.MonkeyPat
     assert [counts(jury(family, condition, 4)) for condition in CONDITIONS] == listed
 
 
-@pytest.mark.parametrize("condition", [CONDITIONS[0], CONDITIONS[3]])
+@pytest.mark.parametrize("condition", [CONDITIONS[0], CONDITIONS[3], CONDITIONS[9]])
 def test_a_large_sort(condition: str) -> None:
     """Of 11 jurors, half of all sets are majorities."""
     assert counts(jury(FAMILIES[0], condition, 11), "native")[0] == 2048 + 1024
@@ -87,3 +99,50 @@ def test_whether_large_quorums_meet() -> None:
 def test_a_cluster_of_many_nodes() -> None:
     result = spectrace.run("raft", nodes=33, duration=0.4)
     assert result.verdict == "nothing_found" and "SomeLeader was reached" in str(result)
+
+
+CLERK = """
+protocol clerk
+sort Juror
+param need: int = 2
+quorum Panel{family}
+single process Clerk
+    var ayes: set[Juror] = {{}}
+    var panel: set[Juror] = {{}}
+    action Seat(p: Panel)
+        require {condition}
+        panel := p
+instance small: Juror = 4
+"""
+SEATING = [
+    "p subset ayes",
+    "ayes != {} and (forall j in p. j != only(ayes) if len(ayes) == 1 else j in ayes)",
+    "(forall j in p. j not in ayes) and len(p) != 3",
+    "exists j in p. j in ayes",
+]
+
+
+def seat(family: str, condition: str, size: int, ayes: list[int]) -> list[list[frozenset]]:
+    """For each number of ayes, up to 20 panels that a running clerk can seat."""
+    model = load_model(Source("clerk.spec", CLERK.format(family=family, condition=condition)))
+    clerk = CompiledProcesses(bind_local(model, None, {"Juror": size})).processes["Clerk"]
+    action = clerk.spontaneous["Seat"]
+    jurors = list(types.values(types.Sort("Juror", size)))
+    panels = []
+    for n in ayes:
+        state = {"ayes": frozenset(jurors[:n]), "panel": frozenset()}
+        steps = (o for o in action.outcomes(state, None) if isinstance(o, LocalStep))
+        panels.append([step.state["panel"] for step in islice(steps, 20)])
+    return panels
+
+
+@pytest.mark.parametrize("family", FAMILIES)
+def test_a_node_chooses_among_the_listed_quorums(
+    family: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def choices() -> list[set[frozenset]]:
+        return [set(panels) for c in SEATING for panels in seat(family, c, 4, [0, 1, 2, 3, 4])]
+
+    listed = choices()
+    monkeypatch.setattr(quorums, "MAX_LISTED_IDENTITIES", 0)
+    assert choices() == listed

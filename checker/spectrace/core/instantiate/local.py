@@ -18,6 +18,7 @@ from spectrace.core.instantiate.bind import InstanceBuilder
 from spectrace.core.instantiate.binder import Binder
 from spectrace.core.instantiate.discard import DiscardRule
 from spectrace.core.instantiate.network import NetworkBuilder
+from spectrace.core.instantiate.quorums import narrow_quorum_choice
 from spectrace.core.instantiate.sizes import check_assumptions, find_declaration, sizes_of
 from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
 from spectrace.core.typed.instance import (
@@ -27,7 +28,7 @@ from spectrace.core.typed.instance import (
     Transition,
     hidden_var,
 )
-from spectrace.core.typed.ir import Expr, Node, Read
+from spectrace.core.typed.ir import Choose, Expr, Node, Read, Stmt
 from spectrace.core.typed.model import Model
 from spectrace.core.typed.recent import RecentCache
 from spectrace.core.typed.types import Int, Set, Type, Union
@@ -92,9 +93,16 @@ def find_discards(instance: Instance) -> list[DiscardRule]:
 
 
 class LocalBinder(Binder):
-    """The number of messages in flight becomes a variable: there is no network to count them in."""
+    """Binds for running nodes, which have no network variable and need only one of many choices."""
 
     reads_in_flight = False
+
+    def block(self, body: tuple[Stmt, ...], env: dict[str, Type]) -> tuple[Stmt, ...]:
+        narrowed = list(body)
+        for i, s in enumerate(body):
+            if isinstance(s, Choose):
+                narrowed[i] = narrow_quorum_choice(self, s, body[i + 1 :])
+        return super().block(tuple(narrowed), env)
 
     def _expr(self, e: Expr, env: dict[str, Type]) -> Expr:
         if isinstance(e, Read) and e.var in self.model.vars and self.model.vars[e.var].constant:

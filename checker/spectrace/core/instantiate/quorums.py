@@ -1,16 +1,18 @@
-"""Quorums of a large sort are counted: 31 nodes have a billion majorities, too many to list.
+"""Counts the members of large quorums: 31 nodes have a billion majorities, too many to list.
 
 The quorums of a small sort stay a constant set, in which the engines look a value up at once.
 """
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import dataclass, replace
+from itertools import chain, takewhile
 from typing import Any
 
-from spectrace.core.instantiate.subsets import least_size
+from spectrace.core.instantiate.subsets import conjuncts, least_size
 from spectrace.core.typed import ir, types
-from spectrace.core.typed.traversal import free_names
+from spectrace.core.typed.operators.table import FALSE, TRUE, fresh_name
+from spectrace.core.typed.traversal import free_names, subst
 
 MAX_LISTED_IDENTITIES = 10
 
@@ -22,12 +24,49 @@ def count_quorums(binder: Any, e: ir.Expr) -> ir.Expr:
             family = _large_family(binder, name)
             if family is not None and isinstance(members.type, types.Set):
                 return ir.Let(types.BOOL, family.name, members, family.where, span=e.span)
-        case ir.Quant(kind="exists", domain=ir.Call(name=name)):
-            # Sets of identities contain a quorum if they are as large as the smallest one.
+        case ir.Quant(domain=ir.Call(name=name)):
             if size := least_quorum_size(binder, name):
                 sort = types.Sort(binder.model.quorums[name].sort)
-                return _with_count(e.body, e.name, sort, size) or e
+                return _Counter(e.name, sort, size).rewrite(e.body, e.kind == "exists") or e
     return e
+
+
+def narrow_quorum_choice(binder: Any, s: ir.Choose, rest: tuple[ir.Stmt, ...]) -> ir.Choose:
+    """Restricts the choice of a quorum to the identities that the following `require` allows.
+
+    The result is `choose q in subsets(allowed) where <q is a quorum>`, which a running node
+    enumerates lazily. `rest` are the statements after `s`.
+    """
+    if not isinstance(s.domain, ir.Call):
+        return s
+    family = _large_family(binder, s.domain.name)
+    if family is None:
+        return s
+    sort = types.Sort(binder.model.quorums[s.domain.name].sort)
+    requires = takewhile(lambda statement: isinstance(statement, ir.Require), rest)
+    conditions = [s.where, *(r.cond for r in requires if isinstance(r, ir.Require))]
+    allowed = _allowed_members(s.name, sort, conditions)
+    is_quorum = subst(family.where, {family.name: ir.Local(types.Set(sort), s.name)})
+    domain = ir.Apply(s.domain.type, "subsets", (allowed,), span=s.domain.span)
+    return replace(s, domain=domain, where=ir.If(types.BOOL, is_quorum, s.where, FALSE))
+
+
+def _allowed_members(quorum: str, sort: types.Sort, conditions: list[ir.Expr]) -> ir.Expr:
+    """A set that contains every quorum for which the conditions hold."""
+    guards = []  # earlier conjuncts, without which the condition on members may be undefined
+    for conjunct in chain.from_iterable(map(conjuncts, conditions)):
+        if quorum not in free_names(conjunct):
+            guards.append(conjunct)
+            continue
+        test = _member_test(conjunct, quorum, sort)
+        if test is None or test.kind != "forall":
+            break
+        where = test.body
+        for guard in reversed(guards):
+            where = ir.If(types.BOOL, guard, where, FALSE)
+        member = ir.Local(sort, test.name)
+        return ir.SetOf(types.Set(sort), test.name, _everyone(sort), where, member)
+    return _everyone(sort)
 
 
 def least_quorum_size(binder: Any, name: str) -> int | None:
@@ -51,29 +90,84 @@ def _large_family(binder: Any, name: str) -> ir.SetOf | None:
     return None  # `weaken` has changed it
 
 
-def _with_count(e: ir.Expr, quorum: str, sort: types.Sort, size: int) -> ir.Expr | None:
-    """Replaces `forall x in quorum. P` by "P holds for `size` identities".
+def _everyone(sort: types.Sort) -> ir.Expr:
+    return ir.Apply(types.Set(sort), "all", (), sort)
 
-    None unless that is the only use of the quorum, with nothing but `and` and `exists` around
-    it.
-    """
+
+def _member_test(e: ir.Expr, quorum: str, sort: types.Sort) -> ir.Quant | None:
+    """`e` as a quantifier over the members of the quorum, if that is its only use of the quorum."""
     match e:
-        case ir.Quant(kind="forall", domain=ir.Local(name=name)) if name == quorum:
-            if quorum in free_names(e.body):
-                return None
-            everyone = ir.Apply(types.Set(sort), "all", (), sort)
-            count = ir.Fold(types.INT, "sum", e.name, everyone, e.body, ir.Const(types.INT, 1))
-            return ir.Apply(types.BOOL, "ge", (count, ir.Const(types.INT, size)), span=e.span)
-        case ir.Quant(kind="exists") if quorum not in free_names(e.domain):
-            body = _with_count(e.body, quorum, sort, size)
-            return None if body is None else replace(e, body=body)
-        case ir.If(orelse=ir.Const(value=False)) if quorum not in free_names(e.cond):
-            then = _with_count(e.then, quorum, sort, size)
-            return None if then is None else replace(e, then=then)
-        case ir.If(orelse=ir.Const(value=False)) if quorum not in free_names(e.then):
-            cond = _with_count(e.cond, quorum, sort, size)
-            return None if cond is None else replace(e, cond=cond)
+        case ir.Quant(domain=ir.Local(name=name)) if name == quorum:
+            return None if quorum in free_names(e.body) else e
+        case ir.Apply(op="subset", args=(ir.Local(name=name) as members, superset)):
+            if name == quorum and quorum not in free_names(superset):
+                member = ir.Local(sort, fresh_name("x"))
+                test = ir.Apply(types.BOOL, "member", (member, superset))
+                return ir.Quant(types.BOOL, "forall", member.name, members, test, span=e.span)
     return None
 
 
-__all__ = ["count_quorums", "least_quorum_size"]
+@dataclass(frozen=True)
+class _Counter:
+    """Eliminates a quantifier over quorums whose definition depends only on their size.
+
+    A set of identities contains such a quorum exactly if it is as large as the smallest one.
+    """
+
+    quorum: str  # the bound name
+    sort: types.Sort
+    size: int  # of the smallest quorums
+
+    def rewrite(self, e: ir.Expr, exists: bool) -> ir.Expr | None:
+        """`exists quorum. e`, or else `forall quorum. e`, without the quantifier.
+
+        Returns None if the quantifier cannot be moved inwards to a test of the quorum's members.
+        """
+        if not self._is_used_in(e):
+            return e  # at least one quorum exists
+        if test := _member_test(e, self.quorum, self.sort):
+            return self._count(test, exists)
+        match e:
+            case ir.Quant() if (e.kind == "exists") == exists and not self._is_used_in(e.domain):
+                body = self.rewrite(e.body, exists)
+                return None if body is None else replace(e, body=body)
+            case ir.Apply(op="not", args=(operand,)):
+                inner = self.rewrite(operand, not exists)
+                return None if inner is None else replace(e, args=(inner,))
+            case ir.If():
+                return self._rewrite_if(e, exists)
+        return None
+
+    def _rewrite_if(self, e: ir.If, exists: bool) -> ir.Expr | None:
+        if not self._is_used_in(e.cond):
+            then = self.rewrite(e.then, exists)
+            orelse = self.rewrite(e.orelse, exists)
+            if then is None or orelse is None:
+                return None
+            return replace(e, then=then, orelse=orelse)
+        if self._is_used_in(e.then) or self._is_used_in(e.orelse):
+            return None
+        if e.orelse == FALSE or e.then == TRUE:  # `and`, `or`
+            cond = self.rewrite(e.cond, exists)
+        elif e.orelse == TRUE:  # `implies` negates its left operand
+            cond = self.rewrite(e.cond, not exists)
+        else:
+            return None
+        return None if cond is None else replace(e, cond=cond)
+
+    def _count(self, test: ir.Quant, exists: bool) -> ir.Expr | None:
+        if (test.kind == "forall") != exists:
+            return None
+        # Some quorum has only members with P if enough identities have P. Every quorum has a
+        # member with P if too few identities lack P.
+        counted = test.body if exists else ir.Apply(types.BOOL, "not", (test.body,))
+        one = ir.Const(types.INT, 1)
+        count = ir.Fold(types.INT, "sum", test.name, _everyone(self.sort), counted, one)
+        size = ir.Const(types.INT, self.size)
+        return ir.Apply(types.BOOL, "ge" if exists else "lt", (count, size), span=test.span)
+
+    def _is_used_in(self, e: ir.Expr) -> bool:
+        return self.quorum in free_names(e)
+
+
+__all__ = ["count_quorums", "least_quorum_size", "narrow_quorum_choice"]

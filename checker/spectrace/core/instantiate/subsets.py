@@ -37,7 +37,7 @@ def sized_subsets(domain: Expr, name: str, condition: Expr) -> Expr:
         return domain
     total = 0
     sizes = []
-    for k in _sizes(condition, name, min(n, t.cap) if isinstance(t.cap, int) else n):
+    for k in allowed_sizes(condition, name, min(n, t.cap) if isinstance(t.cap, int) else n):
         total += comb(n, k)
         sizes.append(k)
         if total > MAX_LISTED:
@@ -71,10 +71,10 @@ def least_size(condition: Expr, name: str, most: int) -> int | None:
     return min(allowed, default=None)
 
 
-def _sizes(condition: Expr, name: str, most: int) -> Iterator[int]:
+def allowed_sizes(condition: Expr, name: str, most: int) -> Iterator[int]:
     """The sizes up to `most` that the leading conjuncts allow for the set `name`."""
     about_size = []
-    for c in _conjuncts(condition):
+    for c in conjuncts(condition):
         if not _depends_only_on_size(c, name):
             break  # this condition may fail for a set that a later one excludes
         about_size.append(c)
@@ -86,9 +86,10 @@ def _sizes(condition: Expr, name: str, most: int) -> Iterator[int]:
             yield k
 
 
-def _conjuncts(e: Expr) -> Iterator[Expr]:
+def conjuncts(e: Expr) -> Iterator[Expr]:
+    """The operands of nested `and`s, in the order of evaluation."""
     while isinstance(e, If) and e.orelse == FALSE:
-        yield from _conjuncts(e.cond)
+        yield from conjuncts(e.cond)
         e = e.then
     yield e
 
@@ -103,4 +104,4 @@ def _depends_only_on_size(e: Expr, name: str) -> bool:
     return all(_depends_only_on_size(p, name) for p in parts(e))
 
 
-__all__ = ["least_size", "premise", "sized_subsets"]
+__all__ = ["allowed_sizes", "conjuncts", "least_size", "premise", "sized_subsets"]

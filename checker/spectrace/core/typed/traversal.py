@@ -31,6 +31,27 @@ def assigned_variables(body: Iterable[ir.Stmt]) -> set[str]:
     return {s.var for s in statements(tuple(body)) if isinstance(s, ir.Assign)}
 
 
+def guard_variables(body: tuple[ir.Stmt, ...]) -> frozenset[str]:
+    """The variables that may decide whether a block is enabled.
+
+    These are all that it mentions up to its last `require` or `choose`.
+    """
+    names: set[str] = set()
+    guards = NO_NAMES
+    for top in body:
+        nested = list(statements((top,)))
+        names |= assigned_variables((top,))
+        for s in nested:
+            for field in s.__dataclass_fields__:
+                value = getattr(s, field)
+                for part in value if isinstance(value, tuple) else (value,):
+                    if isinstance(part, ir.Expr):
+                        names |= reads(part)
+        if any(isinstance(s, ir.Require | ir.Choose) for s in nested):
+            guards = frozenset(names)
+    return guards
+
+
 def without_assignments(body: Iterable[ir.Stmt], variables: set[str]) -> tuple[ir.Stmt, ...]:
     """The statements without the assignments to these variables."""
     kept: list[ir.Stmt] = []
