@@ -30,7 +30,7 @@ INVARIANTS = (
 def test_wide_sets(invariant: str) -> None:
     """A set of sets of sets of 4 identities has 1,024 words."""
     model = load_model(Source("wide.spec", f"{WIDE}invariant I: {invariant}\n"))
-    modules = Exploration(bind(model, overrides={"Node": 4}))._prepared()[1]
+    modules = Exploration(bind(model, overrides={"Node": 4}))._generate_ir()[1]
     assert sum(text.count("\n") for text in modules) < 2_000
 
 

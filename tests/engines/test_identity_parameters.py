@@ -6,7 +6,7 @@ import pytest
 
 import spectrace
 from spectrace.core.semantics.initial import initial_states
-from spectrace.engines.native import run
+from spectrace.engines.native import traces
 
 RELAY = """protocol relay
 sort Host
@@ -101,6 +101,6 @@ def test_a_scenario_may_give_a_parameter_any_name(tmp_path):
 
 def test_a_trace_that_begins_with_a_stored_state_has_the_parameters_in_place(tmp_path, monkeypatch):
     # as if there were too many initial states to search them
-    monkeypatch.setattr(run, "MAX_INITIAL", 0)
+    monkeypatch.setattr(traces, "MAX_INITIAL", 0)
     path = written(tmp_path, f"{RELAY}invariant Few: len(reached) < 3\n")
     assert [dict(spectrace.check(path).trace.initial)] == list(initial_states(spectrace.bind(path)))

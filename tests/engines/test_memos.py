@@ -65,14 +65,14 @@ def small_tables(tmp_path, monkeypatch):
 
 @pytest.fixture
 def eager(small_tables, monkeypatch):
-    kernel = Exploration._kernel
+    kernel = Exploration._make_kernel
 
     def optimised(self):
         if not self.compiled.addresses["successors"]:
             self.compiled.optimise()
         return kernel(self)
 
-    monkeypatch.setattr(Exploration, "_kernel", optimised)
+    monkeypatch.setattr(Exploration, "_make_kernel", optimised)
 
 
 def test_guards_and_properties(eager, extracts):

@@ -1,6 +1,7 @@
-"""The functions of the library that load, bind and check a spec.
+"""The library functions `check`, `explore` and `graph`, which the command line calls too.
 
-The command line calls them, too.
+`check` binds an instance, searches it (search.py), checks its scenarios, and attaches a reporter to
+the result. Engines and reports are imported on demand, to keep start-up fast.
 """
 
 from __future__ import annotations
@@ -11,7 +12,6 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal
 
-from spectrace.auditing.budget import parse_budget
 from spectrace.base import arguments
 from spectrace.base.deadline import (
     MemoryLimitExceeded,
@@ -94,52 +94,36 @@ def check(
     Raises what `bind` does, UnsupportedError if the engine cannot represent the instance, and
     AuditError if the audit refutes `holds`.
     """
-    from spectrace.core.instantiate.sizes import removed_sizes
+    options = SearchOptions.from_arguments(locals())
     from spectrace.engines.results import Limits, Result, Verdict
 
     started = time.perf_counter()
     arguments.check_numbers(0, max_states=max_states, max_depth=max_depth, max_memory=max_memory)
     limits = Limits(max_states, max_depth, max_memory, time_limit)
-    budget = parse_budget(audit)
     try:
-        bound, left = bind_within(spec, instance, sizes, limits, faults)
-    except (TimeLimitExceeded, MemoryLimitExceeded) as why:
+        bound, remaining = bind_within(spec, instance, sizes, limits, faults)
+    except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
         return Result(
             Verdict.UNKNOWN,
             exhaustive=False,
-            stopped_by=why.kind,
+            stopped_by=limit.kind,
             engine=engine,
-            reporter=_LimitReporter(why),
+            reporter=_LimitReporter(limit),
         )
-    from spectrace.report.watch import parse_watched
+    watched = None
+    if watch:  # parsed before the search, so that errors show early
+        from spectrace.report.watch import parse_watched
 
-    # before the search, so that errors show early
-    shown = parse_watched(bound, watch) if watch else None
-    options = SearchOptions(
-        limits=left,
-        symmetry=symmetry,
-        reduce=reduce,
-        deadlock=deadlock,
-        threads=threads,
-        engine=engine,
-        witnesses=tuple(witnesses),
-        save=save,
-        resume=resume,
-        disk=disk,
-        ray=ray,
-        audit=budget,
-        progress=progress,
-    )
-    end = None if left.time_limit is None else time.perf_counter() + left.time_limit
+        watched = parse_watched(bound, watch)
+    options = replace(options, limits=remaining)
+    end = None if remaining.time_limit is None else time.perf_counter() + remaining.time_limit
     try:
         result = _explore(bound, options)
         assert isinstance(result.reporter, _Reporter)
-        reporter = replace(result.reporter, limits=limits, watched=shown)
+        reporter = replace(result.reporter, limits=limits, watched=watched)
         result.reporter = reporter
         if every:
-            result.others = tuple(
-                _further_violations(result, replace(reporter, witnesses=()), options, end)
-            )
+            result.others = tuple(_find_further_violations(result, reporter, options, end))
     except AuditError as error:
         from spectrace.auditing.disagreement import add_reproducer, instance_flags
 
@@ -151,19 +135,28 @@ def check(
         from spectrace.auditing.crosscheck import crosscheck as compare
 
         result.reporter = replace(reporter, cross=compare(bound))
-    former = [name for name in sizes or () if name in removed_sizes(bound.model)]
-    result.warnings += [
-        f"{bound.model.name} has no `{name}` any more: capacities grow as needed" for name in former
-    ]
+    if sizes:
+        result.warnings += _warn_about_removed_sizes(bound.model, sizes)
     result.total = time.perf_counter() - started
     return result
 
 
-def _further_violations(
+def _warn_about_removed_sizes(model: Model, names: Iterable[str]) -> list[str]:
+    from spectrace.core.instantiate.sizes import removed_sizes
+
+    return [
+        f"{model.name} has no `{name}` any more: capacities grow as needed"
+        for name in names
+        if name in removed_sizes(model)
+    ]
+
+
+def _find_further_violations(
     first: Result, reporter: _Reporter, options: SearchOptions, end: float | None
 ) -> Iterator[Result]:
     """Explores again without the properties known to be false, until nothing is found."""
     instance = reporter.instance
+    reporter = replace(reporter, witnesses=())
     disk = options.disk is not False  # the given folder may be in use by the first search
     options = replace(options, witnesses=(), save=None, resume=None, disk=disk)
     result = first
@@ -173,15 +166,12 @@ def _further_violations(
         else:
             instance = instance.without(str(result.property))
         if end is not None:
-            options = replace(
-                options,
-                limits=replace(options.limits, time_limit=max(0.001, end - time.perf_counter())),
-            )
+            seconds = max(0.001, end - time.perf_counter())
+            options = replace(options, limits=replace(options.limits, time_limit=seconds))
         result = _explore(instance, options)
         if result.verdict != "holds":
-            yield result.with_(
-                reporter=replace(reporter, instance=instance, deadlock=options.deadlock)
-            )
+            reporter = replace(reporter, instance=instance, deadlock=options.deadlock)
+            yield result.with_(reporter=reporter)
 
 
 @arguments.validate_arguments
@@ -232,25 +222,7 @@ def explore(
     deepest: without a counterexample, `trace` is a shortest path to one of the farthest states
     (with one thread).
     """
-    from spectrace.engines.results import Limits
-
-    options = SearchOptions(
-        limits=limits or Limits(),
-        symmetry=symmetry,
-        reduce=reduce,
-        deadlock=deadlock,
-        threads=threads,
-        engine=engine,
-        witnesses=tuple(witnesses),
-        deepest=deepest,
-        save=save,
-        resume=resume,
-        disk=disk,
-        ray=ray,
-        audit=parse_budget(audit),
-        progress=progress,
-    )
-    return _explore(instance, options)
+    return _explore(instance, SearchOptions.from_arguments(locals()))
 
 
 def _explore(instance: Instance, options: SearchOptions) -> Result:
@@ -273,13 +245,11 @@ def _explore(instance: Instance, options: SearchOptions) -> Result:
 
         try:
             with enforce_limits(end, memory_limit(limits.max_memory)):
-                result = check_scenarios(
-                    instance,
-                    result,
-                    limits if end is None else replace(limits, time_limit=seconds_left(end)),
-                )
-        except (TimeLimitExceeded, MemoryLimitExceeded) as why:
-            result = result.with_(verdict=Verdict.UNKNOWN, stopped_by=why.kind)
+                if end is not None:
+                    limits = replace(limits, time_limit=seconds_left(end))
+                result = check_scenarios(instance, result, limits)
+        except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
+            result = result.with_(verdict=Verdict.UNKNOWN, stopped_by=limit.kind)
     namer = TraceNamer(instance)
     witnessed = {name: namer.trace(t) for name, t in result.witness_traces.items()}
     audit = result.audit if result.verdict == "holds" else None
@@ -292,12 +262,10 @@ def _check_witness(instance: Instance, name: str) -> None:
     """Raises UsageError if there is no `reachable` property of this name."""
     from spectrace.base.arguments import suggest_name
 
-    known = [p.name for p in instance.properties if p.kind == "reachable"]
-    if name not in known:
-        has = f"it has {', '.join(known)}" if known else "it has none"
-        raise UsageError(
-            f"{instance.model.name} has no `reachable {name}`", suggest_name(name, known) or has
-        )
+    names = [p.name for p in instance.properties if p.kind == "reachable"]
+    if name not in names:
+        hint = suggest_name(name, names) or f"it has {', '.join(names) or 'none'}"
+        raise UsageError(f"{instance.model.name} has no `reachable {name}`", hint)
 
 
 @dataclass(frozen=True)
@@ -316,18 +284,17 @@ class _Reporter:
     def __call__(self, result: Result) -> CommandResult:
         from spectrace.report.check import CheckReport
 
-        return CheckReport(
-            result=result, **{n: getattr(self, n) for n in self.__dataclass_fields__}
-        )
+        settings = {name: getattr(self, name) for name in self.__dataclass_fields__}
+        return CheckReport(result=result, **settings)
 
 
 @dataclass(frozen=True)
 class _LimitReporter:
-    """The report of a check that a limit ended before there was an instance."""
+    """Makes the report of a check that hit a limit while binding the instance."""
 
-    why: TimeLimitExceeded | MemoryLimitExceeded
+    limit: TimeLimitExceeded | MemoryLimitExceeded
 
     def __call__(self, result: Result) -> CommandResult:
         from spectrace.report.failures import failure_from
 
-        return failure_from(self.why)
+        return failure_from(self.limit)

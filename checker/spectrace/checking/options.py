@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from dataclasses import field
+from collections.abc import Callable, Mapping
+from dataclasses import field, fields
 from pathlib import Path
-from typing import Literal
+from typing import Any, Literal
 
-from spectrace.auditing.budget import Budget
+from spectrace.auditing.budget import Budget, parse_budget
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Limits, Progress
 
@@ -43,6 +43,15 @@ class SearchOptions:
 
     progress: Callable[[Progress], None] | None = None
 
+    @classmethod
+    def from_arguments(cls, arguments: Mapping[str, Any]) -> SearchOptions:
+        """The options among the arguments of `check` or `explore`, which have the same names."""
+        values = {f.name: arguments[f.name] for f in fields(cls) if f.name in arguments}
+        values["limits"] = values.get("limits") or Limits()
+        values["witnesses"] = tuple(values["witnesses"])
+        values["audit"] = parse_budget(values["audit"])
+        return cls(**values)
+
     def flags(self) -> list[str]:
         """The flags of `spectrace check` that repeat this search."""
         switches = {
@@ -57,7 +66,7 @@ class SearchOptions:
             "--ray": self.ray,
             "--audit": self.audit and self.audit.text(),
         }
-        words = [flag for flag, given in switches.items() if given]
+        words = [flag for flag, is_set in switches.items() if is_set]
         for flag, value in values.items():
             if value is not None:
                 words += [flag, str(value)]

@@ -19,8 +19,6 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.base import cache
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.instantiate.recursion import find_recursive_definitions
-from spectrace.core.lower.whole_words import round_capacities
 from spectrace.core.semantics.initial import InitialOverflowError
 from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
 from spectrace.core.typed.cache_keys import code_version, get_cache_key
@@ -170,14 +168,11 @@ def widen(instance: Instance, needed: Capacities, times: float = 1.5) -> Instanc
 def _with_larger_capacities(
     instance: Instance, capacities: Capacities, needed: Capacities, times: float = 1.5
 ) -> Instance:
-    return _rebind_and_cache(
-        instance,
-        round_capacities(
-            enlarge_capacities(capacities, needed, times),
-            needed,
-            (v.type for v in instance.vars.values()),
-        ),
-    )
+    from spectrace.core.lower.whole_words import round_capacities
+
+    enlarged = enlarge_capacities(capacities, needed, times)
+    types = (v.type for v in instance.vars.values())
+    return _rebind_and_cache(instance, round_capacities(enlarged, needed, types))
 
 
 def _rebind_and_cache(instance: Instance, capacities: Capacities) -> Instance:
@@ -196,10 +191,14 @@ def with_unlimited_capacities(instance: Instance) -> Instance:
     """The same instance with ample capacities, for code that steps by the reference interpreter and
     does not pack states.
     """
-    # A scenario may call a recursive definition that nothing else calls.
-    limited = _has_open_sizes(instance) or find_recursive_definitions(instance.model.defs)
-    if not limited or instance.model.capacities == UNLIMITED_CAPACITIES:
+    if instance.model.capacities == UNLIMITED_CAPACITIES:
         return instance
+    if not _has_open_sizes(instance):
+        from spectrace.core.instantiate.recursion import find_recursive_definitions
+
+        # A scenario may call a recursive definition that nothing else calls.
+        if not find_recursive_definitions(instance.model.defs):
+            return instance
     asked: BindArguments | None = vars(instance).get("_asked")
     if asked and asked.bind and get_cache_key(instance):
         return asked.with_capacities(UNLIMITED_CAPACITIES)  # cached, as every audit needs it

@@ -49,8 +49,8 @@ class DistributedExploration(Exploration):
         *_: Any,
     ) -> SearchOutcome:
         if folder:
-            self._held.callback(folder.hold())
-        saved = folder.read(self._layout_hash()) if folder else None
+            self._cleanup.callback(folder.hold())
+        saved = folder.read(self._hash_layout()) if folder else None
         clock = SearchClock(time.perf_counter(), time.process_time(), self.end)
         if saved:
             initial = self._local_search(limits, threads, None)
@@ -75,7 +75,7 @@ class DistributedExploration(Exploration):
     ) -> MemorySearch:
         """A search on this machine."""
         self.search = search = MemorySearch(
-            self._kernel(),
+            self._make_kernel(),
             limits,
             threads,
             progress,
@@ -123,7 +123,7 @@ class DistributedExploration(Exploration):
                 reason, "if their memory was full: --max-memory SIZE is for each worker"
             ) from None
         if search.recorded and folder:
-            self._saved = folder.path
+            self._resumable_folder = folder.path
         return outcome
 
     def _write_checkpoint(
@@ -137,11 +137,11 @@ class DistributedExploration(Exploration):
                     f"{place.name} does not reach {folder.path.resolve()}",
                     "--save needs a folder that all share",
                 )
-        folder.write(SHARED, self._layout_hash(), {"sizes": sizes, "owners": owners, **vars(known)})
+        folder.write(SHARED, self._hash_layout(), {"sizes": sizes, "owners": owners, **vars(known)})
         remove_stale_copies(folder.path, owners)
 
-    def _result(self, o: SearchOutcome) -> Result:
-        result = super()._result(o)
+    def _build_result(self, outcome: SearchOutcome) -> Result:
+        result = super()._build_result(outcome)
         name = self._graph_property
         if self.in_memory or name is None or result.verdict is not Verdict.HOLDS:
             return result

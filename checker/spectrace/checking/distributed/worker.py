@@ -85,7 +85,7 @@ class ShareExploration(Exploration):
     @property
     def places(self) -> str:
         """A hash of the state layout."""
-        return self._layout_hash()
+        return self._hash_layout()
 
     def share(self, folder: SearchFolder, levels: int, worker: ShareWorker, send: Send) -> Share:
         """Opens the share with the first `levels` levels in the folder.
@@ -111,7 +111,7 @@ class ShareExploration(Exploration):
             send,
             better,
         )
-        self.search = search = Share(self._kernel(), *settings)
+        self.search = search = Share(self._make_kernel(), *settings)
         return search
 
 

@@ -28,7 +28,7 @@ class PreviousSearch:
     program: Program
     layout: StateLayout
 
-    def carried(self, program: Program, layout: StateLayout) -> CarriedLevels | None:
+    def carry_over(self, program: Program, layout: StateLayout) -> CarriedLevels | None:
         """These levels for the program of an instance with larger capacities; None if it is better
         to start over.
         """

@@ -88,7 +88,7 @@ class NativeWalker(Exploration):
     @cached_property
     def initial(self) -> Rows:
         """The initial states within the bound, or some of them if they are very many."""
-        search = MemorySearch(self._kernel(), Limits(max_memory=LISTED_BYTES))
+        search = MemorySearch(self._make_kernel(), Limits(max_memory=LISTED_BYTES))
         try:
             rows = search.initial_states()
         finally:
@@ -176,7 +176,7 @@ class NativeWalker(Exploration):
             event = SearchEvent(EVENTS[status], int(loop.q[k.WHICH]), walk, at)
             if has_shared_bits(self.program):
                 event = self.shared_bits.identify(event, self.last_row(walk))
-            result = self._shorter(self._report(result, self._finding(event)))
+            result = self._shorter(self._report_events(result, [event]))
         return result, walk + (at >= 0)
 
     # behaviours
@@ -270,8 +270,8 @@ class WalkKernel:
         given = {
             k.WORDS: self.words,
             k.ACTIONS: actions,
-            k.STOP: walker._kernel().stop,
-            k.WATCH: walker._kernel().watch,
+            k.STOP: walker._make_kernel().stop,
+            k.WATCH: walker._make_kernel().watch,
             k.DEADLOCK: int(walker.deadlock),
             k.INITIALS: len(walker.initial),
             k.DEPTH: min(walker.depth, NEVER),

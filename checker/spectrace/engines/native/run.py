@@ -1,21 +1,19 @@
-"""Instance → Result by native exploration: compile, search, and replay the counterexample.
+"""One native exploration of an instance: compiles it, runs the search, and builds the result.
 
-The search stores rows of words. A trace is replayed from the rows on the path to a state:
-the reference interpreter computes the successors, and the replay takes one that has the next row
-(with symmetry: as its canonical form). So every trace is a behaviour of the reference interpreter,
-whatever the machine code did.
+An `Exploration` keeps the stored states until it is closed, for the checks that need them later:
+liveness, refinement, the audit and the measurement of capacities.
+
+A check whose machine code is cached imports neither the lowering passes nor the code generator.
 """
 
 from __future__ import annotations
 
 import hashlib
 import time
-from collections import deque
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, suppress
 from dataclasses import replace
 from functools import cached_property
-from itertools import islice
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -30,30 +28,18 @@ from spectrace.base.deadline import (
     memory_in_use,
     seconds_left,
 )
-from spectrace.base.errors import BindError
-from spectrace.base.source import line_name
-from spectrace.core.instantiate.binder import estimate_work
-from spectrace.core.instantiate.switches import find_disabled_actions
 from spectrace.core.lower.layout import TooWide
-from spectrace.core.lower.lowering import lower
 from spectrace.core.lower.packing import StateLayout, state_layout
-from spectrace.core.lower.program import ErrorSite, Program, StepCheck
+from spectrace.core.lower.program import Program, StepCheck
 from spectrace.core.semantics.bounds import describes_overflow, undo_restore
-from spectrace.core.semantics.initial import (
-    InitialOverflowError,
-    initial_states,
-    initial_value_error,
-)
 from spectrace.core.semantics.interpreter import State
 from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import ErrorKind, Expr, If, Read
+from spectrace.core.typed.ir import Expr, If, Read
 from spectrace.core.typed.operators.table import TRUE, apply
-from spectrace.core.typed.ranks import BOUND_RANK, STEP_RANK
 from spectrace.core.typed.reduction import Reduction
-from spectrace.core.typed.renaming import rename_identities
-from spectrace.core.typed.symmetry import display_names
 from spectrace.core.typed.traversal import rewrite
-from spectrace.core.typed.types import BOOL, MapOf, Type, children, is_sparse, sorts_in
+from spectrace.core.typed.types import BOOL, sorts_in
+from spectrace.engines.native import vacuous
 from spectrace.engines.native.codegen.property_bits import (
     has_shared_bits,
     merge_properties,
@@ -65,49 +51,44 @@ from spectrace.engines.native.codegen.shortcuts import ALL, Shortcuts
 from spectrace.engines.native.jit import program_cache
 from spectrace.engines.native.jit.compiled import CANONICAL_VERSION, MachineCode, Recipe
 from spectrace.engines.native.jit.objects import load_module
-from spectrace.engines.native.reduction_tables import ReductionTables
 from spectrace.engines.native.searching.checkpoint import (
     SORTED,
     Checkpoint,
     SavedLevels,
     SearchFolder,
 )
-from spectrace.engines.native.searching.findings import SearchCounters
 from spectrace.engines.native.searching.finished import CarriedLevels, CarryFailed
 from spectrace.engines.native.searching.search import (
     Kernel,
     MemorySearch,
+    SearchEvent,
     SearchOutcome,
-    memory_budget,
 )
 from spectrace.engines.native.searching.states import StateStore
-from spectrace.engines.native.vacuous import ActionGuard, antecedents, false_guards, true_somewhere
-from spectrace.engines.replay import as_step, evaluate_property, find_errors, outcomes
-from spectrace.engines.results import (
-    Finding,
-    Limits,
-    LocatedError,
-    Progress,
-    Result,
-    Step,
-    Trace,
-    Verdict,
-)
+from spectrace.engines.native.traces import replay_rows, unpack_row
+from spectrace.engines.native.verdicts import EventReporter, format_location
+from spectrace.engines.results import Limits, Progress, Result, Trace, Verdict
 
 if TYPE_CHECKING:
     from spectrace.engines.native.carry import PreviousSearch
+    from spectrace.engines.native.reduction_tables import ReductionTables
     from spectrace.engines.native.searching.external import DiskSearch
     from spectrace.engines.native.shared_bits import SharedBits
+    from spectrace.engines.native.spilling import Spiller
 
-MAX_INITIAL = 10_000  # initial states that are searched for the first state of a trace
-# the least memory for a search that is repeated beside the first one
-MIN_REPETITION_BYTES = 1 << 24
+MIN_REPETITION_BYTES = 1 << 24  # the least memory for a search that is repeated beside the first
 
 
 class Exploration:
-    """One native exploration of an instance. It keeps the states until closed."""
+    """One native exploration of an instance. Call `run`, read the states, then `close`.
 
-    walking = False  # see `generate_ir` in codegen/compile.py
+    symmetry: store one state of each orbit.
+    deadlock: report deadlocks.
+    shortcuts: the optimisations of the code generator that are enabled.
+    forgetting: the data that `--reduce` erases from each state before it is stored.
+    """
+
+    walking = False  # is the code generated for random walks? See codegen/compile.py
     in_memory = True  # are the states available for liveness and refinement checks?
 
     def __init__(
@@ -126,100 +107,155 @@ class Exploration:
         self.symmetry = symmetry and any(n > 1 for n in instance.sorts.values())
         self.compile_seconds = 0.0
         self.search: StateStore | None = None
-        self._held = ExitStack()  # the folders that are in use
-        self._saved: Path | None = None  # the folder from which a later search can resume
         self.outcome: SearchOutcome | None = None
         # the levels of a search with smaller capacities, from which `run` continues
         self.earlier: PreviousSearch | None = None
+        self._cleanup = ExitStack()  # releases the folders that are in use
+        self._resumable_folder: Path | None = None
 
     @property
     def seconds(self) -> float:
         """The duration of the search."""
         return self.outcome.seconds if self.outcome else 0.0
 
-    @cached_property
-    def _cached(self) -> program_cache.CachedProgram | None:
-        """The cached program and recipe for this instance and these settings."""
-        return None if self.forgetting else program_cache.read(self.instance, self._settings)
+    def close(self) -> None:
+        """Frees the memory, and releases the folders."""
+        if self.search:
+            self.search.close()
+        self._cleanup.close()
+
+    # compilation
 
     @property
-    def _settings(self) -> object:
+    def _code_settings(self) -> object:
+        """What the machine code depends on, apart from the instance."""
         return self.symmetry, self.shortcuts, self.walking
 
     @cached_property
+    def _cached(self) -> program_cache.CachedProgram | None:
+        return None if self.forgetting else program_cache.read(self.instance, self._code_settings)
+
+    @cached_property
     def program(self) -> Program:
-        return (
-            self._cached.program if self._cached else lower(self.instance, self.shortcuts.certain)
-        )
+        if self._cached:
+            return self._cached.program
+        return lower(self.instance, self.shortcuts.certain)
 
     @cached_property
     def antecedents(self) -> list[tuple[str, Expr]]:
-        """For each invariant `A implies B`, its name and the condition A: it holds vacuously if A
-        is never true.
-        """
-        return (
-            self._cached.antecedents
-            if self._cached
-            else list(antecedents(self.instance, self.program))
-        )
+        """The name and the condition A of each invariant `A implies B`."""
+        if self._cached:
+            return self._cached.antecedents
+        return list(vacuous.find_antecedents(self.instance))
 
     @cached_property
     def compiled(self) -> MachineCode:
-        """The machine code. Raises TooWide."""
+        """The machine code, which is unoptimised unless the cache has better. Raises TooWide."""
         started = time.perf_counter()
-        symmetry = self.symmetry
+        symmetry = self.symmetry  # the attribute may be switched off between two runs
 
-        # keeps this value of `symmetry`; the attribute may be switched off between two runs
-        def write() -> list[str]:
-            return self._prepared(symmetry=symmetry)[1]
+        def generate_for_optimisation() -> list[str]:
+            return self._generate_ir(symmetry=symmetry)[1]
 
-        code = self._cached.recipe.kept(write) if self._cached else None
+        code = self._cached.recipe.load(generate_for_optimisation) if self._cached else None
         if code is None:
-            recipe, modules = self._prepared(unoptimised=True)
-            code = recipe.compiled([load_module(ir, unoptimised=True) for ir in modules], write)
+            recipe, modules = self._generate_ir(unoptimised=True)
+            loaded = [load_module(ir, unoptimised=True) for ir in modules]
+            code = recipe.link(loaded, generate_for_optimisation)
             if not self.forgetting:
-                program_cache.write(
-                    self.instance,
-                    self._settings,
-                    program_cache.CachedProgram(self.program, self.antecedents, recipe),
-                )
+                entry = program_cache.CachedProgram(self.program, self.antecedents, recipe)
+                program_cache.write(self.instance, self._code_settings, entry)
         self.compile_seconds = time.perf_counter() - started
         return code
 
-    def _prepared(
+    def _generate_ir(
         self, unoptimised: bool = False, symmetry: bool | None = None
     ) -> tuple[Recipe, list[str]]:
         from spectrace.engines.native.codegen.compile import generate_ir
 
-        symmetry = self.symmetry if symmetry is None else symmetry
-        extra = {
-            f"antecedents{i}": [e for _, e in word]
-            for i, word in enumerate(split_into_words(self.antecedents))
-        }
+        conditions = {}  # further functions, each of which evaluates a list of conditions
+        for i, word in enumerate(split_into_words(self.antecedents)):
+            conditions[f"antecedents{i}"] = [antecedent for _, antecedent in word]
         if self.inexact_deadlocks:
-            extra["terminal"] = [self.program.terminal]
+            conditions["terminal"] = [self.program.terminal]
         if self.forgetting and not self.forgetting.exact and self.program.steps:
-            extra["idle"] = [_false_of_no_change(p) for p in merge_properties(self.program).steps]
+            steps = merge_properties(self.program).steps
+            conditions["idle"] = [_fails_on_stuttering(step) for step in steps]
         try:
             return generate_ir(
                 self.program,
-                symmetry,
-                extra,
+                self.symmetry if symmetry is None else symmetry,
+                conditions,
                 self.shortcuts,
-                self._state_layout(),
+                self._make_layout(),
                 self.walking,
                 unoptimised,
             )
-        except TooWide as why:
-            raise TooWide(
-                f"{why} ({self._file_and_line(why.span)})" if why.span else str(why)
-            ) from None
+        except TooWide as error:
+            location = f" ({format_location(self.instance, error.span)})" if error.span else ""
+            raise TooWide(f"{error}{location}") from None
 
-    def _state_layout(self) -> StateLayout:
+    def _make_layout(self) -> StateLayout:
         return state_layout(self.program.vars)
 
-    def _search(self, *settings: Any) -> MemorySearch:
-        return MemorySearch(*settings)
+    def _hash_layout(self) -> str:
+        """A hash of the state layout and of the version of canonical forms.
+
+        Saved states can be read only under the same hash.
+        """
+        layout = self.compiled.layout
+        forms = [CANONICAL_VERSION] if self.symmetry and not self.compiled.addresses["key"] else []
+        # Rows are the same without these variables, unless their identities affect canonical forms.
+        ignored = {
+            name
+            for name, t in layout.types.items()
+            if describes_overflow(name) and not (self.symmetry and sorts_in(t))
+        }
+        slots = {name: slot for name, slot in layout.slots.items() if name not in ignored}
+        types = {name: t for name, t in layout.types.items() if name not in ignored}
+        return hashlib.sha256(repr((layout.words, slots, types, *forms)).encode()).hexdigest()
+
+    @cached_property
+    def _reduction_tables(self) -> ReductionTables | None:
+        if not self.forgetting:
+            return None
+        from spectrace.engines.native.reduction_tables import ReductionTables
+
+        return ReductionTables(self.instance, self.compiled.layout, self.forgetting)
+
+    def _make_kernel(self) -> Kernel:
+        """Describes the current machine code to the search."""
+        code = self.compiled
+        addresses = code.addresses
+        kinds = [self.program.predicates[bit[0]].kind for bit in predicate_bits(self.program)]
+        canonisation: dict[str, Any] = {}
+        if self.symmetry:
+            canonisation = {name: addresses[name] for name in ("refine", "permute", "key")}
+        return Kernel(
+            code.layout.words,
+            len(self.program.actions),
+            addresses["expand"],
+            addresses["initial"],
+            addresses["check"],
+            stop=sum(1 << bit for bit, kind in enumerate(kinds) if kind != "reachable"),
+            watch=sum(1 << bit for bit, kind in enumerate(kinds) if kind == "reachable"),
+            sorts=code.sorts if self.symmetry else (),
+            check_deadlock=self.deadlock and not self.inexact_deadlocks,
+            touched=addresses["touched"] if self.shortcuts.touched else 0,
+            successors=addresses.get("successors", 0),
+            screen=addresses.get("screen", 0),
+            suspects=addresses.get("suspects", 0),
+            faults=len(code.sites),
+            halts=code.halts,
+            forget=self._reduction_tables.address if self._reduction_tables else 0,
+            **canonisation,
+        )
+
+    def _optimise(self) -> Kernel:
+        self.compiled.optimise()
+        return self._make_kernel()
+
+    # the search
 
     def run(
         self,
@@ -229,104 +265,40 @@ class Exploration:
         folder: SearchFolder | None = None,
         disk: Callable[[], SearchFolder] | None = None,
     ) -> Result:
-        """Explores; the result has traces and warnings. folder: where finished levels are saved.
-        disk: gives the folder in which the search continues when memory is full. Raises TooWide,
-        CheckpointError.
+        """Checks the safety properties. Raises TooWide, CheckpointError.
+
+        folder: where finished levels are saved, or resumed from.
+        disk: returns the folder in which the search continues when memory is full.
         """
         self.limits = limits = limits or Limits()
         started = time.perf_counter()
         self.end = None if limits.time_limit is None else started + limits.time_limit
+        max_memory = None if limits.max_memory is None else limits.max_memory + memory_in_use()
         try:
-            with enforce_limits(
-                self.end, None if limits.max_memory is None else limits.max_memory + memory_in_use()
-            ):
+            with enforce_limits(self.end, max_memory):
                 self.compiled  # noqa: B018
                 carried = self._carry_levels()
-            rest = None if self.end is None else seconds_left(self.end)
-        except (TimeLimitExceeded, MemoryLimitExceeded) as over:
-            seconds = {
-                "compile": time.perf_counter() - started,
-                "explore": 0.0,
-                "total": time.perf_counter() - started,
-            }
-            why = "time" if isinstance(over, TimeLimitExceeded) else "memory"
+            if self.end is not None:
+                limits = replace(limits, time_limit=seconds_left(self.end))
+        except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
+            seconds = time.perf_counter() - started
             return Result(
                 Verdict.UNKNOWN,
                 exhaustive=False,
-                stopped_by=why,
+                stopped_by=limit.kind,
                 symmetry=self.symmetry,
-                seconds=seconds,
+                seconds={"compile": seconds, "explore": 0.0, "total": seconds},
             )
-        bounds = replace(limits, time_limit=rest)
         try:
-            outcome = self._run_search(bounds, threads, progress, folder, disk, carried)
-            self.outcome = self.identify_properties(outcome, bounds, threads)
+            outcome = self._run_search(limits, threads, progress, folder, disk, carried)
+            self.outcome = self.identify_properties(outcome, limits, threads)
         except BaseException:
-            self._held.close()
+            self._cleanup.close()
             raise
-        return self._result(self.outcome)
+        return self._build_result(self.outcome)
 
-    @cached_property
-    def shared_bits(self) -> SharedBits:
-        from spectrace.engines.native.shared_bits import SharedBits
-
-        return SharedBits(self.program, self.compiled.layout)
-
-    def identify_properties(
-        self, outcome: SearchOutcome, limits: Limits, threads: int = 1
-    ) -> SearchOutcome:
-        """The outcome of the search with indices of the program's properties in place of the
-        kernel's
-        bits. limits: those that the search had.
-        """
-        if not has_shared_bits(self.program):
-            return outcome
-        from spectrace.engines.native.shared_bits import RepeatedSearch
-
-        assert self.search
-        if limits.max_memory is not None:
-            limits = replace(
-                limits,
-                max_memory=max(limits.max_memory - self.search.used_bytes, MIN_REPETITION_BYTES),
-            )
-        end = (
-            None
-            if limits.time_limit is None
-            else time.perf_counter() + limits.time_limit - outcome.seconds
-        )
-
-        def repeat(kernel: Kernel, max_depth: int | None) -> MemorySearch:
-            seconds = None if end is None else max(0.0, end - time.perf_counter())
-            return self._search(
-                kernel, replace(limits, max_depth=max_depth, time_limit=seconds), threads
-            )
-
-        return RepeatedSearch(self.shared_bits, self.search, repeat).resolve(outcome)
-
-    def _carry_levels(self) -> CarriedLevels | None:
-        earlier = self.earlier
-        self.earlier = None
-        carried = earlier.carried(self.program, self.compiled.layout) if earlier else None
-        if earlier and not carried:
-            earlier.levels.close()
-        return carried
-
-    def finished_levels(self) -> PreviousSearch | None:
-        """The finished levels that this search leaves for one with larger capacities; None if the
-        states are not in memory. They stay valid after `close`.
-        """
-        from spectrace.engines.native.carry import PreviousSearch
-
-        levels = self.search.finished() if isinstance(self.search, MemorySearch) else None
-        return PreviousSearch(levels, self.program, self.compiled.layout) if levels else None
-
-    @property
-    def _graph_property(self) -> str | None:
-        """The name of a property or refinement that needs all states in memory, if there is one."""
-        names = [t.name for t in self.instance.temporal] + [
-            r.name for r in self.instance.refinements
-        ]
-        return names[0] if names else None
+    def _make_search(self, *settings: Any) -> MemorySearch:
+        return MemorySearch(*settings)
 
     def _run_search(
         self,
@@ -338,369 +310,231 @@ class Exploration:
         carried: CarriedLevels | None,
     ) -> SearchOutcome:
         """Searches in memory, and then from disk if that is necessary and allowed."""
-        places = self._layout_hash()
-        better = (self.compiled.break_even_seconds, self._optimise)
+        layout_hash = self._hash_layout()
+        upgrade = (self.compiled.break_even_seconds, self._optimise)
+        saved = None
         if folder:
-            self._held.callback(folder.hold())
-        saved = folder.read(places) if folder else None
-        self._began = time.perf_counter(), time.process_time()
+            self._cleanup.callback(folder.hold())
+            saved = folder.read(layout_hash)
+        began = time.perf_counter(), time.process_time()
+
+        def make_spiller() -> Spiller:
+            from spectrace.engines.native.spilling import Spiller
+
+            return Spiller(layout_hash, limits, threads, progress, began, self.end, self._cleanup)
+
         if folder and saved and saved[0] == SORTED:
-            known = SearchCounters(
-                **{name: saved[1][name] for name in SearchCounters.__dataclass_fields__}
-            )
-            settings = self._kernel(), limits, threads, memory_budget(limits)
-            return self._from_disk(
-                self._external(folder, saved[1], known, settings, (progress, better))
-            )
-        words = self.compiled.layout.words
-        checkpoint = (
-            Checkpoint(folder, words, places, SavedLevels.of(saved[1]) if saved else None)
-            if folder
-            else None
+            resumed = make_spiller().resume(folder, saved[1], self._make_kernel(), upgrade)
+            return self._run_from_disk(resumed)
+        checkpoint = None
+        if folder:
+            levels = SavedLevels.of(saved[1]) if saved else None
+            checkpoint = Checkpoint(folder, self.compiled.layout.words, layout_hash, levels)
+        search = self._make_search(
+            self._make_kernel(), limits, threads, progress, upgrade, checkpoint, carried
         )
-        self.search = search = self._search(
-            self._kernel(), limits, threads, progress, better, checkpoint, carried
-        )
+        outcome = self._run_in_memory(search, checkpoint)
+        if outcome is None:  # start over, without the carried levels
+            assert carried
+            carried.levels.close()
+            self.close()
+            limits = replace(limits, time_limit=_seconds_until(self.end))
+            return self._run_search(limits, threads, progress, folder, disk, None)
+
+        is_full = outcome.stopped_by == "memory"
+        if not is_full or disk is None or self._graph_property or not search.has_levels:
+            return outcome
+        on_disk = make_spiller().take_over(search, outcome, disk, folder)
+        if isinstance(on_disk, SearchOutcome):
+            return on_disk
+        final = self._run_from_disk(on_disk)
+        peak = max(outcome.peak_memory_bytes, final.peak_memory_bytes)
+        return replace(final, peak_memory_bytes=peak)
+
+    def _run_in_memory(
+        self, search: MemorySearch, checkpoint: Checkpoint | None
+    ) -> SearchOutcome | None:
+        """Runs a search; None if the levels of the earlier search could not be carried over."""
+        self.search = search
         try:
-            outcome = search.run()
+            return search.run()
         except CarryFailed:
-            outcome = None
+            return None
         finally:
             if checkpoint:
                 checkpoint.close()
-                self._saved = checkpoint.folder.path if checkpoint.committed else None
-        if outcome is None:
-            assert carried
-            carried.levels.close()
-            search.close()
-            self._held.close()
-            return self._run_search(
-                replace(limits, time_limit=self._seconds_left()),
-                threads,
-                progress,
-                folder,
-                disk,
-                None,
-            )
-        if (
-            outcome.stopped_by != "memory"
-            or disk is None
-            or self._graph_property
-            or not search.has_levels
-        ):
-            return outcome
-        settings = search.kernel, limits, threads, search.memory
-        try:
-            place = disk()
-            if place is not folder:
-                self._held.callback(place.hold())
-            external = self._external(
-                place, None, search.known(), settings, (progress, search.better)
-            )
-        except OSError:  # no usable folder on disk
-            return outcome
-        if stopped := external.take(search.hand_over()):
-            external.close()
-            if place.temporary:
-                self._held.callback(place.remove)
-            return replace(outcome, stopped_by=stopped, witnesses={}, events=[])
-        later = self._from_disk(external)
-        return replace(
-            later, peak_memory_bytes=max(outcome.peak_memory_bytes, later.peak_memory_bytes)
-        )
+                self._resumable_folder = checkpoint.folder.path if checkpoint.committed else None
 
-    def _seconds_left(self) -> float | None:
-        """The seconds until the time limit."""
-        return None if self.end is None else max(0.0, self.end - time.perf_counter())
-
-    def _external(
-        self,
-        folder: SearchFolder,
-        saved: dict[str, Any] | None,
-        known: SearchCounters,
-        settings: tuple[Kernel, Limits, int, int],
-        callbacks: tuple[
-            Callable[[Progress], None] | None, tuple[float, Callable[[], Kernel]] | None
-        ],
-    ) -> DiskSearch:
-        """A search from disk. saved: the data of the checkpoint to resume from, if any. settings:
-        the kernel, the limits, the number of threads, and the bytes of memory. callbacks:
-        `progress` and `better`, as for `MemorySearch`.
-        """
-        from spectrace.engines.native.searching.external import DiskSearch, SearchClock
-        from spectrace.engines.native.searching.levels import DiskLevels
-
-        levels = DiskLevels(folder, self.compiled.layout.words, self._layout_hash(), saved)
-        return DiskSearch(*settings, levels, known, SearchClock(*self._began, self.end), *callbacks)
-
-    def _from_disk(self, search: DiskSearch) -> SearchOutcome:
+    def _run_from_disk(self, search: DiskSearch) -> SearchOutcome:
         self.search = search
         folder = search.levels.folder
         outcome = search.run()
         if search.levels.committed and folder.resumable:
-            self._saved = folder.path
+            self._resumable_folder = folder.path
         if folder.temporary and (outcome.stopped_by in (None, "event") or not folder.resumable):
-            self._held.callback(folder.remove)
+            self._cleanup.callback(folder.remove)
         return outcome
 
-    def _optimise(self) -> Kernel:
-        self.compiled.optimise()
-        return self._kernel()
+    @property
+    def _graph_property(self) -> str | None:
+        """The name of a property or refinement that needs all states in memory, if there is one."""
+        if self.instance.temporal:
+            return self.instance.temporal[0].name
+        return self.instance.refinements[0].name if self.instance.refinements else None
 
-    def _layout_hash(self) -> str:
-        """A hash of the state layout and of the version of canonical forms. Saved states can be
-        read only under the same hash.
+    def _carry_levels(self) -> CarriedLevels | None:
+        earlier = self.earlier
+        self.earlier = None
+        if earlier is None:
+            return None
+        carried = earlier.carry_over(self.program, self.compiled.layout)
+        if not carried:
+            earlier.levels.close()
+        return carried
+
+    def finished_levels(self) -> PreviousSearch | None:
+        """The finished levels, for a search with larger capacities. They outlive `close`.
+
+        None if the states are not in memory.
         """
-        layout = self.compiled.layout
-        forms = [CANONICAL_VERSION] if self.symmetry and not self.compiled.addresses["key"] else []
-        # Rows are the same without these variables, unless identities in them affect canonical
-        # forms.
-        unused = {
-            name
-            for name, t in layout.types.items()
-            if describes_overflow(name) and not (self.symmetry and sorts_in(t))
-        }
-        slots = {name: slot for name, slot in layout.slots.items() if name not in unused}
-        types = {name: t for name, t in layout.types.items() if name not in unused}
-        return hashlib.sha256(repr((layout.words, slots, types, *forms)).encode()).hexdigest()
+        from spectrace.engines.native.carry import PreviousSearch
+
+        levels = self.search.finished() if isinstance(self.search, MemorySearch) else None
+        return PreviousSearch(levels, self.program, self.compiled.layout) if levels else None
 
     @cached_property
-    def _tables(self) -> ReductionTables | None:
-        return (
-            ReductionTables(self.instance, self.compiled.layout, self.forgetting)
-            if self.forgetting
-            else None
-        )
+    def shared_bits(self) -> SharedBits:
+        from spectrace.engines.native.shared_bits import SharedBits
 
-    def _kernel(self) -> Kernel:
-        at = self.compiled.addresses
-        predicates = [
-            self.program.predicates[members[0]] for members in predicate_bits(self.program)
-        ]
-        stop = sum(1 << k for k, p in enumerate(predicates) if p.kind != "reachable")
-        watch = sum(1 << k for k, p in enumerate(predicates) if p.kind == "reachable")
-        symmetric: Any = {k: at[k] for k in ("refine", "permute", "key")} if self.symmetry else {}
-        return Kernel(
-            self.compiled.layout.words,
-            len(self.program.actions),
-            at["expand"],
-            at["initial"],
-            at["check"],
-            stop,
-            watch,
-            self.compiled.sorts if self.symmetry else (),
-            check_deadlock=self.deadlock and not self.inexact_deadlocks,
-            touched=at["touched"] if self.shortcuts.touched else 0,
-            successors=at.get("successors", 0),
-            screen=at.get("screen", 0),
-            suspects=at.get("suspects", 0),
-            faults=len(self.compiled.sites),
-            halts=self.compiled.halts,
-            forget=self._tables.address if self._tables else 0,
-            **symmetric,
-        )
+        return SharedBits(self.program, self.compiled.layout)
 
-    # results
+    def identify_properties(
+        self, outcome: SearchOutcome, limits: Limits, threads: int = 1
+    ) -> SearchOutcome:
+        """Replaces the kernel's bits in an outcome by indices of the program's properties.
 
-    def _result(self, outcome: SearchOutcome) -> Result:
+        The two differ only if properties share a bit (shared_bits.py).
+
+        limits: those that the search had.
+        """
+        if not has_shared_bits(self.program):
+            return outcome
+        from spectrace.engines.native.shared_bits import RepeatedSearch
+
         assert self.search
-        result = Result(
+        if limits.max_memory is not None:
+            free_bytes = limits.max_memory - self.search.used_bytes
+            limits = replace(limits, max_memory=max(free_bytes, MIN_REPETITION_BYTES))
+        end = None
+        if limits.time_limit is not None:
+            end = time.perf_counter() + limits.time_limit - outcome.seconds
+
+        def repeat(kernel: Kernel, max_depth: int | None) -> MemorySearch:
+            remaining = replace(limits, max_depth=max_depth, time_limit=_seconds_until(end))
+            return self._make_search(kernel, remaining, threads)
+
+        return RepeatedSearch(self.shared_bits, self.search, repeat).resolve(outcome)
+
+    # the result
+
+    def _build_result(self, outcome: SearchOutcome) -> Result:
+        result = self._collect_statistics(outcome)
+        predicates = self.program.predicates
+        self._witness_ids = {}
+        for index, (state_id, depth) in outcome.witnesses.items():
+            result.witnesses[predicates[index].name] = depth
+            self._witness_ids[predicates[index].name] = state_id
+        if outcome.stopped_by not in (None, "event") and self._resumable_folder:
+            result.message = f"--resume {self._resumable_folder} continues the search"
+        elif outcome.stopped_by == "memory" and self._graph_property:
+            result.message = f"{self._graph_property} needs all states in memory"
+        if outcome.events:
+            return self._report_events(result, outcome.events)
+        # After a reduction the warnings could be false.
+        if outcome.exhausted and outcome.distinct and not self.forgetting:
+            with suppress(TimeLimitExceeded), enforce_deadline(self.end):
+                self._add_warnings(result)
+        return result.concluded(p.name for p in predicates if p.kind == "reachable")
+
+    def _collect_statistics(self, outcome: SearchOutcome) -> Result:
+        assert self.search
+        has_view = bool(self.search.kernel.compared)
+        fired: dict[str, int] = {}
+        # The statistics have an entry even without actions.
+        for action, count in zip(self.program.actions, outcome.stats, strict=False):
+            fired[action.name] = fired.get(action.name, 0) + int(count)
+        return Result(
             Verdict.HOLDS,
             stopped_by=outcome.stopped_by,
             symmetry=self.symmetry,
             depth=outcome.depth,
-        )
-        result.distinct_states = outcome.distinct
-        result.transitions = outcome.transitions
-        result.cut = outcome.cut
-        result.excluded = outcome.outside
-        result.viewed = bool(self.search.kernel.compared)
-        result.exhaustive = (
-            outcome.exhausted and not outcome.cut and not outcome.outside and not result.viewed
-        )
-        result.cpu_seconds = outcome.cpu_seconds
-        result.peak_memory_bytes = outcome.peak_memory_bytes
-        result.bytes_per_state = round(outcome.bytes_per_state)
-        result.levels = self.search.finished_levels
-        result.seconds = {
-            "compile": self.compile_seconds,
-            "explore": outcome.seconds,
-            "total": self.compile_seconds + outcome.seconds,
-        }
-        result.fired = self._count_firings(outcome)
-        predicates = self.program.predicates
-        result.witnesses = {
-            predicates[k].name: depth for k, (_, depth) in outcome.witnesses.items()
-        }
-        self._witness_ids = {
-            predicates[k].name: state for k, (state, _) in outcome.witnesses.items()
-        }
-        if outcome.stopped_by not in (None, "event") and self._saved:
-            result.message = f"--resume {self._saved} continues the search"
-        elif outcome.stopped_by == "memory" and self._graph_property:
-            result.message = f"{self._graph_property} needs all states in memory"
-        if site := next(
-            (self.compiled.sites[e.which] for e in outcome.events if e.state_id < 0), None
-        ):
-            if site.kind is not ErrorKind.OVERFLOW:
-                raise self._initial_fault(site)
-            return result.with_(
-                verdict=Verdict.SPEC_FAULT,
-                message=site.text,
-                error_kind=site.kind,
-                growing=self._initial_overflows(),
-            )
-        findings = [self._finding(e) for e in outcome.events]
-        if findings:  # an overflow comes first
-            return self._report(
-                result, min(findings, key=lambda f: (f.error_kind is not ErrorKind.OVERFLOW, f.key))
-            )
-        # reduction might falsify the warnings
-        if outcome.exhausted and outcome.distinct and not self.forgetting:
-            with suppress(TimeLimitExceeded), enforce_deadline(self.end):
-                result.warnings = self.warnings(result)
-        return result.concluded(p.name for p in predicates if p.kind == "reachable")
-
-    def _count_firings(self, outcome: SearchOutcome) -> dict[str, int]:
-        fired: dict[str, int] = {}
-        # the statistics have at least one entry
-        for a, n in zip(self.program.actions, outcome.stats, strict=False):
-            fired[a.name] = fired.get(a.name, 0) + int(n)
-        return fired
-
-    def _finding(self, e: Any) -> Finding:
-        if e.kind == "predicate":
-            p = self.program.predicates[e.which]
-            place = self._file_and_line(p.site.span) if p.site else None
-            if p.kind == "invariant":
-                return Finding(e.depth, Finding.RANKS["invariant"], p.index, e.state_id)
-            text = f"{p.name}: {p.site.text if p.site else ''}"
-            return Finding(
-                e.depth,
-                Finding.RANKS["fault"],
-                p.index,
-                e.state_id,
-                text,
-                place,
-                p.site.kind if p.site else None,
-            )
-        if e.kind == "step":
-            return Finding(e.depth + 1, Finding.RANKS["step"], e.which, e.state_id)
-        if e.kind == "fault":
-            site = self.compiled.sites[e.which]
-            asked = (
-                i
-                for i, p in enumerate(self.program.steps)
-                if site in [ErrorSite.of(c) for c in p.checks]
-            )
-            index = next((STEP_RANK + i for i in asked), 0)
-            return Finding(
-                e.depth,
-                Finding.RANKS["fault"],
-                index,
-                e.state_id,
-                site.text,
-                self._file_and_line(site.span),
-                site.kind,
-            )
-        return Finding(e.depth, Finding.RANKS["deadlock"], 0, e.state_id)
-
-    def _file_and_line(self, span: Any) -> str:
-        name = self.instance.model.source.name
-        return f"{name}:{span.line}" if span else name
-
-    def _report(self, result: Result, f: Finding) -> Result:
-        # no trace is shown: the search will continue with larger capacities
-        if f.error_kind is ErrorKind.OVERFLOW:
-            last_state = Trace(
-                self.compiled.layout.unpack([int(w) for w in self.last_row(f.state)])
-            )
-            return result.with_(
-                verdict=Verdict.SPEC_FAULT,
-                message=f.text,
-                place=f.place,
-                error_kind=f.error_kind,
-                trace=last_state,
-            )
-        trace = self.trace(f.state)
-        if f.rank == Finding.RANKS["deadlock"]:
-            return result.with_(verdict=Verdict.DEADLOCK, trace=trace)
-        if f.rank == Finding.RANKS["invariant"]:
-            return result.with_(
-                verdict=Verdict.VIOLATED, property=self._property_name(f.index), trace=trace
-            )
-        last = trace.steps[-1].state if trace.steps else trace.initial
-        if f.rank == Finding.RANKS["step"]:
-            return result.with_(
-                verdict=Verdict.VIOLATED,
-                property=self.program.steps[f.index].name,
-                trace=self._bad_step(trace, last, f.index),
-            )
-        return self._faulty(result, trace, last, f)
-
-    def _initial_fault(self, site: ErrorSite) -> BindError:
-        """The error for a spec fault in an initial value. It names the last variable that is
-        declared on or before the line of the fault.
-        """
-        line = site.span.line if site.span else 0
-        declared = [v for v in self.instance.vars.values() if v.span]
-        v = max(declared, key=lambda v: (v.span.line <= line, v.span.line))  # type: ignore[union-attr]
-        return initial_value_error(self.instance, v, site.text)
-
-    def _initial_overflows(self) -> dict[str, int]:
-        """The capacities that are too small for an initial value; empty if the first MAX_INITIAL
-        states fit.
-        """
-        try:
-            deque(islice(initial_states(self.instance), MAX_INITIAL), 0)
-        except InitialOverflowError as why:
-            return why.needs
-        return {}
-
-    def _property_name(self, index: int) -> str:
-        return next(p.name for p, at in self.instance.asked() if at == index)
-
-    def _bad_step(self, trace: Trace, last: State, index: int) -> Trace:
-        prop = [p for p in self.instance.properties if p.kind == "step"][index]
-        for action, outcome in outcomes(self.instance, last):
-            if (
-                outcome.state is not None
-                and evaluate_property(self.instance, prop, last, outcome.state) is False
-            ):
-                return Trace(trace.initial, (*trace.steps, as_step(action, outcome)))
-        raise AssertionError(
-            "the native engine and the reference interpreter disagree about a step property"
+            distinct_states=outcome.distinct,
+            transitions=outcome.transitions,
+            cut=outcome.cut,
+            excluded=outcome.outside,
+            viewed=has_view,
+            exhaustive=outcome.exhausted and not (outcome.cut or outcome.outside or has_view),
+            cpu_seconds=outcome.cpu_seconds,
+            peak_memory_bytes=outcome.peak_memory_bytes,
+            bytes_per_state=round(outcome.bytes_per_state),
+            levels=self.search.finished_levels,
+            fired=fired,
+            seconds={
+                "compile": self.compile_seconds,
+                "explore": outcome.seconds,
+                "total": self.compile_seconds + outcome.seconds,
+            },
         )
 
-    def _faulty(self, result: Result, trace: Trace, last: State, f: Finding) -> Result:
-        """The result for a spec fault, with the reference interpreter's message, which shows the
-        values involved.
-        """
-        errors = self._faults(last, f.index)
-        overflows = [error for error in errors if error.kind is ErrorKind.OVERFLOW]
-        same_place = [error for error in errors if error.place == f.place]
-        candidates = [*overflows, *same_place, *errors, LocatedError(f.text, f.place, f.error_kind)]
-        return result.with_error(candidates[0], trace)
-
-    def _faults(self, state: State, index: int) -> list[LocatedError]:
-        """The spec faults in a state. index: that of a `Finding`; 0 for actions, STEP_RANK + i for
-        step
-        property i, otherwise a state property.
-        """
-        if index == 0:
-            return find_errors(self.instance, state)
-        if STEP_RANK <= index < BOUND_RANK:
-            steps = [p for p in self.instance.properties if p.kind == "step"]
-            return find_errors(self.instance, state, steps[index - STEP_RANK])
-        return find_errors(
-            self.instance, state, next(p for p, at in self.instance.asked() if at == index)
+    def _report_events(self, result: Result, events: Sequence[SearchEvent]) -> Result:
+        reporter = EventReporter(
+            self.instance, self.program, self.compiled, self.trace, self.last_row
         )
+        return reporter.report(result, events)
 
-    # behaviours
+    def _add_warnings(self, result: Result) -> None:
+        """Warns about actions that never happened and invariants that hold vacuously."""
+        unused = [name for name, count in result.fired.items() if count == 0]
+        if unused:
+            from spectrace.core.instantiate.switches import find_disabled_actions
+
+            result.switched_off = find_disabled_actions(self.instance, unused)
+        dead = [name for name in unused if name not in result.switched_off]
+        warnings = vacuous.warn_about_actions(result, self.instance, dead, self.true_somewhere)
+        if self.antecedents:
+            mask = self.true_antecedents()
+            names = [name for i, (name, _) in enumerate(self.antecedents) if not mask >> i & 1]
+            warnings += vacuous.warn_about_invariants(result, names)
+        result.warnings = warnings
+
+    # traces
 
     def witness(self, name: str) -> Trace:
-        """A shortest behaviour to a state where a `reachable` property is true."""
+        """A shortest trace to a state where a `reachable` property is true."""
         return self.trace(self._witness_ids[name])
+
+    def trace(self, state_id: int) -> Trace:
+        """A shortest trace to a stored state."""
+        assert self.search
+        return self._replay([row.tobytes() for row in self.search.path(state_id)])
+
+    def trace_through(self, states: list[State]) -> Trace | None:
+        """A shortest trace to the first of these states, continued through the others.
+
+        None if the first is not stored. With symmetry, identities may be renamed.
+        """
+        assert self.search
+        state_id = self.search.find(np.array(self.compiled.layout.pack(states[0]), dtype=np.uint64))
+        if state_id is None:
+            return None
+        suffix = [self.row(undo_restore(state)) for state in states[1:]]
+        prefix = [row.tobytes() for row in self.search.path(state_id)]
+        return self._replay(prefix + suffix)
+
+    def _replay(self, rows: list[bytes]) -> Trace:
+        return replay_rows(self.instance, self.compiled.layout, rows, self.row)
+
+    # queries of the stored states
 
     def row(self, state: State) -> bytes:
         """The canonical packed row of a state."""
@@ -713,157 +547,68 @@ class Exploration:
         assert self.search
         return self.search.row(state_id)
 
-    def trace(self, state_id: int) -> Trace:
-        """A shortest behaviour to a state of the search."""
-        assert self.search
-        return self._replay([r.tobytes() for r in self.search.path(state_id)])
-
-    def _replay(self, rows: list[bytes]) -> Trace:
-        """The behaviour of the reference interpreter through these rows."""
-        start = self._initial_state(rows[0])
-        state = start
-        steps: list[Step] = []
-        for wanted in rows[1:]:
-            action, outcome = next(
-                (a, o)
-                for a, o in outcomes(self.instance, state)
-                if o.state is not None and self.row(o.state) == wanted
-            )
-            assert outcome.state is not None
-            steps.append(as_step(action, outcome))
-            state = outcome.state
-        return Trace(start, tuple(steps))
-
-    def _initial_state(self, row: bytes) -> State:
-        """The first initial state with this row; if there are very many, or they take long to find,
-        the unpacked row.
-        """
-        initial = initial_states(self.instance)
-        is_sparse_state = any(map(_has_sparse_map, self.program.vars.values()))
-        quick = sum(estimate_work(v.init) for v in self.instance.vars.values()) < MAX_INITIAL
-        candidates = initial if is_sparse_state else islice(initial, MAX_INITIAL if quick else 0)
-        found = next((s for s in candidates if self.row(s) == row), None)
-        if found is not None:
-            return found
-        state = self.compiled.layout.unpack([int(w) for w in np.frombuffer(row, np.uint64)])
-        # the canonical form may have renamed the identity parameters
-        names = display_names(self.instance, state)
-        return {name: rename_identities(value, names) for name, value in state.items()}
-
-    def trace_through(self, states: list[State]) -> Trace | None:
-        """A shortest behaviour to the first of these states, continued through the others; None if
-        the search has not found the first. With symmetry, identities may be renamed.
-        """
-        assert self.search
-        state_id = self.search.find(np.array(self.compiled.layout.pack(states[0]), dtype=np.uint64))
-        if state_id is None:
-            return None
-        later = [self.row(undo_restore(state)) for state in states[1:]]
-        return self._replay([*(r.tobytes() for r in self.search.path(state_id)), *later])
+    def states(self) -> Iterator[State]:
+        """Every stored state; none if a limit was hit before the search began."""
+        for block in self.search.states() if self.search else ():
+            for row in block:
+                yield unpack_row(self.compiled.layout, row)
 
     def count_canonical(self, rows: NDArray[np.uint64]) -> int:
         """The number of distinct canonical forms of these rows."""
-        search = MemorySearch(self._kernel(), Limits())
+        search = MemorySearch(self._make_kernel(), Limits())
         try:
             return len({search.canonical(row).tobytes() for row in rows})
         finally:
             search.close()
 
+    def true_somewhere(self, conditions: list[Expr]) -> set[Expr]:
+        """The conditions that are true in some stored state."""
+        assert self.search
+        return vacuous.find_satisfied(self.search, self.program, self.compiled.layout, conditions)
+
+    def true_antecedents(self) -> int:
+        """A mask with bit i set if `antecedents[i]` is true in some stored state."""
+        assert self.search
+        mask = 0
+        offset = 0
+        for i, word in enumerate(split_into_words(self.antecedents)):
+            function = self.compiled.addresses[f"antecedents{i}"]
+            mask |= self.search.sweep(function, (1 << len(word)) - 1) << offset
+            offset += len(word)
+        return mask
+
     def needs_stuttering_steps(self, depth: int | None) -> bool:
-        """Could stuttering steps, which an inexact reduction drops, change the verdict? A step
-        property may be false of such a step, and a state whose only steps are such is no deadlock.
+        """Could the stuttering steps that an inexact reduction drops change the verdict?
+
+        Such a step may violate a step property, and a state that has one is not a deadlock.
+
         depth: the last level in which to look for such states.
         """
         assert self.search
-        at = self.compiled.addresses
-        if "idle" in at and self.search.sweep(at["idle"], (1 << len(step_bits(self.program))) - 1):
+        addresses = self.compiled.addresses
+        all_step_bits = (1 << len(step_bits(self.program))) - 1
+        if "idle" in addresses and self.search.sweep(addresses["idle"], all_step_bits):
             return True
-        return self.inexact_deadlocks and self.search.has_deadlock(at["terminal"], depth)
-
-    def states(self) -> Iterator[State]:
-        """Every state found (one of each orbit, under symmetry); none if a limit came before the
-        search.
-        """
-        for block in self.search.states() if self.search else ():
-            for row in block:
-                yield self.compiled.layout.unpack([int(w) for w in row])
-
-    # warnings
-
-    def warnings(self, result: Result) -> list[str]:
-        """Actions that never happened, although the instance does not switch them off, and
-        invariants that hold vacuously.
-        """
-        within = ""
-        if not result.exhaustive:
-            within = "under the view" if result.viewed else "within the bound"
-        never = [name for name, count in result.fired.items() if count == 0]
-        result.switched_off = find_disabled_actions(self.instance, never) if never else {}
-        dead = [name for name in never if name not in result.switched_off]
-        assert self.search
-        guards = false_guards(self.program, dead, self.true_somewhere) if dead else {}
-        out = [_dead_action_warning(name, guards.get(name), within) for name in dead]
-        if self.antecedents:
-            hit = self.true_antecedents()
-            for k, (name, _) in enumerate(self.antecedents):
-                if not hit >> k & 1:
-                    truth = f"not true in any state {within}" if within else "never true"
-                    out.append(
-                        f"invariant {name} holds vacuously: what stands before its `implies` is "
-                        f"{truth}"
-                    )
-        return out
-
-    def true_somewhere(self, conditions: list[Expr]) -> set[Expr]:
-        """The conditions that are true in some state found."""
-        assert self.search
-        return true_somewhere(self.search, self.program, self.compiled.layout, conditions)
-
-    def true_antecedents(self) -> int:
-        """A mask with bit k set if antecedents[k] is true in some state found."""
-        assert self.search
-        mask = first = 0
-        for i, word in enumerate(split_into_words(self.antecedents)):
-            mask |= (
-                self.search.sweep(self.compiled.addresses[f"antecedents{i}"], (1 << len(word)) - 1)
-                << first
-            )
-            first += len(word)
-        return mask
-
-    def close(self) -> None:
-        """Frees the memory, and releases the folders."""
-        if self.search:
-            self.search.close()
-        self._held.close()
+        return self.inexact_deadlocks and self.search.has_deadlock(addresses["terminal"], depth)
 
 
-def _false_of_no_change(p: StepCheck) -> Expr:
-    """The condition that a step property is false or undefined for a step from a state to
-    itself.
-    """
-    is_false = apply("not", p.expr)
-    for c in reversed(p.checks):
-        is_false = If(BOOL, c.cond, is_false, TRUE)
-    return rewrite(is_false, lambda e: replace(e, primed=False) if isinstance(e, Read) else e)
+def lower(instance: Instance, eliminate_checks: bool) -> Program:
+    """Lowers an instance. The passes are imported here, since a cached program needs none."""
+    from spectrace.core.lower import lowering
+
+    return lowering.lower(instance, eliminate_checks)
 
 
-def _has_sparse_map(t: Type) -> bool:
-    return (isinstance(t, MapOf) and is_sparse(t)) or any(map(_has_sparse_map, children(t)))
+def _seconds_until(end: float | None) -> float | None:
+    return None if end is None else max(0.0, end - time.perf_counter())
 
 
-def _dead_action_warning(action: str, guard: ActionGuard | None, within: str) -> str:
-    """The warning about an action that never happened.
-
-    within: what kept the search from some states, if anything did.
-    """
-    line = f" (line {line_name(guard.line)})" if guard and guard.line else ""
-    if not within:
-        return f"action {action} never happens" + (
-            f": its guard{line} is never true" if guard else ""
-        )
-    why = f": its guard{line} is not true in any state there" if guard else ""
-    return f"action {action} cannot happen {within}{why}"
+def _fails_on_stuttering(step: StepCheck) -> Expr:
+    """The condition that a step property is false or undefined for a stuttering step."""
+    fails = apply("not", step.expr)
+    for check in reversed(step.checks):
+        fails = If(BOOL, check.cond, fails, TRUE)
+    return rewrite(fails, lambda e: replace(e, primed=False) if isinstance(e, Read) else e)
 
 
 def explore(
@@ -874,11 +619,9 @@ def explore(
     deadlock: bool = True,
     progress: Callable[[Progress], None] | None = None,
 ) -> Result:
-    """Explores an instance natively. Raises TooWide."""
+    """Checks the safety properties of an instance with its current capacities. Raises TooWide."""
     exploration = Exploration(instance, symmetry, deadlock)
     try:
-        result = exploration.run(limits, threads, progress)
-        result.witness_traces = {}
-        return result
+        return exploration.run(limits, threads, progress)
     finally:
         exploration.close()

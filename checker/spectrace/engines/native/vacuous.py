@@ -1,6 +1,9 @@
-"""Did an instance pass only because nothing was checked? Finds the false guards of actions that
-never happened, and the conditions of invariants `A implies B`, which hold vacuously if A is never
-true.
+"""Warns when an instance may have passed only because little was checked.
+
+There are two warnings: an action that never happened, with the guard that prevents it; and an
+invariant `A implies B` whose antecedent A is never true.
+
+The lowering passes are imported on demand, since a cached check without warnings needs none.
 """
 
 from __future__ import annotations
@@ -9,8 +12,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.instantiate.binder import is_closed_term
-from spectrace.core.lower.lowering import Lowering
+from spectrace.base.source import line_name
 from spectrace.core.lower.packing import StateLayout
 from spectrace.core.lower.program import Program
 from spectrace.core.typed.instance import Instance
@@ -20,91 +22,132 @@ from spectrace.core.typed.traversal import free_names
 from spectrace.core.typed.types import BOOL
 from spectrace.engines.native.jit.compiled import MAX_PREDICATES
 from spectrace.engines.native.searching.states import StateStore
+from spectrace.engines.results import Result
+
+# Returns those of up to MAX_PREDICATES conditions that are true in some stored state.
+Sweep = Callable[[list[Expr]], set[Expr]]
 
 
 @dataclass(frozen=True)
 class ActionGuard:
-    """A `require` of an action: its line, and the condition that it holds for some parameter
-    values.
-    """
+    """A `require` at the beginning of an action."""
 
     line: int | None
-    possible: Expr
+    satisfiable: Expr
+    """The condition that it holds for some values of the action's parameters."""
 
 
-def antecedents(instance: Instance, program: Program) -> Iterator[tuple[str, Expr]]:
-    """For each invariant or lemma `forall … . A implies B`: its name and `exists … . A`, unless A
-    is constant or can fault.
+def find_antecedents(instance: Instance) -> Iterator[tuple[str, Expr]]:
+    """For each invariant or lemma `forall … . A implies B`: its name, and `exists … . A`.
+
+    An A that is constant, or whose evaluation can fail, is left out.
     """
-    low = Lowering(instance)
-    for p in instance.properties:
-        if p.kind not in ("invariant", "lemma"):
+    from spectrace.core.lower.lowering import Lowering
+
+    lowering = Lowering(instance)
+    for prop in instance.properties:
+        if prop.kind not in ("invariant", "lemma"):
             continue
-        a = _antecedent(p.expr)
-        if a is not None and not low.checks(a) and not is_closed_term(a):
-            yield p.name, low.total(a)
+        antecedent = _extract_antecedent(prop.expr)
+        if antecedent is not None and not lowering.checks(antecedent) and free_names(antecedent):
+            yield prop.name, lowering.total(antecedent)
 
 
-def _antecedent(e: Expr) -> Expr | None:
+def _extract_antecedent(e: Expr) -> Expr | None:
     match e:
         case Quant(kind="forall"):
-            inner = _antecedent(e.body)
+            inner = _extract_antecedent(e.body)
             return None if inner is None else Quant(BOOL, "exists", e.name, e.domain, inner)
         case Let():
-            inner = _antecedent(e.body)
+            inner = _extract_antecedent(e.body)
             return None if inner is None else Let(BOOL, e.name, e.value, inner)
         case If() if e.orelse == TRUE:
             return e.cond
     return None
 
 
-def false_guards(
-    program: Program, actions: Sequence[str], some_true: Callable[[list[Expr]], set[Expr]]
+def warn_about_invariants(result: Result, names: Sequence[str]) -> list[str]:
+    """The warnings for these invariants, whose antecedents were true in no stored state."""
+    scope = _describe_scope(result)
+    truth = f"not true in any state {scope}" if scope else "never true"
+    return [
+        f"invariant {name} holds vacuously: the left side of its `implies` is {truth}"
+        for name in names
+    ]
+
+
+def warn_about_actions(
+    result: Result, instance: Instance, names: Sequence[str], sweep: Sweep
+) -> list[str]:
+    """The warnings for these actions, which never happened."""
+    scope = _describe_scope(result)
+    false_guards = _find_false_guards(instance, names, sweep)
+    warnings = []
+    for name in names:
+        if scope:
+            warning = f"action {name} cannot happen {scope}"
+            truth = "not true in any state there"
+        else:
+            warning = f"action {name} never happens"
+            truth = "never true"
+        if guard := false_guards.get(name):
+            line = f" (line {line_name(guard.line)})" if guard.line else ""
+            warning += f": its guard{line} is {truth}"
+        warnings.append(warning)
+    return warnings
+
+
+def _describe_scope(result: Result) -> str:
+    """What kept the search from some states; empty if nothing did."""
+    if result.exhaustive:
+        return ""
+    return "under the view" if result.viewed else "within the bound"
+
+
+def _find_false_guards(
+    instance: Instance, actions: Sequence[str], sweep: Sweep
 ) -> dict[str, ActionGuard]:
-    """For each of these actions the first guard that is true in no state found, if there is one.
-    some_true: returns which of up to MAX_PREDICATES conditions are true in some state.
-    """
-    guards = {name: list(_guards(program.instance, name)) for name in actions}
-    conditions = list(dict.fromkeys(g.possible for found in guards.values() for g in found))
-    true: set[Expr] = set()
+    """For each of these actions, the first guard that is true in no stored state, if any."""
+    guards = [(name, guard) for name in actions for guard in _list_guards(instance, name)]
+    conditions = list(dict.fromkeys(guard.satisfiable for _, guard in guards))
+    satisfied: set[Expr] = set()
     for i in range(0, len(conditions), MAX_PREDICATES):
-        true |= some_true(conditions[i : i + MAX_PREDICATES])
-    first = {
-        name: next((g for g in found if g.possible not in true), None)
-        for name, found in guards.items()
-    }
-    return {name: guard for name, guard in first.items() if guard}
+        satisfied |= sweep(conditions[i : i + MAX_PREDICATES])
+    first_false: dict[str, ActionGuard] = {}
+    for name, guard in guards:
+        if guard.satisfiable not in satisfied:
+            first_false.setdefault(name, guard)
+    return first_false
 
 
-def _guards(instance: Instance, name: str) -> Iterator[ActionGuard]:
-    """The guards at the beginning of an action, as far as they depend on the state and its
-    parameters alone.
-    """
+def _list_guards(instance: Instance, name: str) -> Iterator[ActionGuard]:
+    """The leading guards of an action that depend only on the state and on its parameters."""
+    from spectrace.core.lower.lowering import Lowering
+
     action = next(a for a in instance.actions if a.name == name)
-    low = Lowering(instance)
-    for s in action.body if action.receive is None else ():
-        if not isinstance(s, Require) or low.checks(s.cond):
+    if action.receive is not None:
+        return
+    lowering = Lowering(instance)
+    for statement in action.body:
+        if not isinstance(statement, Require) or lowering.checks(statement.cond):
             return
-        possible = low.total(s.cond)
-        for n, t in reversed(action.params):
-            possible = Quant(BOOL, "exists", n, apply("all", attr=t), possible)
-        if free_names(possible) <= {""}:
-            yield ActionGuard(s.span.line if s.span else None, possible)
+        satisfiable = lowering.total(statement.cond)
+        for param, t in reversed(action.params):
+            satisfiable = Quant(BOOL, "exists", param, apply("all", attr=t), satisfiable)
+        if free_names(satisfiable) <= {""}:  # "" stands for the state
+            yield ActionGuard(statement.span.line if statement.span else None, satisfiable)
 
 
-def true_somewhere(
-    search: StateStore, program: Program, places: StateLayout, conditions: list[Expr]
+def find_satisfied(
+    search: StateStore, program: Program, layout: StateLayout, conditions: list[Expr]
 ) -> set[Expr]:
-    """The conditions that are true in some state found.
+    """The conditions that are true in some stored state.
 
-    places: the layout of the rows, which a view shifts.
+    layout: that of the stored rows. With a view it differs from the program's own.
     """
     from spectrace.engines.native.codegen.compile import compile_program
 
     state_only = replace(program, initial=(), actions=(), predicates=(), steps=(), bound=None)
-    compiled = compile_program(state_only, False, {"guards": conditions}, places=places)
-    hit = search.sweep(compiled.addresses["guards"], (1 << len(conditions)) - 1)
-    return {cond for i, cond in enumerate(conditions) if hit >> i & 1}
-
-
-__all__ = ["ActionGuard", "antecedents", "false_guards", "true_somewhere"]
+    code = compile_program(state_only, False, {"guards": conditions}, places=layout)
+    mask = search.sweep(code.addresses["guards"], (1 << len(conditions)) - 1)
+    return {condition for i, condition in enumerate(conditions) if mask >> i & 1}

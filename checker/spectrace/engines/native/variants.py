@@ -74,7 +74,7 @@ class Variant(Exploration):
         """Explores all states, unless a deadlock, a fault or a violated step property ends the
         search.
         """
-        kernel = self._kernel()
+        kernel = self._make_kernel()
         self.search = MemorySearch(
             replace(kernel, stop=0, watch=kernel.stop | kernel.watch), limits
         )

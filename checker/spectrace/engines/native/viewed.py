@@ -96,7 +96,7 @@ class ViewExploration(Exploration):
             {DEFINED: BOOL, **{name: e.type for name, e in self._view_parts.items()}}
         )
 
-    def _state_layout(self) -> StateLayout:
+    def _make_layout(self) -> StateLayout:
         own = state_layout(self.program.vars)
         first = self._view.words
         return StateLayout(
@@ -105,13 +105,13 @@ class ViewExploration(Exploration):
             own.types,
         )
 
-    def _prepared(
+    def _generate_ir(
         self, unoptimised: bool = False, symmetry: bool | None = None
     ) -> tuple[Recipe, list[str]]:
-        return super()._prepared(False, False)
+        return super()._generate_ir(False, False)
 
-    def _kernel(self) -> Kernel:
-        return replace(super()._kernel(), sorts=(), compared=self._view.words)
+    def _make_kernel(self) -> Kernel:
+        return replace(super()._make_kernel(), sorts=(), compared=self._view.words)
 
     @cached_property
     def compiled(self) -> MachineCode:
@@ -129,7 +129,7 @@ class ViewExploration(Exploration):
             code.break_even_seconds = min(code.break_even_seconds, IMPROVED_AFTER)
         return code
 
-    def _search(self, *settings: Any) -> MemorySearch:
+    def _make_search(self, *settings: Any) -> MemorySearch:
         search = ViewSearch(*settings)
         self._use(search)
         return search

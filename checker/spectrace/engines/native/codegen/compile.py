@@ -333,7 +333,7 @@ def compile_program(
         modules = generate_for_optimisation()
     named = zip(modules, recipe.modules, strict=True)
     loaded = [load_module(text, unoptimised, name) for text, name in named]
-    return recipe.compiled(loaded, generate_for_optimisation)
+    return recipe.link(loaded, generate_for_optimisation)
 
 
 def generate_ir(

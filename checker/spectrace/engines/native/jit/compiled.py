@@ -88,7 +88,7 @@ class Recipe:
         """In a run of this many seconds, would optimisation cost more than it saves?"""
         return seconds * OPTIMISATION_GAIN < self.optimisation_seconds
 
-    def compiled(self, loaded: list[tuple[Any, bool]], generate_ir: IrGenerator) -> MachineCode:
+    def link(self, loaded: list[tuple[Any, bool]], generate_ir: IrGenerator) -> MachineCode:
         """The machine code that consists of these results of `load_module`."""
         engines = [engine for engine, _ in loaded]
         if all(is_optimised for _, is_optimised in loaded):
@@ -107,7 +107,7 @@ class Recipe:
             modules=self.modules,
         )
 
-    def kept(self, generate_ir: IrGenerator) -> MachineCode | None:
+    def load(self, generate_ir: IrGenerator) -> MachineCode | None:
         """The machine code, if it is in the cache."""
         loaded = []
         for name in self.modules:
@@ -115,4 +115,4 @@ class Recipe:
             if cached is None:
                 return None
             loaded.append(cached)
-        return self.compiled(loaded, generate_ir)
+        return self.link(loaded, generate_ir)

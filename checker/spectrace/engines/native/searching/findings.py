@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-from dataclasses import field
+from collections.abc import Mapping
+from dataclasses import field, fields
+from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.native.kernels import fields as k
 
-_PLACES = (
+# Each kind of event with its first index in the kernels' EVENT_STATES, the highest first.
+_FIRST_INDICES = (
     ("fault", int(k.FAULTS)),
     ("deadlock", int(k.DEADLOCKS)),
     ("step", int(k.STEPS)),
@@ -17,38 +20,42 @@ _PLACES = (
 
 @dataclass(frozen=True)
 class SearchEvent:
-    """Why a search stopped: kind "predicate" | "deadlock" | "fault" | "step"; `which` is the number
-    of the predicate, step property or fault site.
-
-    `state_id` is the state, or the source of the step; -1 for a fault in an initial value.
-    """
+    """Something that ends a search: a violation, an evaluation error or a deadlock."""
 
     kind: str
+    """One of "predicate", "step", "fault" and "deadlock"."""
     which: int
+    """The number of the predicate, step property or error site."""
     state_id: int
+    """The state, or the source of the step; -1 for an error in an initial value."""
     depth: int
 
 
 @dataclass
 class SearchCounters:
-    """What a search needs to resume, beside the levels.
-
-    stats: the transitions of each action. cut: the steps that the bound cut. outside: the initial
-    states that the bound excludes. witnesses: for each predicate, the row of a state in which it
-    is true, and its depth.
-    """
+    """What a search needs to resume, apart from its levels. The field names are stored."""
 
     transitions: int = 0
     stats: list[int] = field(default_factory=list)
+    """The number of transitions of each action."""
     cut: int = 0
+    """The number of transitions that the bound left out."""
     outside: int = 0
+    """The number of initial states that the bound left out."""
     witnesses: dict[int, tuple[list[int], int]] = field(default_factory=dict)
+    """For each predicate, the row of a state in which it is true, and its depth."""
+
+    @classmethod
+    def from_saved(cls, saved: Mapping[str, Any]) -> SearchCounters:
+        """The counters in the data of a saved search."""
+        return cls(**{f.name: saved[f.name] for f in fields(cls)})
 
 
 class Findings:
     """The events and witnesses found so far.
 
-    stop, watch: masks of predicates, as in `Kernel`; want: those still looked for.
+    stop, watch: masks of predicates, as in `Kernel`.
+    want: the mask of the predicates that still have to be evaluated.
     """
 
     def __init__(self, stop: int, watch: int) -> None:
@@ -62,11 +69,10 @@ class Findings:
         self.witnesses = dict(witnesses)
         self.want &= ~sum(1 << which for which in witnesses)
 
-    def add(self, place: int, state: int, level: int) -> None:
-        """Adds the event or witness that the kernels recorded at this index of EVENT_STATES while
-        they expanded `level`.
-        """
-        kind, which = next((kind, place - first) for kind, first in _PLACES if place >= first)
+    def add(self, index: int, state: int, level: int) -> None:
+        """Adds what the kernels recorded at this index of EVENT_STATES while expanding `level`."""
+        kind, first = next(entry for entry in _FIRST_INDICES if index >= entry[1])
+        which = index - first
         if kind != "predicate":
             self.events.append(SearchEvent(kind, which, state, level))
         elif self.stop >> which & 1:

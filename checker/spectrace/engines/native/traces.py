@@ -1,0 +1,76 @@
+"""Turns the rows on a path of the search into a trace, by replaying them.
+
+The reference interpreter computes the successors of each state, and the replay takes one that packs
+to the next row (with symmetry: to that canonical form). So every trace is a behaviour of the
+reference interpreter, whatever the machine code did.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from itertools import islice
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.core.lower.packing import StateLayout
+from spectrace.core.semantics.initial import initial_states
+from spectrace.core.semantics.interpreter import State
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.renaming import rename_identities
+from spectrace.core.typed.symmetry import display_names
+from spectrace.core.typed.types import MapOf, Type, children, is_sparse
+from spectrace.engines.replay import as_step, outcomes
+from spectrace.engines.results import Step, Trace
+
+MAX_INITIAL = 10_000  # the most initial states that the reference interpreter enumerates
+
+Pack = Callable[[State], bytes]  # returns the row under which the search stores a state
+
+
+def unpack_row(layout: StateLayout, row: NDArray[np.uint64]) -> State:
+    return layout.unpack([int(word) for word in row])
+
+
+def replay_rows(
+    instance: Instance, layout: StateLayout, rows: Sequence[bytes], pack: Pack
+) -> Trace:
+    """The trace through these rows, the first of which is an initial state."""
+    start = _find_initial_state(instance, layout, rows[0], pack)
+    state = start
+    steps: list[Step] = []
+    for row in rows[1:]:
+        for action, outcome in outcomes(instance, state):
+            if outcome.state is not None and pack(outcome.state) == row:
+                steps.append(as_step(action, outcome))
+                state = outcome.state
+                break
+        else:
+            raise AssertionError(
+                "the native engine and the reference interpreter disagree about a step"
+            )
+    return Trace(start, tuple(steps))
+
+
+def _find_initial_state(instance: Instance, layout: StateLayout, row: bytes, pack: Pack) -> State:
+    """The first initial state that packs to this row.
+
+    If enumerating the initial states would take too long, the row is unpacked instead.
+    """
+    from spectrace.core.instantiate.binder import estimate_work  # a cached `holds` needs no binder
+
+    candidates = initial_states(instance)
+    if not any(map(_has_sparse_map, layout.types.values())):
+        work = sum(estimate_work(variable.init) for variable in instance.vars.values())
+        candidates = islice(candidates, MAX_INITIAL if work < MAX_INITIAL else 0)
+    for state in candidates:
+        if pack(state) == row:
+            return state
+    state = unpack_row(layout, np.frombuffer(row, np.uint64))
+    # The canonical form may have renamed the identity parameters.
+    names = display_names(instance, state)
+    return {name: rename_identities(value, names) for name, value in state.items()}
+
+
+def _has_sparse_map(t: Type) -> bool:
+    return (isinstance(t, MapOf) and is_sparse(t)) or any(map(_has_sparse_map, children(t)))
