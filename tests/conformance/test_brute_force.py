@@ -256,6 +256,13 @@ def test_validate_agrees_with_brute_force(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
+def test_validate_agrees_with_brute_force_on_more_specs(tmp_path: Path) -> None:
+    for seed in range(10, 35):
+        compare(seed, tmp_path, Counter())
+
+
+@pytest.mark.slow
+@pytest.mark.rotating(seconds=65)
 def test_validate_agrees_with_brute_force_on_every_pair_of_features(tmp_path: Path) -> None:
     first, last = map(int, os.environ.get("SPECTRACE_LOG_SEEDS", "10:120").split(":"))
     seen: Counter[Any] = Counter()
