@@ -15,10 +15,11 @@ from typing import Any
 import pytest
 
 import spectrace
+from spectrace.base.errors import UsageError
 
 DOMAINS: dict[str, list[Any]] = {
     "numbers": [0, 1, -1, 2.5, 10**20, 10**20 + 1],
-    # A cell 2.1 is a number, so a table cannot hold the text "2.1".
+    "numbers_as_texts": ["2.1", "2.10", "2.100", "12", "007", "100000000000000000000"],
     "near_numbers": [2.1, "2.10", "2.100", "31e900", "47e900", "1e3", "007", "-0", "1,5"],
     "words": ["NULL", "NA", "-", "nil", "ok", "timeout", ":a", "a", "(3)", "3a"],
     "texts": ["a", "a ", " a", 'say "a"', "a,b;c\td", "two\nlines", "x\u2028y", "Zoë"],
@@ -240,6 +241,13 @@ FORMATS: dict[str, Callable[[list[Call]], str]] = {
 }
 
 
+def is_ambiguous_in_table(calls: list[Call]) -> bool:
+    """Is a string that looks like a number both a bare cell and inside a JSON cell?"""
+    bare = [x for c in calls for x in (c.argument, c.result)]
+    nested = [x for c in calls if c.op == "cas" for x in c.argument]
+    return any(text in bare and text in nested for text in ("2.1", str(10**20)))
+
+
 @pytest.mark.parametrize("count", [8, pytest.param(80, marks=pytest.mark.slow)])
 @pytest.mark.parametrize("domain", DOMAINS)
 def test_every_format_agrees_with_brute_force(tmp_path: Path, domain: str, count: int) -> None:
@@ -255,5 +263,26 @@ def test_every_format_agrees_with_brute_force(tmp_path: Path, domain: str, count
         for name, write in FORMATS.items():
             text = write(calls)
             file.write_bytes(text.encode())
+            if name not in ("ndjson", "porcupine", "edn") and is_ambiguous_in_table(calls):
+                with pytest.raises(UsageError, match=r"history:\d+: `\w+` is ambiguous"):
+                    spectrace.linearizable(file)
+                continue
             assert spectrace.linearizable(file).verdict == expected, f"{name}:\n{text}"
     assert verdicts >= {"accept", "reject"}
+
+
+def test_a_cell_that_may_be_a_number_or_a_string_is_refused(tmp_path: Path) -> None:
+    file = tmp_path / "history.csv"
+    write = Call(0, "write", "k", "2.1", 1, 2, "ok")
+    file.write_text(table([write, Call(0, "cas", "k", ["2.1", "a"], 3, 4, "ok", True)]))
+    with pytest.raises(UsageError, match=r'csv:2: `value` is ambiguous.* line 3 .* string "2.1"'):
+        spectrace.linearizable(file)
+    file.write_text(table([write, Call(0, "cas", "k", [2.1, "True"], 3, 4, "ok", True)]))
+    assert spectrace.linearizable(file).verdict == "accept"
+
+
+def test_a_placeholder_that_a_cas_writes_is_a_value(tmp_path: Path) -> None:
+    file = tmp_path / "history.csv"
+    cas = Call(0, "cas", "k", [None, "NA"], 1, 2, "ok", True)
+    file.write_text(table([cas, Call(0, "read", "k", None, 3, 4, "ok", "NA")]))
+    assert spectrace.linearizable(file).verdict == "accept"

@@ -12,6 +12,7 @@ from spectrace.conformance.objects.histories import (
     are_transactions,
 )
 from spectrace.conformance.objects.initial_values import InitialValues
+from spectrace.conformance.objects.json_values import identity_name
 from spectrace.conformance.objects.key_text import format_key, format_value
 from spectrace.conformance.objects.linearize import (
     Subhistory,
@@ -21,7 +22,6 @@ from spectrace.conformance.objects.spec_object import (
     OBJECTS,
     SpecObject,
     has_operation,
-    identity_name,
 )
 from spectrace.conformance.objects.store import NAME, StoreObject, components
 from spectrace.conformance.objects.transactions import kind

@@ -2,20 +2,29 @@
 
 Tools write `NULL`, `NA` or `<nil>` where there is no value. Such a placeholder is an empty cell,
 unless an operation writes it. Two spellings that are both written are two values.
+
+A bare `2.1` is a number, but `"2.1"` inside a JSON cell is a string. If a table has both, the bare
+cell may be either, so the table is refused.
 """
 
 from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from typing import Any
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.logs.lines import LogLine
 from spectrace.conformance.logs.tables import ROUNDED, ROUNDED_HINT, CsvTable, cell_value
 from spectrace.conformance.objects import fields
-from spectrace.conformance.objects.json_values import canonical, value_text
+from spectrace.conformance.objects.json_values import (
+    canonical,
+    identity_name,
+    strings_in,
+    value_text,
+)
+from spectrace.conformance.objects.transactions import kind
 
 VALUES = {*fields.ARGUMENTS, *fields.ANSWERS, *fields.OLD, *fields.NEW}
 TIMES = {*fields.FIRST, *fields.LAST, *fields.LENGTHS, *fields.STAMPS} - VALUES
@@ -24,9 +33,15 @@ WITHOUT_ARGUMENT = {"read", "dequeue", "acquire", "release", "increment", "decre
 DECIMAL_COMMA = re.compile(r" *-?\d+,\d+(?:[eE][+-]?\d+)? *", re.ASCII)
 
 
-def table_lines(table: CsvTable) -> Iterator[LogLine]:
+def table_lines(table: CsvTable) -> list[LogLine]:
     """The rows of a table. An empty cell is null. Raises UsageError."""
     names = {column: fields.field_name(column) for column in table.columns}
+    lines = list(_decode_rows(table, names))
+    _check_unambiguous(table, names, lines)
+    return lines
+
+
+def _decode_rows(table: CsvTable, names: dict[str, str]) -> Iterator[LogLine]:
     texts = _cells_that_stay_text(table, names)
     decimal_comma = _has_decimal_commas(table, names)
     holds_texts = _appends_texts(table, names)
@@ -48,6 +63,49 @@ def table_lines(table: CsvTable) -> Iterator[LogLine]:
                 is_piece = holds_texts and name in VALUES and isinstance(value, int | float)
                 data[column] = cell if is_piece else value
         yield LogLine(table.name, number, data)
+
+
+def _check_unambiguous(table: CsvTable, names: dict[str, str], lines: list[LogLine]) -> None:
+    """Raises UsageError if a cell that is not read as a string is a string in a JSON cell."""
+    columns = [column for column in table.columns if names[column] in VALUES]
+    line_of_string: dict[str, int] = {}
+    for line in lines:
+        for column in columns:
+            if isinstance(line.data[column], list | dict):
+                for string in strings_in(line.data[column]):
+                    line_of_string.setdefault(string, line.number)
+    if not line_of_string:
+        return
+    # Only in transactions does a string of digits differ from its number.
+    operations = [column for column in table.columns if names[column] in fields.NAMES]
+    has_transactions = any(kind(line.data[c]) == "txn" for line in lines for c in operations)
+    identify = value_text if has_transactions else identity_name
+    for line, (_, row) in zip(lines, table.rows, strict=True):
+        for column in columns:
+            cell = row.get(column)
+            if not cell or cell not in line_of_string:
+                continue
+            value = line.data[column]
+            if identify(value) == identify(cell):
+                continue
+            if names[column] in fields.ANSWERS and not _returns_stored_value(row, names):
+                continue
+            raise UsageError(
+                f"{line.place}: `{column}` is ambiguous: the cell {cell} is read as "
+                f"{value_text(value)}, but line {line_of_string[cell]} has the string "
+                f"{value_text(cell)}",
+                "write the value the same way in both cells, or save the history as NDJSON",
+            )
+
+
+def _returns_stored_value(row: dict[str, str], names: dict[str, str]) -> bool:
+    """May the result in a row be a stored value, and not just say whether an update succeeded?"""
+    cells = {names[column]: cell for column, cell in row.items()}
+    return {"cas", "write", "enqueue"}.isdisjoint(_possible_actions(cells))
+
+
+def _possible_actions(cells: dict[str, str]) -> Collection[str]:
+    return fields.possible_actions(fields.first(cells, (*fields.NAMES, "type"), "").strip())
 
 
 def _appends_texts(table: CsvTable, names: dict[str, str]) -> bool:
@@ -72,6 +130,10 @@ def _cells_that_stay_text(table: CsvTable, names: dict[str, str]) -> set[str]:
         for name in _written_columns(cells):
             if cells.get(name):
                 written[name].add(cells[name])
+        if "cas" in _possible_actions(cells):
+            match cell_value(fields.first(cells, fields.ARGUMENTS, "")):
+                case [_, str(new)] if fields.is_placeholder(new):
+                    written["new"].add(new)
     texts = set()
     for column in written.values():
         spellings = defaultdict(list)
@@ -89,7 +151,7 @@ def _cells_that_stay_text(table: CsvTable, names: dict[str, str]) -> set[str]:
 
 def _written_columns(cells: dict[str, str]) -> tuple[str, ...]:
     """The columns of a row whose values the operation can store."""
-    meanings = fields.possible_actions(fields.first(cells, (*fields.NAMES, "type"), "").strip())
-    if "cas" in meanings:
+    actions = _possible_actions(cells)
+    if "cas" in actions:
         return (fields.first_name(cells, fields.NEW) or "",)
-    return () if WITHOUT_ARGUMENT.intersection(meanings) else fields.ARGUMENTS
+    return () if WITHOUT_ARGUMENT.intersection(actions) else fields.ARGUMENTS

@@ -1,9 +1,10 @@
-"""When two values of a history are the same."""
+"""Equality of the JSON values in a history."""
 
 from __future__ import annotations
 
 import json
 import math
+import re
 from collections.abc import Iterator
 from typing import Any
 
@@ -12,6 +13,7 @@ import msgspec
 from spectrace.conformance.events.expressions import MISSING
 
 MAX_EXACT = 1 << 53  # floats are exact up to here
+NUMBER = re.compile(r"-?(0|[1-9]\d{0,17})", re.ASCII)
 
 
 def canonical(x: Any) -> Any:
@@ -32,6 +34,14 @@ def value_text(x: Any) -> str:
     return msgspec.json.encode(x).decode()
 
 
+def identity_name(x: Any) -> str:
+    """A value as the name of an identity.
+
+    A string of digits equals its number, since many stores answer with strings.
+    """
+    return x if isinstance(x, str) and NUMBER.fullmatch(x) else value_text(x)
+
+
 def is_nan(x: Any) -> bool:
     return isinstance(x, float) and math.isnan(x)
 
@@ -44,3 +54,12 @@ def objects_in(x: Any) -> Iterator[dict[str, Any]]:
     if isinstance(x, list):
         for part in x:
             yield from objects_in(part)
+
+
+def strings_in(x: Any) -> Iterator[str]:
+    """The strings in a value, at any depth, without the keys of objects."""
+    if isinstance(x, str):
+        yield x
+    elif isinstance(x, list | dict):
+        for part in x.values() if isinstance(x, dict) else x:
+            yield from strings_in(part)

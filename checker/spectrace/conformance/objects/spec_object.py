@@ -28,7 +28,13 @@ from spectrace.conformance.monitor.steps import TooManyOpenValues, fault_text, i
 from spectrace.conformance.objects import results
 from spectrace.conformance.objects.fields import action_key, old_and_new, possible_actions
 from spectrace.conformance.objects.histories import ClientOperation
-from spectrace.conformance.objects.json_values import canonical, objects_in, value_text
+from spectrace.conformance.objects.json_values import (
+    NUMBER,
+    canonical,
+    identity_name,
+    objects_in,
+    value_text,
+)
 from spectrace.conformance.objects.queue import Queue
 from spectrace.conformance.objects.single_value import OTHER, NamedValues, Overwriting, SingleValue
 from spectrace.core.instantiate.bind import bind
@@ -37,6 +43,7 @@ from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
 from spectrace.core.typed.instance import Instance, Transition
 from spectrace.core.typed.ir import Assign, Choose, Node, Require, base_name
 from spectrace.core.typed.model import InstanceDecl, Model
+from spectrace.core.typed.symmetry import with_free_parameters
 from spectrace.core.typed.types import (
     Bool,
     Int,
@@ -57,7 +64,6 @@ from spectrace.report.trace import JsonEncoder
 # in the order in which they are tried
 OBJECTS = ("register", "mutex", "append_register", "counter", "element_set", "fifo_queue")
 ARGUMENT_HINT = "`value`, `arg`, `args` or `input` would"
-NUMBER = re.compile(r"-?(0|[1-9]\d{0,17})", re.ASCII)
 MAX_SHOWN = 60  # characters of a text that are shown
 MAX_ANSWERS = 4096  # values to enumerate for an unknown answer
 
@@ -138,7 +144,7 @@ class SpecObject:
         self.named: NamedValues | None = None
         self.other = -1  # the state for all values that no operation names
         self.is_queue = False  # first in, first out: see `Queue`
-        self.initial = [self._number(s) for s in start_states(self.instance)]
+        self.initial = [self._number(s) for s in start_states(with_free_parameters(self.instance))]
         every = [x for operation in operations for x in (operation.given, operation.answer)]
         longest = 2 * sum(map(_length, (*every, *initial)))
         self.single_value = SingleValue.of(self.instance, self.shown, longest)
@@ -163,23 +169,30 @@ class SpecObject:
         return re.compile("|".join(map(re.escape, every)) or r"\b\B")
 
     def _bind_instance(self, name: str | None) -> Instance:
-        m = self.model
-        if name is not None and name not in m.instances:
-            raise UsageError(f"{m.name} has no instance `{name}`", suggest_name(name, m.instances))
-        base = (
-            m.instances[name] if name else next(iter(m.instances.values()), InstanceDecl("history"))
-        )
-        names = {s: tuple(self.ids) or ("null",) for s in m.sorts}
-        given = {
-            k: v
-            for k, v in base.sizes.items()
-            if k not in m.sorts and (name or m.params[k].default is None)
+        """The instance in which every sort contains the values of the history."""
+        model = self.model
+        if name is None:
+            base = next(iter(model.instances.values()), InstanceDecl("history"))
+        elif name in model.instances:
+            base = model.instances[name]
+        else:
+            hint = suggest_name(name, model.instances)
+            raise UsageError(f"{model.name} has no instance `{name}`", hint)
+        # An identity parameter may also be a value that does not occur in the history.
+        parameters = [var.name for var in model.vars.values() if var.constant]
+        unseen = [value_text(f"<another {parameter}>") for parameter in parameters]
+        identities = (*self.ids, *unseen) or ("null",)
+        sizes = {
+            key: size
+            for key, size in base.sizes.items()
+            if key not in model.sorts and (name or model.params[key].default is None)
         }
-        decl = replace(base, sizes=given, names=names, bound=None, expect=None)
+        names = dict.fromkeys(model.sorts, identities)
+        decl = replace(base, sizes=sizes, names=names, bound=None, expect=None)
         return bind(
-            replace(m, instances={decl.name: decl}, capacities=UNLIMITED_CAPACITIES),
+            replace(model, instances={decl.name: decl}, capacities=UNLIMITED_CAPACITIES),
             decl.name,
-            {s: len(n) for s, n in names.items()},
+            dict.fromkeys(model.sorts, len(identities)),
         )
 
     def _collect(self, x: Any) -> None:
@@ -642,14 +655,6 @@ def _chooses(body: tuple[Node, ...]) -> Iterator[Choose]:
             yield s
         for part in ("then", "orelse", "body"):
             yield from _chooses(getattr(s, part, ()))
-
-
-def identity_name(x: Any) -> str:
-    """A value as the name of an identity.
-
-    A numeric string equals its number, since many stores answer with strings.
-    """
-    return x if isinstance(x, str) and NUMBER.fullmatch(x) else value_text(x)
 
 
 def has_operation(model: Model, f: str) -> bool:
