@@ -10,7 +10,9 @@ from typing import Any
 
 import pytest
 
+from spectrace.base.errors import UsageError
 from spectrace.base.source import Source
+from spectrace.conformance.api.mutate import mutate
 from spectrace.conformance.api.validate import validate
 from spectrace.conformance.events import order
 from spectrace.conformance.events.binding import parse_binding
@@ -204,3 +206,40 @@ def test_a_growing_log_waits_for_a_concurrent_line(
 def test_the_memory_limit_is_added_to_what_the_process_has(run: Any) -> None:
     lines = [event("p", "Serve") for _ in range(900)]
     assert run(lines, max_memory=30 << 20).verdict == "accept"
+
+
+STOCK = BINDING.replace("[after]", '[after]\nstock = "stock"') + CLOCKS
+
+
+def lines_in_a_misleading_order() -> list[dict[str, Any]]:
+    """Only the order q, p, r explains them, but p can also happen first."""
+    return concurrent(
+        [event("p", "Restock"), event("q", "Restock", stock=1), event("r", "Sell", stock=1)]
+    )
+
+
+def test_mutate_agrees_with_validate_where_only_the_complete_search_accepts(tmp_path: Path) -> None:
+    binding = tmp_path / "binding.toml"
+    binding.write_text(STOCK)
+    log = write(tmp_path / "log", lines_in_a_misleading_order())
+    original = list(log_lines.Log(log))
+    statuses = set()
+    for n, outcome in enumerate(mutate(MODEL, log, binding, limit=6, jobs=1).outcomes):
+        (lines,) = outcome.mutant.apply_to_files([original])
+        changed = write(tmp_path / f"mutant{n}", [line.data for line in lines])
+        try:
+            verdict = validate(MODEL, changed, binding).verdict
+        except UsageError:
+            verdict = "reject"
+        assert (outcome.is_ == "rejected") == (verdict == "reject"), outcome
+        statuses.add(outcome.is_)
+    assert {"rejected", "explained"} <= statuses
+
+
+@pytest.mark.parametrize(("line", "last"), [(None, 3), (3, 3), (1, 1)])
+def test_a_prefix_is_searched_completely(tmp_path: Path, line: int | None, last: int) -> None:
+    log = log_lines.Log(write(tmp_path / "log", lines_in_a_misleading_order()))
+    result = Validation(MODEL, parse_binding(STOCK), [log]).run_until(line)
+    assert result.verdict == "accept"
+    assert result.last_explained and result.last_explained.lines[0].number == last
+    assert {config.state["stock"] for config in result.search.frontier} == {1}

@@ -46,11 +46,7 @@ def test_outcomes_agree_with_validate(name: str, tmp_path: Path) -> None:
     folder = log.path.parents[1]
     seen = Counter[str]()
     for o in scored(name, limit=2 if name == "pysyncobj" else 5).outcomes:
-        new = [
-            *lines[: o.mutant.at],
-            *o.mutant.applied(lines),
-            *lines[o.mutant.at + o.mutant.span :],
-        ]
+        (new,) = o.mutant.apply_to_files([lines])
         file = tmp_path / "log.ndjson"
         file.write_text("".join(json.dumps(x.data) + "\n" for x in new))
         try:

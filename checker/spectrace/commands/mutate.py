@@ -16,15 +16,7 @@ def command(
         list[str],
         Argument(metavar="TRACE...", help="Logs that are accepted (NDJSON, .gz too), or `-`."),
     ],
-    binding: Annotated[
-        str | None,
-        Option(
-            "--binding",
-            "-b",
-            metavar="FILE",
-            help="Maps lines to steps (default: binding.toml beside the trace).",
-        ),
-    ] = None,
+    binding: options.Binding = None,
     instance: options.Instance = None,
     kinds: Annotated[
         str, Option("--kinds", metavar="LIST", help="Kinds of mutants.")

@@ -19,15 +19,7 @@ def command(
     traces: Annotated[
         list[str], Argument(metavar="TRACE...", help="Logs (NDJSON, .gz too), an ITF file, or `-`.")
     ],
-    binding: Annotated[
-        str | None,
-        Option(
-            "--binding",
-            "-b",
-            metavar="FILE",
-            help="Maps lines to steps (default: binding.toml beside the trace).",
-        ),
-    ] = None,
+    binding: options.Binding = None,
     instance: options.Instance = None,
     follow: Annotated[
         bool, Option("--follow", "-f", help="Wait for more lines, until Ctrl-C or a rejection.")

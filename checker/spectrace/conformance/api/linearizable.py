@@ -5,29 +5,19 @@ from __future__ import annotations
 import time
 from collections.abc import Iterable
 from contextlib import suppress
+from dataclasses import dataclass
 from pathlib import Path
 
 from spectrace.base import arguments
 from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.base.errors import NoReplyError, UsageError
-from spectrace.conformance.api.history_objects import (
-    choose_objects,
-    make_subhistories,
-)
-from spectrace.conformance.api.history_result import (
-    MAX_STATES,
-    HistoryResult,
-)
+from spectrace.conformance.api.history_objects import choose_objects, make_subhistories
+from spectrace.conformance.api.history_result import MAX_STATES, HistoryResult
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.objects.clock import length_of
-from spectrace.conformance.objects.histories import (
-    read_history,
-)
+from spectrace.conformance.objects.histories import read_history
 from spectrace.conformance.objects.initial_values import InitialValues, Json
-from spectrace.conformance.objects.linearize import (
-    LinearizationResult,
-    Subhistory,
-)
+from spectrace.conformance.objects.linearize import LinearizationResult, Subhistory
 from spectrace.core.typed.model import Model
 
 # configurations in the first search of each key, and the factor for each retry
@@ -35,25 +25,18 @@ FIRST_SEARCH_STATES = 5_000
 RETRY_FACTOR = 10
 
 
-def _search(
-    parts: dict[str, Subhistory], max_states: int, results: dict[str, LinearizationResult]
-) -> None:
-    """Searches the parts until one is rejected. Each gets a short search before any gets a longer
-    one, since one bad key decides the verdict.
-    """
-    left = list(parts)
-    bound = FIRST_SEARCH_STATES
-    while left:
-        bound = min(bound, max_states)
-        for k in left:
-            results[k] = parts[k].search(bound)  # on timeout, the previous result stays
-            if results[k].verdict == "reject":
-                return
-            results[k].seen.clear()
-        left = (
-            [k for k in left if results[k].verdict == "inconclusive"] if bound < max_states else []
-        )
-        bound *= RETRY_FACTOR
+@dataclass(frozen=True)
+class LinearizableOptions:
+    """What `linearizable` is asked to check."""
+
+    histories: list[str]  # file names; "-" is standard input
+    object: str | Path | Model | None  # the sequential spec; None: a shipped one
+    instance: str | None  # the name of an instance of that spec
+    whole: bool  # all keys are one object
+    max_states: int | None  # configurations for each key
+    initial: InitialValues
+    uncertainty: float  # the maximum clock skew, in seconds
+    time_limit: float | None  # in seconds
 
 
 @arguments.validate_arguments
@@ -89,41 +72,66 @@ def linearizable(
     if the time limit is reached before the search starts.
     """
     arguments.check_numbers(1, max_states=max_states)
-    seconds = arguments.validate_seconds(time_limit=time_limit)
-    names = arguments.validate_paths(history=history)
+    options = LinearizableOptions(
+        time_limit=arguments.validate_seconds(time_limit=time_limit),
+        histories=arguments.validate_paths(history=history),
+        object=object,
+        instance=instance,
+        whole=whole,
+        max_states=max_states,
+        initial=InitialValues.of_json(initial, any_initial),
+        uncertainty=_parse_uncertainty(uncertainty),
+    )
+    return _check_history(options)
+
+
+def _check_history(options: LinearizableOptions) -> HistoryResult:
     started = time.perf_counter()
-    end = None if seconds is None else started + seconds
-    initial_values = InitialValues.of_json(initial, any_initial)
-    skew = _parse_uncertainty(uncertainty)
+    deadline = None if options.time_limit is None else started + options.time_limit
+    initial = options.initial
+    parts: dict[str, Subhistory] = {}
     try:
-        with enforce_deadline(end):
-            client_history = read_history(
-                [Log(name) for name in names], whole, skew, initial_values.values
-            )
+        with enforce_deadline(deadline):
+            logs = [Log(name) for name in options.histories]
+            history = read_history(logs, options.whole, options.uncertainty, initial.values)
             objects = choose_objects(
-                client_history.operations, object, instance, whole, initial_values
+                history.operations, options.object, options.instance, options.whole, initial
             )
-            parts = {
-                k: part
-                for obj, groups in objects
-                for k, part in make_subhistories(obj, groups, initial_values).items()
-            }
+            for obj, groups in objects:
+                parts |= make_subhistories(obj, groups, initial)
     except TimeLimitExceeded:
         raise NoReplyError("time limit reached before the search started") from None
-    results = {k: LinearizationResult("inconclusive", 0) for k in parts}
-    with suppress(TimeLimitExceeded), enforce_deadline(end):
-        _search(parts, max_states or arguments.MAX_COUNT, results)
-    late = end is not None and time.perf_counter() >= end
-    spent = time.perf_counter() - started
-    return HistoryResult(
-        client_history,
-        objects[0][0],
-        parts,
-        results,
-        spent,
-        None if late else max_states,
-        initial_values,
-    )
+    results = {key: LinearizationResult("inconclusive", 0) for key in parts}
+    with suppress(TimeLimitExceeded), enforce_deadline(deadline):
+        _search(parts, options.max_states or arguments.MAX_COUNT, results)
+    timed_out = deadline is not None and time.perf_counter() >= deadline
+    state_limit = None if timed_out else options.max_states
+    seconds = time.perf_counter() - started
+    first_object, _ = objects[0]
+    return HistoryResult(history, first_object, parts, results, seconds, state_limit, initial)
+
+
+def _search(
+    parts: dict[str, Subhistory], max_states: int, results: dict[str, LinearizationResult]
+) -> None:
+    """Searches the parts until one is rejected, and updates `results` on the way.
+
+    Each part gets a short search before any gets a longer one, since one bad key decides the
+    verdict.
+    """
+    undecided = list(parts)
+    bound = FIRST_SEARCH_STATES
+    while undecided:
+        for key in undecided:
+            # On timeout, the previous result stays.
+            results[key] = parts[key].search(min(bound, max_states))
+            if results[key].verdict == "reject":
+                return
+            results[key].seen.clear()
+        if bound >= max_states:
+            return
+        undecided = [key for key in undecided if results[key].verdict == "inconclusive"]
+        bound *= RETRY_FACTOR
 
 
 def _parse_uncertainty(uncertainty: float | str) -> float:

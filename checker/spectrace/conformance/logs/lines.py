@@ -246,6 +246,17 @@ class Log(metaclass=_LogType):
         return "`spectrace extract` converts text logs: see `spectrace docs extract`"
 
 
+class MemoryLog(Log):
+    """Lines in memory that stand in for the content of a log."""
+
+    def __init__(self, log: Log, lines: list[LogLine]) -> None:
+        vars(self).update(vars(log))
+        self.lines = lines
+
+    def __iter__(self) -> Iterator[LogLine]:
+        return iter(self.lines)
+
+
 def decode_line(raw: Raw, decoder: msgspec.json.Decoder[Any] = DECODER) -> Any:
     """Decodes a line.
 

@@ -1,5 +1,4 @@
-"""Draws small changes of a log: a field with another value, a missing line, a line that occurs
-twice, two neighbours swapped.
+"""Draws small changes of a log: a changed field, or a dropped, duplicated or swapped line.
 
 The new value of a field is plausible: a value of the same field on another line, a number changed
 by one, the negated bool, or a list without one item. The sample is drawn with a seed: first a
@@ -24,17 +23,14 @@ Path = tuple[str | int, ...]
 
 @dataclass(frozen=True)
 class Mutant:
-    """One change.
+    """One change of a log."""
 
-    `file`, `at`: the file and the index of the line; for a field also its path and both values.
-    """
-
-    kind: str
-    file: int
-    at: int
-    path: Path = ()
-    old: Any = None
-    new: Any = None
+    kind: str  # one of KINDS
+    file: int  # the index of the file
+    at: int  # the index of the line in it
+    path: Path = ()  # of the changed field
+    old: Any = None  # its value in the log
+    new: Any = None  # its value in the mutant
 
     @property
     def field(self) -> str:
@@ -45,17 +41,23 @@ class Mutant:
         """The number of lines that it replaces."""
         return 2 if self.kind == "swap" else 1
 
-    def applied(self, lines: list[LogLine]) -> list[LogLine]:
+    def new_lines(self, lines: list[LogLine]) -> list[LogLine]:
         """The lines that replace the `span` lines from `at` on."""
-        one = lines[self.at]
+        line = lines[self.at]
         match self.kind:
             case "drop":
                 return []
             case "duplicate":
-                return [one, one]
+                return [line, line]
             case "swap":
-                return [lines[self.at + 1], one]
-        return [replace_value(one, self.path, self.new)]
+                return [lines[self.at + 1], line]
+        return [replace_value(line, self.path, self.new)]
+
+    def apply_to_files(self, files: list[list[LogLine]]) -> list[list[LogLine]]:
+        """The lines of all files after the change."""
+        lines = files[self.file]
+        changed = [*lines[: self.at], *self.new_lines(lines), *lines[self.at + self.span :]]
+        return [*files[: self.file], changed, *files[self.file + 1 :]]
 
 
 def replace_value(line: LogLine, path: Path, value: Any) -> LogLine:
@@ -100,7 +102,7 @@ def mutable_fields(value: Any, path: Path = ()) -> Iterator[tuple[Path, Any]]:
 class Sampler:
     """Draws mutants of the lines in some files.
 
-    `skip(line)`: lines that say nothing about the behaviour.
+    Lines for which `skip` is true are never changed.
     """
 
     def __init__(
@@ -110,87 +112,85 @@ class Sampler:
         self.random = random.Random(seed)
         self.skip = skip
         self.lines = [
-            (f, i)
-            for f, lines in enumerate(files)
+            (file, i)
+            for file, lines in enumerate(files)
             for i, line in enumerate(lines)
             if not skip(line)
         ]
-        self._seen: dict[str, dict[str, Any]] = {}
-        self._lengths: dict[str, set[int]] = {}  # lengths of lists
+        self._seen: dict[str, dict[str, Any]] = {}  # field → its values, by their repr
+        self._lengths: dict[str, set[int]] = {}  # field → the lengths of its lists
 
     def draw(self, kind: str, limit: int) -> list[Mutant]:
         """At most `limit` different mutants, in the order of the lines."""
         if kind == "field":
-            mutants = self._fields(limit)
+            mutants = self._draw_field_mutants(limit)
         else:
-            able = [x for x in self.lines if kind != "swap" or self._has_next(*x)]
-            mutants = [
-                Mutant(kind, f, i) for f, i in self.random.sample(able, min(limit, len(able)))
-            ]
-        return sorted(mutants, key=lambda m: (m.file, m.at))
+            candidates = [x for x in self.lines if kind != "swap" or self._has_next(*x)]
+            sample = self.random.sample(candidates, min(limit, len(candidates)))
+            mutants = [Mutant(kind, file, index) for file, index in sample]
+        return sorted(mutants, key=lambda mutant: (mutant.file, mutant.at))
 
-    def _has_next(self, f: int, i: int) -> bool:
-        return i + 1 < len(self.files[f]) and not self.skip(self.files[f][i + 1])
+    def _has_next(self, file: int, i: int) -> bool:
+        return i + 1 < len(self.files[file]) and not self.skip(self.files[file][i + 1])
 
-    def _fields(self, limit: int) -> list[Mutant]:
-        for f, i in self.lines:
-            for path, v in mutable_fields(self.files[f][i].data):
+    def _draw_field_mutants(self, limit: int) -> list[Mutant]:
+        for file, i in self.lines:
+            for path, value in mutable_fields(self.files[file][i].data):
                 name = format_path(path)
                 seen = self._seen.setdefault(name, {})
-                if isinstance(v, list):
-                    self._lengths.setdefault(name, set()).add(len(v))
+                if isinstance(value, list):
+                    self._lengths.setdefault(name, set()).add(len(value))
                 elif len(seen) < MAX_VALUES:
-                    seen.setdefault(repr(v), v)
-        if (every := self._all_fields(limit)) is not None:
-            return every
-        out: dict[str, Mutant] = {}
+                    seen.setdefault(repr(value), value)
+        if (all_mutants := self._list_field_mutants(limit)) is not None:
+            return all_mutants
+        drawn: dict[str, Mutant] = {}
         for _ in range(DRAWS_PER_MUTANT * limit if self.lines else 0):
-            m = self._field(*self.random.choice(self.lines))
-            if m:
-                out.setdefault(repr(m), m)
-            if len(out) == limit:
+            mutant = self._draw_field_mutant(*self.random.choice(self.lines))
+            if mutant:
+                drawn.setdefault(repr(mutant), mutant)
+            if len(drawn) == limit:
                 break
-        return list(out.values())
+        return list(drawn.values())
 
-    def _all_fields(self, limit: int) -> list[Mutant] | None:
+    def _list_field_mutants(self, limit: int) -> list[Mutant] | None:
         """All changes of fields; None if there are more than `limit`."""
         mutants: dict[str, Mutant] = {}
-        for f, i in self.lines:
-            for path, old in mutable_fields(self.files[f][i].data):
+        for file, i in self.lines:
+            for path, old in mutable_fields(self.files[file][i].data):
                 indices = range(len(old)) if isinstance(old, list) else [0]
-                for new in (
-                    v for at in indices for v in self._alternatives(format_path(path), old, at)
-                ):
-                    mutant = Mutant("field", f, i, path, old, new)
-                    mutants[repr(mutant)] = mutant
-                    if len(mutants) > limit:
-                        return None
+                for index in indices:
+                    for new in self._alternatives(format_path(path), old, index):
+                        mutant = Mutant("field", file, i, path, old, new)
+                        mutants[repr(mutant)] = mutant
+                        if len(mutants) > limit:
+                            return None
         return list(mutants.values())
 
-    def _field(self, f: int, i: int) -> Mutant | None:
+    def _draw_field_mutant(self, file: int, i: int) -> Mutant | None:
         by_name: dict[str, list[tuple[Path, Any]]] = {}
-        for path, v in mutable_fields(self.files[f][i].data):
-            by_name.setdefault(format_path(path), []).append((path, v))
+        for path, value in mutable_fields(self.files[file][i].data):
+            by_name.setdefault(format_path(path), []).append((path, value))
         if not by_name:
             return None
         path, old = self.random.choice(by_name[self.random.choice(list(by_name))])
         at = self.random.randrange(len(old)) if isinstance(old, list) and old else 0
         values = self._alternatives(format_path(path), old, at)
-        return Mutant("field", f, i, path, old, self.random.choice(values)) if values else None
+        return Mutant("field", file, i, path, old, self.random.choice(values)) if values else None
 
     def _alternatives(self, field: str, old: Any, i: int) -> list[Any]:
-        """Other values for a field.  i: the item that a list loses."""
+        """Other values for a field. A list loses its item at index `i`."""
         if old == []:
             return []
         if isinstance(old, list):
-            # A list that has the same length on every line stands for a tuple, so no item is
-            # removed
+            # A list with the same length on every line is a tuple, so it keeps its items.
             return [old[:i] + old[i + 1 :]] if len(self._lengths[field]) > 1 else []
         if isinstance(old, bool):
             return [not old]
-        seen = [v for v in self._seen[field].values() if v != old]
+        seen = [value for value in self._seen[field].values() if value != old]
         if isinstance(old, int):
-            return [*seen, old + 1, *([old - 1] if old > 0 else [])]
+            neighbours = [old + 1, old - 1] if old > 0 else [old + 1]
+            return seen + neighbours
         if isinstance(old, str) and not seen:
             return [old + "_"]
         return seen

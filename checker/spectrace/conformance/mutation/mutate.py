@@ -4,12 +4,16 @@ That measures how strict a spec and its binding are.
 
 The original is validated once. At the first change, the validation is copied and continues with
 the changed lines, until an event is rejected, or the copy is in the same state as the original and
-so accepts the rest. It also stops after `horizon` accepted events.
+so accepts the rest. It also stops after `horizon` accepted events. If only a search of the whole
+changed log can prove a rejection, that search is run as in `validate`.
 
-Accepted mutants are of three kinds.  *same*: the field is read, but both values mean the same to
-the binding, or only the order of independent lines changed.  *explained*: the log describes another
-behaviour that the spec allows.  *unread*: the binding does not use the field here. The first two
-are equivalent to the original; the third counts against the score.
+An accepted mutant is one of:
+
+- *same*: both values mean the same to the binding, or only independent lines were reordered.
+- *explained*: the log describes another behaviour that the spec allows.
+- *unread*: the binding does not use the field here.
+
+The first two are equivalent to the original; the third counts against the score.
 """
 
 from __future__ import annotations
@@ -24,8 +28,10 @@ from typing import Any
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.logs.lines import LogLine
+from spectrace.conformance.mutation.differences import Difference, DifferenceFinder
 from spectrace.conformance.mutation.mutants import Mutant
 from spectrace.conformance.mutation.validators import Validator
+from spectrace.conformance.validation.validate import Validation
 
 UNUSED_VALUE = "\0"  # a value that no field has
 NEAR_EVENTS = 3  # a rejection within this many events of the change is near
@@ -33,34 +39,24 @@ NEAR_EVENTS = 3  # a rejection within this many events of the change is near
 
 @dataclass
 class MutantOutcome:
-    """The result of a mutant.
-
-    `place`, `title`: of the changed line and its event.
-    `is_`: rejected, same, explained, unread or inconclusive. For a rejection, `distance` is the
-        number of events since the change, and `at` the place of the rejected event.
-    """
+    """The result of a mutant."""
 
     mutant: Mutant
-    place: str
-    title: str
-    is_: str
-    distance: int = 0
-    at: str = ""
+    place: str  # the location of the changed line
+    title: str  # the kind of its event
+    is_: str  # "rejected", "same", "explained", "unread" or "inconclusive"
+    distance: int = 0  # the number of events from the change to the rejection
+    at: str = ""  # the location of the rejected event
 
     def data(self) -> dict[str, Any]:
-        m = self.mutant
-        change = {"field": m.field, "old": m.old, "new": m.new} if m.kind == "field" else {}
-        where = (
-            {"rejected_at": self.at, "distance": self.distance} if self.is_ == "rejected" else {}
-        )
-        return {
-            "kind": m.kind,
-            "place": self.place,
-            "event": self.title,
-            **change,
-            "outcome": self.is_,
-            **where,
-        }
+        mutant = self.mutant
+        data: dict[str, Any] = {"kind": mutant.kind, "place": self.place, "event": self.title}
+        if mutant.kind == "field":
+            data |= {"field": mutant.field, "old": mutant.old, "new": mutant.new}
+        data["outcome"] = self.is_
+        if self.is_ == "rejected":
+            data |= {"rejected_at": self.at, "distance": self.distance}
+        return data
 
 
 @dataclass
@@ -97,15 +93,15 @@ class Score:
             "mutants": self.all,
             **{n: self.counts[n] for n in names},
             "not_equivalent": self.different,
-            "rejected_of_all": format_share(self.rejected, self.all),
-            "rejected_of_not_equivalent": format_share(self.rejected, self.different),
-            "at_the_change": format_share(self.within(0), self.rejected),
-            f"within_{NEAR_EVENTS}": format_share(self.within(NEAR_EVENTS), self.rejected),
+            "rejected_of_all": round_share(self.rejected, self.all),
+            "rejected_of_not_equivalent": round_share(self.rejected, self.different),
+            "at_the_change": round_share(self.within(0), self.rejected),
+            f"within_{NEAR_EVENTS}": round_share(self.within(NEAR_EVENTS), self.rejected),
             "farthest": max(self.distances, default=0),
         }
 
 
-def format_share(part: int, whole: int) -> float | None:
+def round_share(part: int, whole: int) -> float | None:
     return round(part / whole, 4) if whole else None
 
 
@@ -113,245 +109,209 @@ def group_scores(
     outcomes: Iterable[MutantOutcome], key: Callable[[MutantOutcome], Any]
 ) -> dict[Any, Score]:
     """A score for each key, in the order in which they occur."""
-    out: dict[Any, Score] = {}
+    scores: dict[Any, Score] = {}
     for outcome in outcomes:
-        out.setdefault(key(outcome), Score()).add(outcome)
-    return out
-
-
-# the first difference
+        scores.setdefault(key(outcome), Score()).add(outcome)
+    return scores
 
 
 @dataclass
-class Difference:
-    """How a mutant changes the list of events: from the index `at` on, `removed` events are
-    replaced by those in `added`.
-    """
+class Rejection:
+    """Where a validator rejects a mutant."""
 
-    mutant: Mutant
-    at: int
-    removed: int
-    added: list[LogEvent]
+    position: int  # of the rejected event in the changed log
+    place: str  # its location
+    is_final: bool  # no complete search is needed to confirm it
 
 
-class DifferenceFinder:
-    """Finds the events that mutants change.
+@dataclass
+class Baseline:
+    """A validator that has taken the original events up to some position."""
 
-    That is simple if each line is an event and the file is in order; otherwise the changed log is
-    ordered again.
-    """
-
-    def __init__(self, validator: Validator, files: list[list[LogLine]]) -> None:
-        self.validator = validator
-        self.files = files
-        self.order = validator.order
-        self.events = list(self.order.events(files))
-        self.position = {id(line): n for n, e in enumerate(self.events) for line in e.lines}
-        self.single = self.order.grouping.by is None and self.order.grouping.begin is None
-        self.simple = (
-            self.single
-            and self.order.kind == "file"
-            and not (self.order.binding.order.merge and len(files) > 1)
-        )
-
-    def of(self, m: Mutant) -> Difference:
-        lines = self.files[m.file]
-        new = m.applied(lines)
-        if (
-            m.kind == "field"
-            and self.single
-            and self._contents(new[0]) != self._contents(lines[m.at])
-        ):
-            return self._difference_in_order(m, [*lines[: m.at], *new, *lines[m.at + m.span :]])
-        if self.simple:
-            at = self.position[id(lines[m.at])]
-            return Difference(
-                m, at, m.span, [self._event(line, at + i) for i, line in enumerate(new)]
-            )
-        if self.single and m.kind == "field" and self.order.kind != "pairs":
-            at = self.position[id(lines[m.at])]
-            old = self.events[at]
-            alone = self._event(new[0], at)
-            if (alone.node, alone.clock, alone.time) == (old.node, old.clock, old.time):
-                alone.seq = old.seq
-                alone.clock_error = old.clock_error
-                return Difference(m, at, 1, [alone])
-        return self._difference_in_order(m, [*lines[: m.at], *new, *lines[m.at + m.span :]])
-
-    def _contents(self, line: LogLine) -> list[Any]:
-        return self.order.agreement.content(line.data)
-
-    def _event(self, line: LogLine, seq: int) -> LogEvent:
-        (e,) = self.order.events([[line]])
-        e.seq = seq
-        return e
-
-    def _difference_in_order(self, m: Mutant, lines: list[LogLine]) -> Difference:
-        files = [*self.files[: m.file], lines, *self.files[m.file + 1 :]]
-        new = list(self.order.events(files))
-        old = self.events
-        start = next(
-            (i for i, (a, b) in enumerate(zip(old, new, strict=False)) if not _alike(a, b)),
-            min(len(old), len(new)),
-        )
-        most = min(len(old), len(new)) - start
-        ends = zip(reversed(old), reversed(new), strict=False)
-        end = next((i for i, (a, b) in enumerate(ends) if i >= most or not _alike(a, b)), most)
-        return Difference(m, start, len(old) - start - end, new[start : len(new) - end])
-
-
-def _alike(a: LogEvent, b: LogEvent) -> bool:
-    return (
-        (a.clock_error, a.conflict) == (b.clock_error, b.conflict)
-        and len(a.lines) == len(b.lines)
-        and all(x is y for x, y in zip(a.lines, b.lines, strict=True))
-    )
-
-
-# validation
+    validator: Validator
+    checkpoints: list[Validator]  # its copies at each position; empty if copies are expensive
 
 
 class Mutation:
     """Validates mutants of a log.
 
-    `make()` creates fresh validators: cheaper ones first, and last the one that decides.
-    `horizon`: a mutant counts as accepted after this many further events.
+    `make_validators()` returns fresh validators, the cheapest first. `validation` decides where
+    they cannot; a record needs none. A mutant counts as accepted after `horizon` further events.
     """
 
     def __init__(
-        self, make: Callable[[], list[Validator]], files: list[list[LogLine]], horizon: int
+        self,
+        make_validators: Callable[[], list[Validator]],
+        files: list[list[LogLine]],
+        horizon: int,
+        validation: Validation | None = None,
     ) -> None:
-        self.make = make
+        self.make_validators = make_validators
         self.files = files
         self.horizon = horizon
-        self.differences = DifferenceFinder(make()[-1], files)
+        self.validation = validation
+        self.reader = make_validators()[-1]  # decodes events; it never takes one
+        self.differences = DifferenceFinder(self.reader.order, files)
         self.events = self.differences.events
-        self.checkpoints: list[
-            list[Validator]
-        ] = []  # for each validator with cheap copies: one before each event, one at the end
+        self.has_restart = self.reader.has_restart(self.events)
+        # For each validator with cheap copies: one before each event, and one at the end.
+        self.checkpoints: list[list[Validator]] = []
 
-    def first_rejected(self) -> LogEvent | None:
-        """None if the original is accepted, otherwise the rejected event."""
-        for validator in self.make():
+    def run_original(self) -> LogEvent | None:
+        """Makes the checkpoints. Returns the event that the last validator rejects, if any."""
+        for validator in self.make_validators():
             checkpoints = [validator.copy()]
-            bad = None
-            for e in self.events:
-                if not validator.take(e):
-                    bad = e
+            rejected = None
+            for event in self.events:
+                if not validator.take(event):
+                    rejected = event
                     break
-                checkpoints += [validator.copy()] if validator.cheap_copies else []
+                if validator.cheap_copies:
+                    checkpoints.append(validator.copy())
             if validator.cheap_copies:
                 self.checkpoints.append(checkpoints)
-            if bad is None and not validator.end():
-                bad = self.events[-1]
-        return bad
+            if rejected is None and not validator.end():
+                rejected = self.events[-1]
+        return rejected
 
     def outcomes(self, mutants: list[Mutant]) -> list[MutantOutcome]:
-        """The results of mutants: first of those whose log cannot be ordered, then of the others in
-        the order of the log.
-        """
-        differences = [(m, self._difference(m)) for m in mutants]
-        todo = sorted((p for _, p in differences if p), key=lambda p: p.at)
-        out = [self._rejected_without_order(m) for m, p in differences if p is None]
-        validators = [] if self.checkpoints else self.make()
-        at = 0
-        for p in todo:
-            if self.checkpoints:  # a cheaper validator may have rejected the log before
-                validators = [t[p.at] for t in self.checkpoints if p.at < len(t)]
+        """The results of the mutants, in any order."""
+        outcomes = []
+        differences = []
+        for mutant in mutants:
+            if difference := self._find_difference(mutant):
+                differences.append(difference)
             else:
-                for e in self.events[at : p.at]:
-                    validators = [c for c in validators if c.take(e)]
-            at = p.at
-            out.append(self._outcome(p, validators))
-        return out
+                outcome = self._make_outcome(mutant, "rejected")
+                outcomes.append(replace(outcome, at=outcome.place))
+        running = [] if self.checkpoints else self.make_validators()
+        position = 0
+        for difference in sorted(differences, key=lambda difference: difference.at):
+            for event in self.events[position : difference.at]:
+                running = [validator for validator in running if validator.take(event)]
+            position = difference.at
+            baselines = [Baseline(validator, []) for validator in running]
+            for checkpoints in self.checkpoints:
+                if position < len(checkpoints):  # an incomplete search may have failed earlier
+                    baselines.append(Baseline(checkpoints[position], checkpoints))
+            outcomes.append(self._validate(difference, baselines))
+        return outcomes
 
-    def _difference(self, m: Mutant) -> Difference | None:
+    def _find_difference(self, mutant: Mutant) -> Difference | None:
         """None if the changed log cannot even be ordered."""
         try:
-            return self.differences.of(m)
+            return self.differences.find(mutant)
         except UsageError:
             return None
 
-    def _rejected_without_order(self, m: Mutant) -> MutantOutcome:
-        line = self.files[m.file][m.at]
-        title = self.make()[-1].title(self.events[self.differences.position[id(line)]])
-        return MutantOutcome(m, line.place, title, "rejected", 0, line.place)
+    def _make_outcome(self, mutant: Mutant, status: str) -> MutantOutcome:
+        line = self.files[mutant.file][mutant.at]
+        event = self.events[self.differences.position[id(line)]]
+        return MutantOutcome(mutant, line.place, self.reader.title(event), status)
 
-    def _outcome(self, p: Difference, validators: list[Validator]) -> MutantOutcome:
-        line = self.files[p.mutant.file][p.mutant.at]
-        ends: tuple[int, LogEvent, str] | None = None
-        title = validators[-1].title(self.events[self.differences.position[id(line)]])
-        all_checkpoints: list[Any] = self.checkpoints[
-            len(self.checkpoints) - len(validators) :
-        ] or [None] * len(validators)
-        for validator, checkpoints in zip(validators, all_checkpoints, strict=True):
-            if (ends := self._run(validator, checkpoints, p)) is None:
-                return MutantOutcome(
-                    p.mutant, line.place, title, self._classify_accepted(validators[-1], p)
-                )
-        assert ends
-        n, e, cut = ends
-        if cut:
-            return MutantOutcome(p.mutant, line.place, title, "inconclusive")
-        return MutantOutcome(
-            p.mutant, line.place, title, "rejected", max(0, n - max(len(p.added) - 1, 0)), e.place
-        )
+    def _validate(self, difference: Difference, baselines: list[Baseline]) -> MutantOutcome:
+        rejection = None
+        for baseline in baselines:
+            rejection = self._resume(baseline, difference)
+            if rejection is None:
+                return self._report_accepted(difference, baseline.validator)
+            if rejection.is_final:
+                return self._report_rejected(difference, rejection)
+        return self._validate_whole_log(difference, rejection)
 
-    def _run(
-        self, validator: Validator, checkpoints: list[Validator] | None, p: Difference
-    ) -> tuple[int, LogEvent, str] | None:
-        """Validates a mutant.
+    def _validate_whole_log(
+        self, difference: Difference, unconfirmed: Rejection | None
+    ) -> MutantOutcome:
+        assert self.validation is not None
+        mutant = difference.mutant
+        try:
+            result = self.validation.with_lines(mutant.apply_to_files(self.files)).run()
+        except UsageError:  # the changed line cannot be read
+            rejection = Rejection(difference.at, self.files[mutant.file][mutant.at].place, True)
+            return self._report_rejected(difference, rejection)
+        if result.stopped is None:
+            return self._report_accepted(difference, self.reader)
+        if result.verdict == "inconclusive":
+            return self._make_outcome(mutant, "inconclusive")
+        event = result.stopped.event
+        rejection = Rejection(event.seq, event.place, True)
+        # The distance is measured to where the change is noticed, which may be after its cause.
+        if unconfirmed is not None and unconfirmed.position > rejection.position:
+            rejection = unconfirmed
+        return self._report_rejected(difference, rejection)
 
-        None if it is accepted; otherwise the number of events from the first change to the rejected
-        one, that event, and the limit that the search reached (empty if none).
-        """
-        mutated = validator.copy()
-        start = p.at + p.removed
-        next_comparison = 0
-        original = None if checkpoints else validator.copy()
-        for n, e in enumerate(p.added):
-            if not mutated.take(e):
-                return n, e, mutated.cut
-        for e in self.events[p.at : start] if original else ():
-            original = original if original and original.take(e) else None
+    def _resume(self, baseline: Baseline, difference: Difference) -> Rejection | None:
+        """Validates a mutant from its first changed event on. None if it is accepted."""
+        mutated = baseline.validator.copy()
+        has_restart = self.has_restart or self.reader.has_restart(difference.added)
+        for position, event in enumerate(difference.added, difference.at):
+            if not mutated.take(event):
+                return Rejection(position, event.place, mutated.is_rejection_final(has_restart))
+        start = difference.at + difference.removed
+        new_start = difference.at + len(difference.added)
         rest = self.events[start : start + self.horizon]
-        for n, e in enumerate(rest):
+        originals = self._original_validators(baseline, difference)
+        next_comparison = 0
+        for n, event in enumerate(rest):
+            original = next(originals, None)
             if n == next_comparison:
-                to_compare = (
-                    checkpoints[start + n]
-                    if checkpoints and start + n < len(checkpoints)
-                    else original
-                )
-                if to_compare and mutated.same(to_compare):
+                if original is not None and mutated.same(original):
                     return None
                 next_comparison = 2 * next_comparison + 1
-            if not mutated.take(e):
-                return len(p.added) + n, e, mutated.cut
-            original = original if original and original.take(e) else None
+            if not mutated.take(event):
+                return Rejection(
+                    new_start + n, event.place, mutated.is_rejection_final(has_restart)
+                )
         if start + len(rest) < len(self.events) or mutated.end():
             return None
-        return len(p.added) + len(rest) - 1, self.events[-1], mutated.cut
+        last = new_start + len(rest) - 1
+        return Rejection(last, self.events[-1].place, mutated.is_rejection_final(has_restart))
 
-    def _classify_accepted(self, validator: Validator, p: Difference) -> str:
-        """The kind of an accepted mutant."""
-        m = p.mutant
-        old = self._contents(validator, self.events[p.at : p.at + p.removed])
-        if self._contents(validator, p.added) != old:
+    def _original_validators(
+        self, baseline: Baseline, difference: Difference
+    ) -> Iterator[Validator]:
+        """The validator of the original log before each event that follows the change."""
+        start = difference.at + difference.removed
+        if baseline.checkpoints:
+            yield from baseline.checkpoints[start : start + self.horizon]
+            return
+        validator = baseline.validator.copy()
+        for position in range(difference.at, len(self.events)):
+            if position >= start:
+                yield validator
+            if not validator.take(self.events[position]):
+                return
+
+    def _report_rejected(self, difference: Difference, rejection: Rejection) -> MutantOutcome:
+        last_changed = difference.at + max(len(difference.added) - 1, 0)
+        outcome = self._make_outcome(difference.mutant, "rejected")
+        outcome.distance = max(0, rejection.position - last_changed)
+        outcome.at = rejection.place
+        return outcome
+
+    def _report_accepted(self, difference: Difference, validator: Validator) -> MutantOutcome:
+        return self._make_outcome(difference.mutant, self._classify(difference, validator))
+
+    def _classify(self, difference: Difference, validator: Validator) -> str:
+        """Is an accepted mutant "explained", "same" or "unread"?"""
+        removed = self.events[difference.at : difference.at + difference.removed]
+        original = _decode(validator, removed)
+        if _decode(validator, difference.added) != original:
             return "explained"
-        if m.kind != "field":
+        if difference.mutant.kind != "field":
             return "same"
-        never = self._difference(replace(m, new=UNUSED_VALUE))
-        unread = (
-            never is not None and never.at == p.at and self._contents(validator, never.added) == old
-        )
-        return "unread" if unread else "same"
-
-    def _contents(self, validator: Validator, events: list[LogEvent]) -> list[Any]:
-        """The decoded contents of the events that are not ignored."""
-        return [x for x in map(validator.content, events) if x is not None]
+        probe = self._find_difference(replace(difference.mutant, new=UNUSED_VALUE))
+        if probe is None or probe.at != difference.at:
+            return "same"
+        return "unread" if _decode(validator, probe.added) == original else "same"
 
 
-_shared_mutation: Mutation
+def _decode(validator: Validator, events: list[LogEvent]) -> list[Any]:
+    """The decoded contents of the events that are not ignored."""
+    return [content for content in map(validator.content, events) if content is not None]
+
+
+_shared_mutation: Mutation  # inherited by the forked processes
 
 
 def run_mutants(mutation: Mutation, mutants: list[Mutant], jobs: int) -> Iterator[MutantOutcome]:
@@ -372,4 +332,4 @@ def _outcomes_of(mutants: list[Mutant]) -> list[MutantOutcome]:
     return _shared_mutation.outcomes(mutants)
 
 
-__all__ = ["MutantOutcome", "Mutation", "Score", "format_share", "group_scores", "run_mutants"]
+__all__ = ["MutantOutcome", "Mutation", "Score", "group_scores", "round_share", "run_mutants"]

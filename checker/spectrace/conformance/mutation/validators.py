@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from itertools import count
+from math import inf
 from typing import Any, Protocol
 
 from spectrace.base.errors import UsageError
@@ -26,12 +27,12 @@ UNREADABLE = count()  # the contents of events that cannot be decoded: each is u
 
 
 class Validator(Protocol):
-    """Takes events one by one."""
+    """Checks the events of a log one by one."""
 
     order: Ordering
     cheap_copies: bool  # a copy can be kept for every event of the log
 
-    def take(self, e: LogEvent) -> bool:
+    def take(self, event: LogEvent) -> bool:
         """Takes an event; False if it is rejected."""
 
     def end(self) -> bool:
@@ -42,17 +43,17 @@ class Validator(Protocol):
     def same(self, other: Any) -> bool:
         """Will both accept the same further events?"""
 
-    def content(self, e: LogEvent) -> Any:
+    def content(self, event: LogEvent) -> Any:
         """The decoded content of an event: equal for two events that mean the same."""
 
-    def title(self, e: LogEvent) -> str:
+    def title(self, event: LogEvent) -> str:
         """The kind of event, for reports."""
 
-    @property
-    def cut(self) -> str:
-        """The limit that the search reached, so that a rejection may be wrong; empty if it reached
-        none.
-        """
+    def has_restart(self, events: list[LogEvent]) -> bool:
+        """Does a killed process restart in these events? Its last step may have left no line."""
+
+    def is_rejection_final(self, has_restart: bool) -> bool:
+        """Would a complete search of the whole log confirm the last rejection?"""
 
 
 class LogValidator:
@@ -71,57 +72,80 @@ class LogValidator:
         self.frontier = frontier
         self.acted = acted
         self.order = search.order
+        self.is_refuted = False  # the last event is wrong in every order and state
 
     @classmethod
     def of(cls, validation: Validation, thorough: bool) -> LogValidator:
         search = validation.search(thorough)
+        search.order.max_read_ahead = inf  # the lines are in memory anyway
         return cls(search, validation.start(search))
 
     def copy(self) -> LogValidator:
         self.search.statistics.cut = ""
         self.search.failures = EventFailures()
+        self.search.delivery.needs_network = False
         return LogValidator(self.search, self.frontier, self.acted)
 
-    def take(self, e: LogEvent) -> bool:
+    def take(self, event: LogEvent) -> bool:
         self.search.acted = dict.fromkeys(self.acted, -1)
         try:
-            kind = self.search.rules.kind(e)
+            kind = self.search.rules.kind(event)
             if kind is None:
                 return True
-            self.frontier = self.search.advance(self.frontier, e, kind)
+            self.frontier = self.search.advance(self.frontier, event, kind)
         except UsageError:
+            self.is_refuted = True
+            return False
+        self.is_refuted = self.search.refuted
+        if self.search.delivery.needs_network:  # only a new search can continue from here
             return False
         if not kind.sets:
-            self.acted |= {e.node}
+            self.acted |= {event.node}
         return bool(self.frontier)
 
     def end(self) -> bool:
         return bool(self.search.finish(self.frontier))
 
-    @property
-    def cut(self) -> str:
-        return self.search.statistics.cut
+    def has_restart(self, events: list[LogEvent]) -> bool:
+        try:
+            return any(map(self.search.rules.is_restart, events))
+        except UsageError:
+            return True
+
+    def is_rejection_final(self, has_restart: bool) -> bool:
+        if self.is_refuted:
+            return True
+        search = self.search
+        if search.statistics.cut or search.delivery.needs_network:
+            return False
+        if search.reorders or has_restart:  # the complete search needs to look ahead
+            return False
+        return search.thorough or not search.rules.silent_rules
 
     def same(self, other: LogValidator) -> bool:
-        return self.acted == other.acted and _frontier_key(self.frontier) == _frontier_key(
-            other.frontier
-        )
+        if self.acted != other.acted:
+            return False
+        return _frontier_key(self.frontier) == _frontier_key(other.frontier)
 
-    def content(self, e: LogEvent) -> Any:
+    def content(self, event: LogEvent) -> Any:
         rules = self.search.rules
         try:
-            kind = rules.kind(e)
+            kind = rules.kind(event)
+            if kind is None:
+                return None
             return (
-                None
-                if kind is None
-                else (id(kind), e.node, e.clock, e.time, *_contents(rules, rules.decode(e, kind)))
+                id(kind),
+                event.node,
+                event.clock,
+                event.time,
+                *_contents(rules, rules.decode(event, kind)),
             )
         except UsageError:
             return next(UNREADABLE)
 
-    def title(self, e: LogEvent) -> str:
+    def title(self, event: LogEvent) -> str:
         try:
-            kind = self.search.rules.kind(e)
+            kind = self.search.rules.kind(event)
         except UsageError:
             return "unreadable"
         return kind.title if kind else "ignored"
@@ -139,21 +163,24 @@ def _frontier_key(frontier: Iterable[Config]) -> set[Any]:
     }
 
 
-def _contents(rules: BindingRules, o: DecodedEvent) -> Any:
+def _contents(rules: BindingRules, decoded: DecodedEvent) -> Any:
     """Everything that an event says: compared values, messages, and arguments of steps."""
     steps = []
-    for item in (item for plan in o.kind.plans for item in plan):
-        n = item.count(o.event.data) if item.count else 1
-        rounds = range(n) if isinstance(n, int) else ()
-        steps.append((n, [[rules.arguments(o, call, i) for i in rounds] for call in item.calls]))
-    looks = [[(id(look), v) for look, v in wanted] for wanted in (o.before, o.after)]
-    return o.env, looks, o.received, o.sent, [(id(s), v) for s, v in o.sets], steps
+    for plan in decoded.kind.plans:
+        for item in plan:
+            repeats = item.count(decoded.event.data) if item.count else 1
+            rounds = range(repeats) if isinstance(repeats, int) else ()
+            arguments = [[rules.arguments(decoded, call, i) for i in rounds] for call in item.calls]
+            steps.append((repeats, arguments))
+    before = [(id(comparison), value) for comparison, value in decoded.before]
+    after = [(id(comparison), value) for comparison, value in decoded.after]
+    assigned = [(id(target), value) for target, value in decoded.sets]
+    return decoded.env, before, after, decoded.received, decoded.sent, assigned, steps
 
 
 class RecordValidator:
     """Validates a record."""
 
-    cut = ""
     cheap_copies = False
 
     def __init__(self, replay: Replay, order: Ordering) -> None:
@@ -163,9 +190,9 @@ class RecordValidator:
     def copy(self) -> RecordValidator:
         return RecordValidator(self.replay.copy(), self.order)
 
-    def take(self, e: LogEvent) -> bool:
+    def take(self, event: LogEvent) -> bool:
         try:
-            self.replay.line(e)
+            self.replay.line(event)
         except (LineRejected, UsageError):
             return False
         return True
@@ -177,16 +204,24 @@ class RecordValidator:
             return False
         return True
 
+    def has_restart(self, events: list[LogEvent]) -> bool:
+        return False  # a record has a line for every step
+
+    def is_rejection_final(self, has_restart: bool) -> bool:
+        return True
+
     def same(self, other: RecordValidator) -> bool:
         return bool(self.replay.position() == other.replay.position())
 
-    def content(self, e: LogEvent) -> Any:
+    def content(self, event: LogEvent) -> Any:
         """The replay's state after the event, which determines everything else in the line."""
         after = self.copy()
-        return (after.replay.position(), after.title(e)) if after.take(e) else next(UNREADABLE)
+        return (
+            (after.replay.position(), after.title(event)) if after.take(event) else next(UNREADABLE)
+        )
 
-    def title(self, e: LogEvent) -> str:
-        return str(e.data.get("action") or e.data.get("event"))
+    def title(self, event: LogEvent) -> str:
+        return str(event.data.get("action") or event.data.get("event"))
 
 
 __all__ = ["LogValidator", "RecordValidator", "Validator"]

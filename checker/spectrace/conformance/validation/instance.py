@@ -32,9 +32,17 @@ INSTANCE_CACHE = RecentCache[Instance]()
 
 
 def instance_for(
-    model: Model, binding: Binding, logs: list[Log], reader: FieldCompiler, name: str | None = None
+    model: Model,
+    binding: Binding,
+    logs: list[Log],
+    reader: FieldCompiler,
+    name: str | None = None,
+    same_variables: bool = False,
 ) -> Instance:
-    """The instance that the binding describes. Raises UsageError, BindError."""
+    """The instance that the binding describes. Raises UsageError, BindError.
+
+    With `same_variables`, messages are stored in the same variables as in `check`.
+    """
     name = name or binding.instance
     if name is not None and name not in model.instances:
         raise binding.error(
@@ -53,12 +61,14 @@ def instance_for(
         expect=None,
     )
 
-    def bound() -> Instance:
-        return bind(replace(without_capacity(model), instances={decl.name: decl}), decl.name, sizes)
+    def bind_instance() -> Instance:
+        unlimited = _with_raised_capacities(model) if same_variables else without_capacity(model)
+        return bind(replace(unlimited, instances={decl.name: decl}), decl.name, sizes)
 
+    faults = (binding.faults, binding.volatile, binding.durable)
     try:
         return INSTANCE_CACHE.get(
-            model, (name, sizes, names, binding.faults, binding.volatile, binding.durable), bound
+            model, (name, sizes, names, faults, same_variables), bind_instance
         )
     except BindError as why:
         if why.span or not sizes:
@@ -77,6 +87,22 @@ def without_capacity(model: Model) -> Model:
         messages=messages,
         capacities=UNLIMITED_CAPACITIES,
     )
+
+
+def _with_raised_capacities(model: Model) -> Model:
+    """The model in which capacities are unlimited, but still declared where they were.
+
+    Which capacities are declared decides which variable stores a message type.
+    """
+    unlimited = ir.Const(INT, UNLIMITED)
+    network = model.network
+    if network.capacity is not None:
+        network = replace(network, capacity=unlimited)
+    messages = {
+        name: message if message.cap is None else replace(message, cap=unlimited)
+        for name, message in model.messages.items()
+    }
+    return replace(model, network=network, messages=messages, capacities=UNLIMITED_CAPACITIES)
 
 
 def _fault(model: Model, binding: Binding, text: str) -> FaultDecl:

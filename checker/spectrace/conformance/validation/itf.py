@@ -150,8 +150,28 @@ class ItfStates(Log):
             yield LogLine(f"{self.name}, from the last state back to state", self.back, again)
 
 
+def _with_variables_of_file(model: Model, data: dict[str, Any]) -> Model:
+    """The model in which a message type has its own variable if it has one in the file.
+
+    In a network with a capacity, that depends on the sizes that `check` guessed for its fields.
+    """
+    if model.network.kind != "set" or model.network.capacity is None:
+        return model
+    from spectrace.report.tla.names import identifier
+
+    in_file = {name for state in data["states"] for name in state}
+    messages = dict(model.messages)
+    for name, message in model.messages.items():
+        variable = f"sent {name}"
+        if variable in in_file or identifier(variable) in in_file:
+            messages[name] = replace(message, cap=model.network.capacity)
+    return replace(model, messages=messages)
+
+
 class ItfValidation(Validation):
     """Validates one ITF file against one spec."""
+
+    compares_states = True
 
     def __init__(self, model: Model, log: Log, instance: str | None) -> None:
         states = ItfStates(log)
@@ -160,6 +180,7 @@ class ItfValidation(Validation):
         name = instance or (
             named if named in model.instances else next(iter(model.instances), None)
         )
+        model = _with_variables_of_file(model, states.data)
         super().__init__(
             model, Binding(log.name, "", event=[EventSection("state")]), [states], name
         )

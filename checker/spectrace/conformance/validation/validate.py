@@ -9,6 +9,7 @@ from __future__ import annotations
 import time
 from collections import deque
 from collections.abc import Iterator
+from copy import copy
 from dataclasses import dataclass, field, replace
 from itertools import islice
 from math import inf
@@ -23,7 +24,7 @@ from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import FieldCompiler
 from spectrace.conformance.events.order import Ordering
 from spectrace.conformance.events.toml_file import TomlFile, read_toml
-from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.logs.lines import Log, LogLine, MemoryLog
 from spectrace.conformance.monitor.layered import layer_large_maps
 from spectrace.conformance.monitor.properties import PropertyChecker, reads_network
 from spectrace.conformance.monitor.start import start_states
@@ -80,6 +81,7 @@ class LogResult:
     events: int = 0  # read and not ignored
     explained: int = 0  # how many of these the spec allows
     explanations: int = 0  # the number of configurations at the end
+    last_explained: LogEvent | None = None  # the last event that the spec allows
     stopped: StopPoint | None = None
     thorough: bool = False  # the second, thorough search gave the verdict
     seconds: float = 0.0
@@ -97,6 +99,8 @@ class LogResult:
 class Validation:
     """One spec, one binding, some logs."""
 
+    compares_states = False  # the logs hold whole states, including the network's variables
+
     def __init__(
         self, model: Model, binding: Binding, logs: list[Log], instance: str | None = None
     ) -> None:
@@ -107,12 +111,21 @@ class Validation:
         self.shared_ids: set[Any] = set()
         # positions of the events on which the last search failed
         self.unexplained: set[int] = set()
+        self.last_line: int | None = None  # the search stops after the line with this number
         self.outside = True  # may messages be kept outside of the states?
-        self.instance = instance_for(model, binding, logs, self.reader, instance)
+        self.instance = instance_for(
+            model, binding, logs, self.reader, instance, self.compares_states
+        )
         self.phrases = Phrases(self.instance.model)
         for name in binding.skip:
             if name not in {p.name for p in self.instance.properties}:
                 raise binding.error(f"{model.name} has no property `{name}`", name)
+
+    def with_lines(self, files: list[list[LogLine]]) -> Validation:
+        """A validation of other lines, one list for each log, in the same instance."""
+        other = copy(self)
+        other.logs = [MemoryLog(log, lines) for log, lines in zip(self.logs, files, strict=True)]
+        return other
 
     def follow(self, on: bool) -> None:
         """Whether to wait for more lines at the end of the logs."""
@@ -126,13 +139,26 @@ class Validation:
         """
         self.following = follow
         started = time.perf_counter()
-        result = self._search(False)
-        if result.search.order.misordered or (
-            result.verdict != "accept" and not _is_final(result.search)
-        ):
-            result = self._search_completely(result)
+        result = self._confirm(self._search(False))
         result.seconds = time.perf_counter() - started
         return result
+
+    def run_until(self, line: int | None) -> LogResult:
+        """Validates a log up to a line, or to its end. Raises UsageError.
+
+        The result's `search.frontier` holds the configurations there, or before the rejected
+        event. Their states include the messages in transit.
+        """
+        self.outside = False
+        self.last_line = line
+        return self._confirm(self._search(thorough=bool(self.binding.silent)))
+
+    def _confirm(self, first: LogResult) -> LogResult:
+        """The result of the first search if it is final, otherwise that of a complete search."""
+        is_final = first.verdict == "accept" or _is_final(first.search)
+        if is_final and not first.search.order.misordered:
+            return first
+        return self._search_completely(first)
 
     def _search_completely(self, first: LogResult) -> LogResult:
         """The verdict of a complete search, after the cheap one has failed."""
@@ -235,6 +261,9 @@ class Validation:
         past = deque[PastEvent]()
         events = self.events(search, result)
         for e, kind in events:
+            if self.last_line is not None and e.lines[-1].number > self.last_line:
+                search.frontier = [c for c in frontier if c.waiting == frontier[0].waiting]
+                return result
             successors = search.advance(frontier, e, kind)
             if search.delivery.needs_network:
                 return result
@@ -249,6 +278,7 @@ class Validation:
                 search.acted.setdefault(e.node, e.seq)
             kind.seen += 1
             result.explained += 1
+            result.last_explained = e
             frontier = successors
         search.frontier = search.finish(frontier)
         if not search.frontier:
@@ -285,6 +315,7 @@ class Validation:
         result.stopped = StopPoint(
             event, kind, search.frontier, past, ahead + unread, later + unread, search
         )
+        result.last_explained = past[-1].event if past else None
         result.explained -= len(read) - 1 - len(past)
         result.explanations = len(configs)
         if search.statistics.cut and not search.refuted:
