@@ -199,4 +199,4 @@ def test_a_node_of_a_simulation_starts_again_only_after_a_crash(
     file = tmp_path / "run.ndjson"
     file.write_text("\n".join(lines) + "\n")
     assert run(["validate", "multi_paxos", str(file)]) == 14
-    assert f"{node} starts again, and has not crashed" in capsys.readouterr().out
+    assert f"{node} restarts without having crashed" in capsys.readouterr().out

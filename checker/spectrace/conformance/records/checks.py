@@ -14,6 +14,7 @@ from typing import Any
 from spectrace.conformance.monitor.clauses import common_prefix_length
 from spectrace.conformance.monitor.follower import Follower
 from spectrace.conformance.records.clients import Clients
+from spectrace.conformance.records.merge import number_of
 from spectrace.conformance.records.partial import EarlierMessages
 from spectrace.conformance.records.sent_messages import SentMessage, SentMessages
 from spectrace.conformance.records.values import READ_ERRORS, NotAValue, PlainReader
@@ -22,6 +23,10 @@ from spectrace.core.typed.types import MapOf, Seq
 from spectrace.core.typed.values import Map, Rec, Value
 from spectrace.engines.python.compiled import CompiledAction
 from spectrace.report.display import Display
+
+UNKNOWN_KEY = object()
+
+Copy = tuple[str, str, tuple[Value, ...]]  # the receiver, name and fields of a message
 
 
 class LineRejected(Exception):
@@ -81,111 +86,107 @@ class LineChecks:
 
     # ── messages ──
 
-    def _message(self, mid: Any) -> SentMessage:
-        m = self.sent.get(mid) if isinstance(mid, str) else None
-        if m is None:
-            raise LineRejected(
-                "message",
-                f"no node has sent {mid}"
-                + ("" if self.redelivers else ", or it was received before"),
-            )
-        return m
+    def _message(self, message_id: Any) -> SentMessage:
+        message = self.sent.get(message_id) if isinstance(message_id, str) else None
+        if message is None:
+            alternative = "" if self.redelivers else ", or it was received before"
+            raise LineRejected("message", f"no node has sent {message_id}{alternative}")
+        return message
 
     def _earlier_message(
-        self, d: dict[str, Any], node: RecordedNode, clock: Any
+        self, line: dict[str, Any], node: RecordedNode, clock: Any
     ) -> SentMessage | None:
         """A received message that no line sends, as the record of its sender begins later."""
-        mid = str(d.get("id"))
-        source = str(d.get("from"))
+        message_id = str(line.get("id"))
+        source = str(line.get("from"))
         if (
             source not in self.nodes
-            or self.sent.knows(mid)
+            or self.sent.knows(message_id)
             or not self.earlier
-            or not self.earlier.take(mid, source, not self.redelivers)
+            or not self.earlier.take(message_id, source, not self.redelivers)
         ):
             return None
-        of_others = (
-            {n: k for n, k in clock.items() if n != node.name} if isinstance(clock, dict) else {}
-        )
-        return SentMessage(source, node.name, *self._content(d), of_others)
+        sender_clock = dict(clock) if isinstance(clock, dict) else {}
+        sender_clock.pop(node.name, None)
+        return SentMessage(source, node.name, *self._content(line), sender_clock)
 
-    def _check_received(self, d: Any, node: RecordedNode, clock: Any) -> SentMessage | None:
+    def _check_received(self, line: Any, node: RecordedNode, clock: Any) -> SentMessage | None:
         """The message that a line says was received. Raises LineRejected if that is wrong."""
-        if d is None:
+        if line is None:
             return None
-        if type(d) is not dict:
+        if type(line) is not dict:
             raise LineRejected("message", "`received` should be a message")
-        if self.earlier and (before := self._earlier_message(d, node, clock)):
+        if self.earlier and (before := self._earlier_message(line, node, clock)):
             return before
-        m = self._message(d.get("id"))
-        was = (m.source, m.target, m.message, m.payload)
-        says = (str(d.get("from")), node.name, *self._content(d))
-        if says != was:
-            sent, got = (
-                f"{self._shown(kind, fields)} from {source} to {to}"
-                for source, to, kind, fields in (was, says)
+        message = self._message(line.get("id"))
+        as_sent = (message.source, message.target, message.message, message.payload)
+        as_received = (str(line.get("from")), node.name, *self._content(line))
+        if as_received != as_sent:
+            sent, received = (
+                f"{self._format_message(kind, fields)} from {source} to {target}"
+                for source, target, kind, fields in (as_sent, as_received)
             )
-            raise LineRejected("message", f"{d['id']} is {sent} where it was sent, but {got} here")
+            raise LineRejected(
+                "message", f"{line['id']} was sent as {sent}, but is received as {received}"
+            )
         if not self.redelivers:
             if self.instance.network == "fifo":
-                channel = self.channels[m.source, m.target]
-                while self.earlier and channel[0] != d["id"] and channel[0] in self.earlier.handled:
-                    self.sent.remove(channel.pop(0))
-                if channel[0] != d["id"]:
-                    raise LineRejected("order", f"{channel[0]} from {m.source} comes first")
-                channel.pop(0)
-            self.sent.remove(d["id"])
-        return m
+                self._dequeue(
+                    self.channels[message.source, message.target], line["id"], message.source
+                )
+            self.sent.remove(line["id"])
+        return message
 
-    def _full_message(self, m: SentMessage) -> Rec:
+    def _dequeue(self, channel: list[str], message_id: str, source: str) -> None:
+        """Removes a message from the head of a FIFO channel. Raises LineRejected."""
+        while self.earlier and channel[0] != message_id and channel[0] in self.earlier.handled:
+            self.sent.remove(channel.pop(0))
+        if channel[0] != message_id:
+            raise LineRejected("order", f"{channel[0]} from {source} comes first")
+        channel.pop(0)
+
+    def _full_message(self, message: SentMessage) -> Rec:
         """A message with receiver and sender, as the spec has it."""
-        declared = self.instance.messages[m.message]
-        values = m.payload
+        declared = self.instance.messages[message.message]
+        values = message.payload
         if declared.to:
-            values = *values, self.nodes[m.target].party
+            values = *values, self.nodes[message.target].party
         if declared.sender:
-            values = *values, self.nodes[m.source].party
-        return Rec(m.message, values)
+            values = *values, self.nodes[message.source].party
+        return Rec(message.message, values)
 
-    def _content(self, d: dict[str, Any]) -> tuple[str, tuple[Value, ...]]:
-        declared = self.instance.messages.get(str(d.get("message")))
+    def _content(self, line: dict[str, Any]) -> tuple[str, tuple[Value, ...]]:
+        declared = self.instance.messages.get(str(line.get("message")))
         if declared is None:
             raise LineRejected(
-                "message", f"{self.instance.model.name} has no message `{d.get('message')}`"
+                "message", f"{self.instance.model.name} has no message `{line.get('message')}`"
             )
         try:
-            return declared.name, tuple([read(d[n]) for n, read in self.contents[declared.name]])
+            return declared.name, tuple([read(line[n]) for n, read in self.contents[declared.name]])
         except READ_ERRORS:  # find out which field it is
-            missing = [n for n, _ in declared.payload.fields if n not in d]
+            missing = [n for n, _ in declared.payload.fields if n not in line]
             if missing:
                 raise LineRejected(
-                    "message", f"{declared.name} has a field `{missing[0]}`"
+                    "message", f"the field `{missing[0]}` of {declared.name} is missing"
                 ) from None
-            return declared.name, tuple(self.value(t, d[n], n) for n, t in declared.payload.fields)
+            return declared.name, tuple(
+                self.value(t, line[n], n) for n, t in declared.payload.fields
+            )
 
-    def _payload(self, m: Rec) -> tuple[str, tuple[Value, ...]]:
+    def _payload(self, message: Rec) -> tuple[str, tuple[Value, ...]]:
         """The name and fields of a message, without receiver and sender."""
-        return m.name, m.values[: len(self.contents[m.name])]
+        return message.name, message.values[: len(self.contents[message.name])]
 
     def _check_sent(
-        self, given: Any, node: RecordedNode, messages: list[Rec], d: dict[str, Any]
+        self, given: Any, node: RecordedNode, messages: list[Rec], line: dict[str, Any]
     ) -> None:
         """Checks that the line has exactly the messages that the spec sends."""
         items = [x for x in given if isinstance(x, dict)] if isinstance(given, list) else []
-        clock = self.sent.pack(d.get("clock")) if items else b""
-        expected = [w for m in messages for w in self._copies(m)]
+        clock = self.sent.pack(line.get("clock")) if items else b""
+        expected = [w for message in messages for w in self._copies(message)]
         logged = [(str(x.get("to")), *self._content(x)) for x in items]
-        if logged != expected and (have := Counter(logged)) != (wanted := Counter(expected)):
-            more = [
-                f"the log has {self._shown_copy(w)}, which the spec does not send here"
-                for w in have - wanted
-            ]
-            less = [
-                f"the spec sends {self._shown_copy(w)}, which the log does not have"
-                for w in wanted - have
-            ]
-            raise LineRejected("message", *more, *less)
         if logged != expected:
+            self._check_same_copies(Counter(logged), Counter(expected))
             # Keep the spec's values, which share memory with its state.
             expected = list(map({w: w for w in expected}.__getitem__, logged))
         for x, (target, message, payload) in zip(items, expected, strict=True):
@@ -194,97 +195,113 @@ class LineChecks:
             if self.instance.network == "fifo":
                 self.channels.setdefault((node.name, target), []).append(x["id"])
 
-    def _check_id(self, mid: Any, node: RecordedNode) -> None:
+    def _check_same_copies(self, logged: Counter[Copy], expected: Counter[Copy]) -> None:
+        """Checks that the log and the spec send the same messages, in any order."""
+        reasons = [
+            f"the log has {self._format_copy(copy)}, which the spec does not send here"
+            for copy in logged - expected
+        ]
+        reasons += [
+            f"the spec sends {self._format_copy(copy)}, which the log does not have"
+            for copy in expected - logged
+        ]
+        if reasons:
+            raise LineRejected("message", *reasons)
+
+    def _check_id(self, message_id: Any, node: RecordedNode) -> None:
         """Checks that the id, NODE.START.NUMBER, is the next in the node's sequence."""
-        before = self.last_sent.get(node.name, (0, 0))
-        if before[1] and mid == f"{node.name}.{before[0]}.{before[1] + 1}":
-            self.last_sent[node.name] = before[0], before[1] + 1
+        last_start, last_number = self.last_sent.get(node.name, (0, 0))
+        if last_number and message_id == f"{node.name}.{last_start}.{last_number + 1}":
+            self.last_sent[node.name] = last_start, last_number + 1
             return
-        start, number = (
-            int(x) if x.isdecimal() and len(x) < 20 else 0
-            for x in (*str(mid).split(".")[-2:], "", "")[:2]
-        )
-        is_next = (
-            number == before[1] + 1 if start == before[0] else start > before[0] and number == 1
-        )
-        if not is_next or mid != f"{node.name}.{start}.{number}":
+        _, (start, number) = number_of(message_id)
+        if start == last_start:
+            is_next = number == last_number + 1
+        else:
+            is_next = start > last_start and number == 1
+        if not is_next or message_id != f"{node.name}.{start}.{number}":
             raise LineRejected(
                 "message",
-                f"{mid} is not the id of {node.name}'s next message, "
-                f"after number {before[1]} of its start {before[0]}",
+                f"{message_id} is not the id of {node.name}'s next message: "
+                f"its last one was {node.name}.{last_start}.{last_number}",
             )
         self.last_sent[node.name] = start, number
 
-    def _copies(self, m: Rec) -> Iterator[tuple[str, str, tuple[Value, ...]]]:
+    def _copies(self, message: Rec) -> Iterator[Copy]:
         """The copies of a message, one for each receiver."""
-        kind, fields = self._payload(m)
-        to = m.values[len(fields)] if self.instance.messages[kind].to else None
+        kind, fields = self._payload(message)
+        to = message.values[len(fields)] if self.instance.messages[kind].to else None
         for name, party in self.handlers_of.get(kind, ()):
             if to is None or party == to:
                 yield name, kind, fields
 
-    def _shown(self, kind: str, fields: tuple[Value, ...]) -> str:
+    def _format_message(self, kind: str, fields: tuple[Value, ...]) -> str:
         return self.display.message(Rec(kind, fields), ends=False)
 
-    def _shown_copy(self, what: tuple[str, str, tuple[Value, ...]]) -> str:
-        return f"{self._shown(what[1], what[2])} to {what[0]}"
+    def _format_copy(self, copy: Copy) -> str:
+        target, kind, fields = copy
+        return f"{self._format_message(kind, fields)} to {target}"
 
     # ── variables and clocks ──
 
     def _check_variables(
-        self, d: dict[str, Any], node: RecordedNode, before: dict[str, Value], step: CompiledAction
+        self,
+        line: dict[str, Any],
+        node: RecordedNode,
+        before: dict[str, Value],
+        step: CompiledAction,
     ) -> None:
         """Checks that the line has all variables that changed, with the spec's values."""
         now = self.follower.own(node.process, node.identity)
-        state = d.get("state")
+        state = line.get("state")
         if not isinstance(state, dict):
-            raise LineRejected("state", "it has no `state`")
-        if more := [v for v in state if v not in now]:
-            raise LineRejected("state", f"{node.process} has no variable `{more[0]}`")
+            raise LineRejected("state", "the field `state` is missing")
+        if unknown := [name for name in state if name not in now]:
+            raise LineRejected("state", f"{node.process} has no variable `{unknown[0]}`")
         changed = {
-            v
-            for v, x in now.items()
-            if v not in before or (before[v] is not x and not same(before[v], x))
+            name
+            for name, value in now.items()
+            if name not in before or (before[name] is not value and not same(before[name], value))
         }
-        for v in sorted(changed | state.keys()):
-            if v not in state:
+        for name in sorted(changed | state.keys()):
+            if name not in state:
                 raise LineRejected(
                     "state",
-                    f"`{v}` becomes {self._shown_value(v, now[v])} in the spec, "
-                    "and the log does not say so",
+                    f"`{name}` becomes {self._format_value(name, now[name])} in the spec, "
+                    "but the log does not record the change",
                 )
-            if (
-                not self._agrees_with_new_items(v, state[v], before, now[v])
-                and (got := self._variable(v, state[v], before)) != now[v]
-            ):
-                want = self._shown_value(v, now[v])
-                logged = self._shown_value(v, got)
+            if self._agrees_with_new_items(name, state[name], before, now[name]):
+                continue
+            logged = self._variable(name, state[name], before)
+            if logged != now[name]:
                 raise LineRejected(
-                    "state", f"`{v}` is {want} after the step in the spec, but {logged} in the log"
+                    "state",
+                    f"`{name}` is {self._format_value(name, now[name])} after the step "
+                    f"in the spec, but {self._format_value(name, logged)} in the log",
                 )
         self.clients.advance(node.process, now)
-        durable = sorted(v for v in changed if self.instance.vars[v].durable)
-        if d.get("persisted") != durable:
-            have = d.get("persisted")
+        durable = sorted(name for name in changed if self.instance.vars[name].durable)
+        if line.get("persisted") != durable:
             raise LineRejected(
                 "state",
-                f"{', '.join(durable) or 'nothing'} has to be persisted, and the log says {have}",
+                f"{', '.join(durable) or 'nothing'} must be persisted, "
+                f"but the log has {line.get('persisted')}",
             )
 
-    def _shown_value(self, name: str, v: Value) -> str:
+    def _format_value(self, name: str, v: Value) -> str:
         text = self.display.value(v, self.plain_reader.type(name))
         return text if len(text) < 400 else text[:200] + " … " + text[-190:]
 
     def _agrees_with_new_items(
-        self, name: str, j: Any, before: dict[str, Value], now: Value
+        self, name: str, encoded: Any, before: dict[str, Value], now: Value
     ) -> bool:
         """Does the line give a sequence by its new items, and do these agree with `now`?
 
         Then it need not be built in full.
         """
-        match j:
+        match encoded:
             case {"keep": int(keep), "add": list(add)} if (
-                isinstance(now, tuple) and len(now) == keep + len(add) and len(j) == 2
+                isinstance(now, tuple) and len(now) == keep + len(add) and len(encoded) == 2
             ):
                 old = before.get(name)
                 t = self.plain_reader.type(name)
@@ -297,28 +314,24 @@ class LineChecks:
                     return now[keep:] == tuple(self.value(t.elem, x, name) for x in add)
         return False
 
-    def _variable(self, name: str, j: Any, before: dict[str, Value]) -> Value:
-        """The value of a variable in a line, which may give only the changes of a sequence or
-        map.
-        """
+    def _variable(self, name: str, encoded: Any, before: dict[str, Value]) -> Value:
+        """The value of a variable in a line, which may give only what has changed."""
         t = self.plain_reader.type(name)
-        if isinstance(t, MapOf) and isinstance(j, list):
-            return self._changed_map(t, j, name, before)
-        if not isinstance(t, Seq) or not isinstance(j, dict):
-            return self.value(t, j, name)
+        if isinstance(t, MapOf) and isinstance(encoded, list):
+            return self._changed_map(t, encoded, name, before)
+        if not isinstance(t, Seq) or not isinstance(encoded, dict):
+            return self.value(t, encoded, name)
         old = before.get(name)
-        keep = j.get("keep")
-        add = j.get("add")
+        keep = encoded.get("keep")
+        add = encoded.get("add")
         if not (
             isinstance(old, tuple)
             and type(keep) is int
             and 0 <= keep <= len(old)
             and isinstance(add, list)
         ):
-            raise LineRejected(
-                "state",
-                f"`{name}` keeps {keep} of {len(old) if isinstance(old, tuple) else 'no'} items",
-            )
+            length = len(old) if isinstance(old, tuple) else 0
+            raise LineRejected("state", f"`{name}` cannot keep {keep} of its {length} items")
         return old[:keep] + tuple(self.value(t.elem, x, name) for x in add)
 
     def _changed_map(
@@ -333,53 +346,51 @@ class LineChecks:
         ):
             raise LineRejected("state", f"`{name}` should be a map, or a list of its changed pairs")
         keys = self.plain_reader.keys(t.key)
-        changes = [(keys.get(str(k), Map), self.value(t.val, x, name)) for k, x in pairs]
+        changes = {keys.get(str(k), UNKNOWN_KEY): self.value(t.val, x, name) for k, x in pairs}
         if (
-            len(new := dict(changes)) < len(pairs)
-            or Map in new
-            or any(old[k] == x for k, x in changes)
+            len(changes) < len(pairs)
+            or UNKNOWN_KEY in changes
+            or any(old[key] == value for key, value in changes.items())
         ):
             raise LineRejected("state", f"`{name}` should list each changed key once")
-        return old.among(new)
+        return old.among(changes)
 
     def _check_clock(
-        self, d: dict[str, Any], node: RecordedNode, received: SentMessage | None, starts: bool
+        self, line: dict[str, Any], node: RecordedNode, received: SentMessage | None, starts: bool
     ) -> None:
         """Checks that the vector clock merges that of the received message and advances by one.
 
         If the node `starts`, its own entry only has to grow.
         """
-        clock = d.get("clock")
+        clock = line.get("clock")
         before = node.clock
         if not isinstance(clock, dict) or type(clock.get(node.name)) is not int:
-            raise LineRejected("order", f"the vector clock has nothing for {node.name} itself")
-        if [
-            k
-            for n, k in clock.items()
-            if n not in self.nodes or type(k) is not int or not 0 < k < 1 << 63
-        ]:
-            raise LineRejected(
-                "order", f"the vector clock counts the steps of {', '.join(self.nodes)}"
-            )
+            raise LineRejected("order", f"the vector clock has no entry for {node.name} itself")
+        for name, count in clock.items():
+            if name not in self.nodes or type(count) is not int or not 0 < count < 1 << 63:
+                nodes = ", ".join(self.nodes)
+                raise LineRejected(
+                    "order", f"the vector clock should map nodes ({nodes}) to positive integers"
+                )
         if starts and clock[node.name] <= before.get(node.name, 0):
             raise LineRejected("order", f"the vector clock of {node.name} does not advance")
         if not starts:
             seen = received.clock if received else {}
-            want = {**before, node.name: before.get(node.name, 0) + 1}
+            expected = {**before, node.name: before.get(node.name, 0) + 1}
             for n, k in seen.items():
-                if k > want.get(n, 0):
-                    want[n] = k
-            if clock != want:
+                if k > expected.get(n, 0):
+                    expected[n] = k
+            if clock != expected:
                 raise LineRejected(
                     "order",
-                    f"the vector clock should be {dict(sorted(want.items()))}: a line is missing, "
-                    "or altered",
+                    f"the vector clock should be {dict(sorted(expected.items()))}: "
+                    "a line is missing or was changed",
                 )
         node.clock = clock
 
-    def value(self, t: Any, j: Any, what: str) -> Value:
+    def value(self, t: Any, encoded: Any, what: str) -> Value:
         try:
-            return self.plain_reader.read(t, j)
+            return self.plain_reader.read(t, encoded)
         except NotAValue as why:
             raise LineRejected("state", f"`{what}`: {why}") from None
 

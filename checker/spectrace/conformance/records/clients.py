@@ -1,11 +1,10 @@
-"""Checks the answers that the clients of a recorded run got against the commands that the nodes
-executed.
+"""Checks the responses that clients got in a recorded run against the executed commands.
 
 The first line of a record says how the spec serves clients (`service`): the action and parameter
 that take a command, and where a node keeps the executed commands (`Entries`). A command is a
 number; its bytes are 1, then [client, number, operation, …arguments] in msgpack. The commands that
 any node executed are replayed here, in the same order, on a single store. Each must have been
-requested before, and each answer must match this store's. So the order of execution is a
+requested before, and each response must match this store's. So the order of execution is a
 linearization of the clients' history.
 
 A store may remember only a limited number of `sessions` (given in the first line), and must not
@@ -16,6 +15,8 @@ the last command of the most recently evicted session.
 
 from __future__ import annotations
 
+from collections import ChainMap
+from collections.abc import Iterable
 from dataclasses import field
 from typing import Any
 
@@ -29,8 +30,8 @@ DECODER = msgspec.msgpack.Decoder()
 MAX_REQUESTS = 1000  # requests of a client that are remembered
 
 
-class Unexplained(Exception):
-    """A request or answer of a client is impossible."""
+class ClientMismatch(Exception):
+    """A request or response of a client is impossible."""
 
 
 @dataclass(frozen=True)
@@ -117,7 +118,8 @@ class Clients:
         self.pairs: dict[Any, Any] = {}  # the store: key → value
         # Client → number of its last command, and the position of that among all commands
         self.sessions: dict[Any, tuple[int, int]] = {}
-        self.commands = self.floor = 0
+        self.commands = 0  # commands that were replayed
+        self.floor = 0  # see the module docstring
         self.answers: dict[Any, dict[int, Any]] = {}  # client → number → answer
 
     def copy(self) -> Clients:
@@ -136,107 +138,93 @@ class Clients:
 
     # ── clients ──
 
-    def request(self, d: dict[str, Any]) -> None:
-        """A client sends a request. Raises Unexplained."""
-        who = self._who(d)
-        number = d["number"]
-        asked = self.asked.setdefault(who, Requests())
-        if who[1] is None and (number != asked.last + 1 or asked.open):
-            if asked.open:
-                raise Unexplained(
-                    f"{who[0]} asks number {number}, and is not answered number {asked.last} yet"
+    def request(self, line: dict[str, Any]) -> None:
+        """A client sends a request. Raises ClientMismatch."""
+        node, client = self._sender(line)
+        number = line["number"]
+        requests = self.asked.setdefault((node, client), Requests())
+        if client is None:  # a simulated client, which sends one request at a time
+            if requests.open:
+                raise ClientMismatch(
+                    f"{node} sends request {number} while request {requests.last} is still pending"
                 )
-            raise Unexplained(f"{who[0]}'s number {asked.last + 1} comes first")
-        if number < asked.last:
-            raise Unexplained(f"{who[1]} asks number {number} after number {asked.last}")
-        asked.add(number, (d["op"], d["args"]))
+            if number != requests.last + 1:
+                raise ClientMismatch(
+                    f"{node} sends request {number}, but request {requests.last + 1} comes first"
+                )
+        if number < requests.last:
+            raise ClientMismatch(f"{client} sends request {number} after request {requests.last}")
+        requests.add(number, (line["op"], line["args"]))
 
-    def answer(self, d: dict[str, Any]) -> None:
-        """A client gets an answer. Raises Unexplained."""
-        who = self._who(d)
-        number = d["number"]
-        name = str(who[1] or who[0])
-        asked = self.asked.get(who, Requests())
-        if self.partial and number < min(asked.requests, default=number + 1):
-            return  # asked before the record begins
-        if number not in asked.requests or (
-            who[1] is None and not (asked.open and number == asked.last)
-        ):
-            raise Unexplained(f"{name} has not asked number {number} here, or was answered before")
-        if number == asked.last:
-            asked.open = False
+    def answer(self, line: dict[str, Any]) -> None:
+        """A client gets a response. Raises ClientMismatch."""
+        node, client = self._sender(line)
+        number = line["number"]
+        name = str(client or node)
+        requests = self.asked.get((node, client), Requests())
+        if self._precedes_record(number, requests.requests):
+            return
+        is_pending = requests.open and number == requests.last
+        if number not in requests.requests or (client is None and not is_pending):
+            raise ClientMismatch(f"{name} has no pending request {number} here")
+        if number == requests.last:
+            requests.open = False
         if self.process is None:
             return
         results = self.answers.get(name, {})
         if number not in results:
-            raise Unexplained(f"no node has executed what {name} asked as number {number}")
-        if repr(results[number]) != repr(d.get("result")):
-            raise Unexplained(
-                f"{name}'s number {number}, {self._text(asked, number)}, "
-                f"has the answer {_json(results[number])}, and not {_json(d.get('result'))}"
+            raise ClientMismatch(f"no node has executed request {number} of {name}")
+        logged = line.get("result")
+        if repr(results[number]) != repr(logged):
+            op, args = requests.requests[number]
+            raise ClientMismatch(
+                f"request {number} of {name}, {op} {_json(args)}, "
+                f"should return {_json(results[number])}, not {_json(logged)}"
             )
 
-    def _who(self, d: dict[str, Any]) -> tuple[Any, Any]:
+    def _sender(self, line: dict[str, Any]) -> tuple[Any, Any]:
         """(node, client) of a line, or (client, None) if its field `node` names the client.
 
-        Raises Unexplained.
+        Raises ClientMismatch.
         """
         if (
-            type(d["number"]) is not int
-            or not isinstance(d.get("node"), str)
-            or not isinstance(d.get("client"), str | None)
+            type(line["number"]) is not int
+            or not isinstance(line.get("node"), str)
+            or not isinstance(line.get("client"), str | None)
         ):
-            raise Unexplained("the client or the number of its request is missing")
-        return d["node"], d.get("client")
+            raise ClientMismatch("the client or the number of its request is missing")
+        return line["node"], line.get("client")
 
-    def _text(self, asked: Requests, number: int) -> str:
-        op, args = asked.requests[number]
-        return f"{op} {_json(args)}"
+    def _precedes_record(self, number: int, recorded: Iterable[int]) -> bool:
+        """Was a request sent before the record begins? `recorded`: the client's other requests."""
+        return self.partial and all(number < other for other in recorded)
 
     # ── nodes ──
 
     def check_command(self, node: str, client: Any, number: Any, value: Value) -> None:
         """Checks that the command `value`, which a node takes, is this request of the client.
 
-        Raises Unexplained.
+        Raises ClientMismatch.
         """
-        histories = (
-            [self.asked.get(who) for who in ((node, client), (client, None))]
-            if isinstance(client, str)
-            else []
-        )
-        request = next(
-            (
-                a.requests[number]
-                for a in histories
-                if a and type(number) is int and number in a.requests
-            ),
-            None,
-        )
-        numbers = [n for a in histories if a for n in a.requests]
-        if (
-            request is None
-            and self.partial
-            and type(number) is int
-            and number < min(numbers, default=number + 1)
-        ):
-            return  # asked before the record begins
-        if request is None:
-            raise Unexplained(
-                f"the cause is what a client has asked, and {client} has not asked number {number}"
-            )
+        senders = [(node, client), (client, None)] if isinstance(client, str) else []
+        recorded = ChainMap(*(self.asked[key].requests for key in senders if key in self.asked))
+        if type(number) is not int or number not in recorded:
+            if type(number) is int and self._precedes_record(number, recorded):
+                return
+            raise ClientMismatch(f"the cause is request {number} of {client}, which was never sent")
         if self.process is None:
             return
+        request = recorded[number]
         decoded = command(value)
-        if decoded is None or repr(decoded) != repr([client, number, *request]):
-            if not decoded:
-                taken = "no command"
-            else:
-                taken = _json(decoded[2:] if decoded[:2] == [client, number] else decoded)
-            raise Unexplained(
-                f"{client}'s number {number} is {_json(request)} where it was asked, "
-                f"and {taken} where it was taken"
-            )
+        if decoded is None:
+            taken = "no command"
+        elif repr(decoded) == repr([client, number, *request]):
+            return
+        else:
+            taken = _json(decoded[2:] if decoded[:2] == [client, number] else decoded)
+        raise ClientMismatch(
+            f"request {number} of {client} is {_json(request)}, but the node takes {taken}"
+        )
 
     def advance(self, process: str, state: dict[str, Value]) -> None:
         """Replays the commands that a node is the first to execute. `state`: its variables."""
@@ -270,9 +258,8 @@ class Clients:
 def began(session: str) -> int:
     """How many commands had been executed when the session NAME@N began; 0 without an N."""
     executed = session.rpartition("@")[2]
-    return (
-        int(executed) if executed.isascii() and executed.isdecimal() and len(executed) < 20 else 0
-    )
+    is_number = executed.isascii() and executed.isdecimal() and len(executed) < 20
+    return int(executed) if is_number else 0
 
 
 def _json(x: Any) -> str:
@@ -280,4 +267,4 @@ def _json(x: Any) -> str:
     return text if len(text) < 200 else text[:98] + " … " + text[-98:]
 
 
-__all__ = ["Clients", "Entries", "Unexplained", "began", "command"]
+__all__ = ["ClientMismatch", "Clients", "Entries", "began", "command"]

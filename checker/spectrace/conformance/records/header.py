@@ -1,6 +1,6 @@
 """The first line of a record, which describes the run.
 
-An error in it is a UsageError with its place, as no line can be checked.
+An error in it is a UsageError, not a rejection, as no line can be checked.
 """
 
 from __future__ import annotations
@@ -36,59 +36,56 @@ class HeaderFields(msgspec.Struct):
     instance: str | None = None
 
 
-def instance_of(model: Model, about: LogLine) -> Instance:
+def instance_of(model: Model, header: LogLine) -> Instance:
     """The instance that was run.
 
     Call this first: it checks the types of the fields. Raises UsageError, BindError.
     """
-    check_format(about.data, about.place)
+    check_format(header.data, header.place)
     try:
-        fields = msgspec.convert(about.data, HeaderFields)
+        fields = msgspec.convert(header.data, HeaderFields)
     except msgspec.ValidationError as why:
-        raise _damage_error(about, str(why)) from None
+        raise _damage_error(header, str(why)) from None
     if fields.spec != model.name:
-        raise UsageError(f"{about.place}: this is a run of {fields.spec}, not of {model.name}")
-    model = model_as_recorded(model, about.data, about.file)
+        raise UsageError(f"{header.place}: this is a run of {fields.spec}, not of {model.name}")
+    model = model_as_recorded(model, header.data, header.file)
     try:
         sizes = json.dumps(sizes_from_json(model, fields.sizes))
     except ValueError:
-        raise _damage_error(about, "`sizes` has a text where the spec needs a number") from None
+        raise _damage_error(header, "`sizes` has a string where the spec needs a number") from None
+    name = fields.instance if fields.instance in model.instances else None
     try:
-        return _bound(
-            Same(model), fields.instance if fields.instance in model.instances else None, sizes
-        )
+        return _bind_cached(Same(model), name, sizes)
     except BindError as why:
-        raise type(why)(f"{about.place}: {why.text}", why.span, why.hint) from None
+        raise type(why)(f"{header.place}: {why.text}", why.span, why.hint) from None
 
 
 @lru_cache(maxsize=4)
-def _bound(model: Same[Model], name: str | None, sizes: str) -> Instance:
+def _bind_cached(model: Same[Model], name: str | None, sizes: str) -> Instance:
     """Binds an instance; cached, as many records share it. `sizes`: as JSON."""
     return bind_local(model.it, name, json.loads(sizes))
 
 
-def nodes_of(about: LogLine, reader: PlainReader) -> dict[str, RecordedNode]:
+def nodes_of(header: LogLine, reader: PlainReader) -> dict[str, RecordedNode]:
     """The nodes of the run, by name. Raises UsageError."""
     identity_types = {a.process: dict(a.params).get("self") for a in reader.instance.actions}
     nodes = {}
-    for name, (process, identity) in about.data["nodes"].items():
+    for name, (process, identity) in header.data["nodes"].items():
+        identity_type = identity_types.get(process)
         try:
-            nodes[name] = RecordedNode(
-                name,
-                process,
-                reader.read(t, identity) if (t := identity_types.get(process)) else None,
-            )
+            value = reader.read(identity_type, identity) if identity_type else None
         except NotAValue as why:
-            raise _damage_error(about, f"the identity of {name} in `nodes`: {why}") from None
+            raise _damage_error(header, f"the identity of {name} in `nodes`: {why}") from None
+        nodes[name] = RecordedNode(name, process, value)
     return nodes
 
 
-def clients_of(about: LogLine, reader: PlainReader) -> Clients:
+def clients_of(header: LogLine, reader: PlainReader) -> Clients:
     """The clients of the run.
 
     Raises UsageError if `service` does not name a sequence of commands.
     """
-    clients = Clients(about.data.get("service"), bool(about.data.get("part")))
+    clients = Clients(header.data.get("service"), bool(header.data.get("part")))
     if clients.process is not None:
         own = {
             n: reader.type(n)
@@ -100,7 +97,7 @@ def clients_of(about: LogLine, reader: PlainReader) -> Clients:
         part = clients.entries.part
         if not isinstance(log, Seq) or (until is not None and not isinstance(own.get(until), Int)):
             raise _damage_error(
-                about,
+                header,
                 "`service` should name a sequence (`log`) and a number (`until`) of "
                 f"{clients.process}",
             )
@@ -108,15 +105,15 @@ def clients_of(about: LogLine, reader: PlainReader) -> Clients:
             isinstance(log.elem, Record) and 0 <= part < len(log.elem.fields)
         ):
             raise _damage_error(
-                about,
+                header,
                 f"the entries of `{clients.entries.log}` have no field number {part} (`part` of "
                 "`service`)",
             )
     return clients
 
 
-def _damage_error(about: LogLine, why: str) -> UsageError:
-    return UsageError(f"{about.place}: the first line of this record is damaged: {why}")
+def _damage_error(header: LogLine, why: str) -> UsageError:
+    return UsageError(f"{header.place}: the first line of this record is damaged: {why}")
 
 
 __all__ = ["clients_of", "instance_of", "nodes_of"]

@@ -1,6 +1,7 @@
-"""Reads the lines of a record and tolerates truncated ones: a node that is killed while writing
-leaves half a line, and after its restart it may continue on the same line. All other lines must be
-JSON objects.
+"""Reads the lines of a record, skipping truncated ones.
+
+A node that is killed while writing leaves half a line, and after its restart it may continue on
+the same line. All other lines must be JSON objects.
 """
 
 from __future__ import annotations
@@ -21,7 +22,8 @@ def last_object(raw: bytes) -> dict[str, Any] | None:
 
     None if there is none.
     """
-    for text in (raw, raw[at:] if (at := raw.rfind(RECORDER_START)) > 0 else b""):
+    restart = raw.rfind(RECORDER_START)
+    for text in (raw, raw[restart:]) if restart > 0 else (raw,):
         try:
             value = msgspec.json.decode(text)
         except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
@@ -55,9 +57,8 @@ class RecordLines:
                             f"{self.log.name}:{number}: this is not a line of a record"
                         )
         except (OSError, EOFError) as why:
-            raise UsageError(
-                f"{self.log.name}: {getattr(why, 'strerror', None) or why}".lower()
-            ) from None
+            reason = str(getattr(why, "strerror", None) or why).lower()
+            raise UsageError(f"{self.log.name}: {reason}") from None
 
 
 def record_lines(logs: Iterable[Log]) -> list[RecordLines]:

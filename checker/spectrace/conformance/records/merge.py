@@ -50,46 +50,41 @@ def merge_lines(logs: Sequence[Iterable[LogLine]]) -> Iterator[LogLine]:
     """All lines in one order."""
     streams = [Stream(log) for log in logs]
 
-    def ready(s: Stream) -> bool:
+    def is_ready(stream: Stream) -> bool:
         """Has the message that this stream receives next been sent?
 
         Also true if its sender has no lines left.
         """
-        received = s.head.data.get("received") if s.head else None
+        received = stream.head.data.get("received") if stream.head else None
         if not isinstance(received, dict):
             return True
         node, number = number_of(received.get("id"))
         sender = next((x for x in streams if x.node == node), None)
-        return sender is None or sender is s or sender.head is None or sender.last >= number
+        return sender is None or sender is stream or sender.head is None or sender.last >= number
 
-    while heads := [s for s in streams if s.head]:
-        yield min([s for s in heads if ready(s)] or heads, key=_time).take()
+    while heads := [stream for stream in streams if stream.head]:
+        yield min([stream for stream in heads if is_ready(stream)] or heads, key=_time).take()
 
 
-def _time(s: Stream) -> float:
-    at = s.head.data.get("at") if s.head else None
+def _time(stream: Stream) -> float:
+    at = stream.head.data.get("at") if stream.head else None
     return at if isinstance(at, int | float) else 0.0
 
 
 def _pair(x: Any) -> tuple[int, ...]:
-    return (
-        tuple(x)
-        if isinstance(x, list) and len(x) == 2 and all(type(n) is int for n in x)
-        else (0, 0)
-    )
+    is_pair = isinstance(x, list) and len(x) == 2 and all(type(n) is int for n in x)
+    return tuple(x) if is_pair else (0, 0)
 
 
-def number_of(mid: Any) -> tuple[str, tuple[int, int]]:
+def number_of(message_id: Any) -> tuple[str, tuple[int, int]]:
     """Parses NODE.START.NUMBER or NODE.NUMBER into (node, (start, number))."""
-    node, _, number = str(mid).rpartition(".")
+    node, _, number = str(message_id).rpartition(".")
     before, _, start = node.rpartition(".")
     if not number.isdecimal() or len(number) > 20 or len(start) > 20:
         return "", (0, 0)
-    return (
-        (before, (int(start), int(number)))
-        if before and start.isdecimal()
-        else (node, (0, int(number)))
-    )
+    if before and start.isdecimal():
+        return before, (int(start), int(number))
+    return node, (0, int(number))
 
 
 __all__ = ["merge_lines", "number_of"]

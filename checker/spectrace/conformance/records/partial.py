@@ -1,7 +1,8 @@
-"""Records that begin in the middle of a run, because earlier files were rotated away or recording
-began late.
+"""Records that begin in the middle of a run.
 
-Each node then begins with a `resume` line with its state, and its later steps are checked as usual.
+That happens if earlier files were rotated away, or recording began late. Each node then begins
+with a `resume` line with its state, and its later steps are checked as usual.
+
 What depends on the missing part is not checked: ghost variables, and the properties that use ghosts
 or ask which messages were sent. A message from the missing part is taken as its receiver reports
 it, and over a reliable network only once.
@@ -19,27 +20,26 @@ from spectrace.core.typed.traversal import parts, reads
 
 
 def without_history(instance: Instance) -> tuple[Instance, list[str]]:
-    """The instance without assignments to ghosts and without the properties that cannot be checked;
-    and the names of these.
+    """Removes ghost assignments, and the properties that depend on the missing part.
+
+    Returns the new instance and the names of these properties.
     """
     unknown = {v.name for v in instance.vars.values() if v.ghost} | {IN_FLIGHT}
     actions = tuple(replace(a, body=tuple(_without(a.body, unknown))) for a in instance.actions)
-    known = tuple(
+    checkable = tuple(
         p
         for p in instance.properties
         if unknown.isdisjoint(reads(p.expr)) and not _reads_messages(p.expr)
     )
-    left = {v.name: v for v in instance.vars.values() if v.name != IN_FLIGHT}
+    variables = {v.name: v for v in instance.vars.values() if v.name != IN_FLIGHT}
     return (
-        replace(instance, actions=actions, properties=known, vars=left),
-        [p.name for p in instance.properties if p not in known],
+        replace(instance, actions=actions, properties=checkable, vars=variables),
+        [p.name for p in instance.properties if p not in checkable],
     )
 
 
 def _without(body: Iterable[Stmt], unknown: set[str]) -> Iterator[Stmt]:
-    """The statements without assignments to `unknown` variables, `let`s that read them, and blocks
-    that become empty.
-    """
+    """Drops assignments to `unknown` variables, `let`s that read them, and emptied blocks."""
     for s in body:
         match s:
             case Assign(var=name) if name in unknown:
@@ -65,9 +65,7 @@ def _reads_messages(e: Expr) -> bool:
 
 @dataclass
 class EarlierMessages:
-    """Messages that were sent before their sender's record begins, as their receivers report
-    them.
-    """
+    """Messages that were sent before their sender's record begins."""
 
     # Node → start and number of its last message before its record
     begins: dict[str, tuple[int, int]] = field(default_factory=dict)
@@ -83,19 +81,19 @@ class EarlierMessages:
             dict(self.begins), dict(self.latest), set(self.received), set(self.handled)
         )
 
-    def take(self, mid: str, source: str, once: bool) -> bool:
+    def take(self, message_id: str, source: str, once: bool) -> bool:
         """Notes that a message was received.
 
         False if it cannot have been sent before its sender's record begins, or if it was received
         before and may be received only `once`.
         """
-        node, _, rest = mid.rpartition(".")
+        node, _, rest = message_id.rpartition(".")
         node, _, start = node.rpartition(".")
         if (
             node != source
             or not (start.isdecimal() and rest.isdecimal())
-            or len(mid) > 200
-            or (once and mid in self.received)
+            or len(message_id) > 200
+            or (once and message_id in self.received)
         ):
             return False
         number = int(start), int(rest)
@@ -105,7 +103,7 @@ class EarlierMessages:
         else:
             self.latest[source] = max(number, self.latest.get(source, number))
         if once:
-            self.received.add(mid)
+            self.received.add(message_id)
         return True
 
     def begin(self, node: str, last: tuple[int, int]) -> bool:

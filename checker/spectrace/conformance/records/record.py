@@ -42,22 +42,18 @@ def first_line(lines: Iterable[LogLine]) -> LogLine | None:
 
 @dataclass
 class RecordResult:
-    """The result for a record.
-
-    `place`, `line`: of the rejected line.
-    `counts`, `actions`: the number of lines for each kind of event, and for each action.
-    """
+    """The result for a record."""
 
     instance: Instance
     verdict: str = "accept"
     lines: int = 0
     steps: int = 0
-    place: str = ""
-    line: dict[str, Any] = field(default_factory=dict)
+    place: str = ""  # the location of the rejected line
+    line: dict[str, Any] = field(default_factory=dict)  # its content
     rejected: LineRejected | None = None
-    counts: Counter[str] = field(default_factory=Counter)
-    actions: Counter[str] = field(default_factory=Counter)
-    unchecked: list[str] = field(default_factory=list)
+    counts: Counter[str] = field(default_factory=Counter)  # lines for each kind of event
+    actions: Counter[str] = field(default_factory=Counter)  # lines for each action
+    unchecked: list[str] = field(default_factory=list)  # properties that could not be evaluated
     # properties that depend on what happened before the record
     unknown: list[str] = field(default_factory=list)
     served: bool = False  # the record says how clients are served, so their answers were checked
@@ -72,16 +68,14 @@ def order_lines(logs: Sequence[Iterable[LogLine]]) -> Ordering:
 
 
 def read_in_order(logs: Sequence[Log]) -> tuple[LogLine, Iterator[LogEvent]]:
-    """The first line of a record (or of the records of all nodes of a run), and the events in
-    order.
-    """
-    about = first_line(logs[0])
-    assert about is not None
+    """The header and the ordered events of a record, or of the records of all nodes of a run."""
+    header = first_line(logs[0])
+    assert header is not None
     lines: Sequence[Iterable[LogLine]] = record_lines(logs)
     if any(line and line.data.get("part") for line in map(first_line, logs)):
-        about = replace(about, data={**about.data, "part": True})
+        header = replace(header, data={**header.data, "part": True})
         lines = [merge_lines(lines)]
-    return about, order_lines(lines).events(lines)
+    return header, order_lines(lines).events(lines)
 
 
 def validate_record(model: Model, logs: list[Log]) -> RecordResult:
@@ -89,36 +83,35 @@ def validate_record(model: Model, logs: list[Log]) -> RecordResult:
 
     Raises UsageError, BindError.
     """
-    about, events = read_in_order(logs)
-    replay = Replay(model, about)
-    out = RecordResult(replay.instance)
-    last = about
+    header, events = read_in_order(logs)
+    replay = Replay(model, header)
+    result = RecordResult(replay.instance)
+    last = header
     try:
-        for e in events:
-            last = e.lines[0]
-            out.lines += 1
-            replay.line(e)
+        for event in events:
+            last = event.lines[0]
+            result.lines += 1
+            replay.line(event)
             if isinstance(last.data.get("action"), str):
-                out.actions[last.data["action"]] += 1
+                result.actions[last.data["action"]] += 1
         replay.finish()
     except LineRejected as why:
-        if about.data.get("text", model.source.packed) != model.source.packed and not is_shipped(
-            model
-        ):
+        recorded_text = header.data.get("text", model.source.packed)
+        if recorded_text != model.source.packed and not is_shipped(model):
             why.reasons.append(
-                f"the record was made with another text of {model.name} than that of "
+                f"the record was made with a version of {model.name} that differs from "
                 f"{model.source.name}"
             )
-        out.verdict = "reject"
-        out.rejected = why
-        out.place = last.place
-        out.line = last.data
-    out.steps = replay.follower.taken
-    out.counts = replay.counts
-    out.served = replay.clients.process is not None
-    out.unknown = replay.unknown
-    out.unchecked = replay.follower.unchecked()
-    return out
+        result.verdict = "reject"
+        result.rejected = why
+        result.place = last.place
+        result.line = last.data
+    result.steps = replay.follower.taken
+    result.counts = replay.counts
+    result.served = replay.clients.process is not None
+    result.unknown = replay.unknown
+    result.unchecked = replay.follower.unchecked()
+    return result
 
 
 __all__ = [

@@ -3,11 +3,15 @@
 Records are complete, so each line is one step to check.
 
 The first line (`"event": "run"`) has the text of the spec and the sizes. For each other line, the
-spec takes the same step (`follow`), and everything in the line must agree: the step is enabled; the
-received message was sent to this node with these fields (and over a reliable network not received
-before); the spec sends exactly these messages, changes these variables to these values, and
-persists the durable ones; and the vector clock advances by one. A restarted node has its durable
-variables.
+spec takes the same step (see `Follower`), and everything in the line must agree:
+
+- The step is enabled.
+- The received message was sent to this node with these fields. Over a reliable network, it was not
+  received before.
+- The spec sends exactly these messages, changes these variables to these values, and persists the
+  durable ones.
+- The vector clock advances by one.
+- A restarted node has its durable variables.
 """
 
 from __future__ import annotations
@@ -26,7 +30,7 @@ from spectrace.conformance.monitor.follower import Follower, NotEnabled, Propert
 from spectrace.conformance.monitor.steps import fault_text
 from spectrace.conformance.objects.transactions import from_store_operation
 from spectrace.conformance.records.checks import LineChecks, LineRejected, RecordedNode, same
-from spectrace.conformance.records.clients import Unexplained
+from spectrace.conformance.records.clients import ClientMismatch
 from spectrace.conformance.records.header import clients_of, instance_of, nodes_of
 from spectrace.conformance.records.partial import EarlierMessages, without_history
 from spectrace.conformance.records.sent_messages import SentMessage, SentMessages
@@ -41,8 +45,8 @@ from spectrace.report.display import Display
 from spectrace.report.explain import Explainer
 from spectrace.report.stuck import obstacle, run
 
-# The fields of events outside of nodes, besides `n`, `at` and `event`.
-OUTSIDE_EVENTS = {
+# The fields of events that are not steps of a node, besides `n`, `at` and `event`.
+ENVIRONMENT_EVENTS = {
     "crash": {"node"},
     "lost": {"node", "id"},
     "duplicated": {"node", "id"},
@@ -62,27 +66,27 @@ def is_header(line: LogLine) -> bool:
 class Replay(LineChecks):
     """Checks the lines of a record one by one."""
 
-    def __init__(self, model: Model, about: LogLine) -> None:
-        d = about.data
-        self.instance = instance_of(model, about)
+    def __init__(self, model: Model, header: LogLine) -> None:
+        data = header.data
+        self.instance = instance_of(model, header)
         try:
-            self.earlier = EarlierMessages() if d.get("part") else None
+            self.earlier = EarlierMessages() if data.get("part") else None
             # properties that depend on what happened before the record
             self.unknown: list[str] = []
             if self.earlier:
                 self.instance, self.unknown = without_history(self.instance)
-            self.follower = Follower(self.instance, len(d["nodes"]))
+            self.follower = Follower(self.instance, len(data["nodes"]))
         except DomainTooLarge as why:
             raise UsageError(f"{self.instance.model.place(why.node)}: {why}") from None
         self.plain_reader = PlainReader(self.instance)
         self.display = Display(self.instance)
-        self.nodes = nodes_of(about, self.plain_reader)
+        self.nodes = nodes_of(header, self.plain_reader)
         self.steps: dict[tuple[str | None, str], list[CompiledAction]] = {}
         self._index_steps()
         self.handlers: dict[str, set[str | None]] = {}
-        for a in self.instance.actions:
-            if a.receive:
-                self.handlers.setdefault(a.receive.message, set()).add(a.process)
+        for action in self.instance.actions:
+            if action.receive:
+                self.handlers.setdefault(action.receive.message, set()).add(action.process)
         self.contents = {
             m.name: [(n, self.plain_reader.reader(t)) for n, t in m.payload.fields]
             for m in self.instance.messages.values()
@@ -95,12 +99,12 @@ class Replay(LineChecks):
         self.channels: dict[tuple[str, str], list[str]] = {}  # fifo: ids in flight, in order
         self.redelivers = self.instance.network == "set"
         self.numbers: dict[str, int] = {}  # file → the number `n` of its last line
-        self.clients = clients_of(about, self.plain_reader)
-        self.requests: str | None = d.get("clients")  # the action that takes requests of clients
+        self.clients = clients_of(header, self.plain_reader)
+        self.requests: str | None = data.get("clients")  # the action that takes requests of clients
         # node → (start, number) of its last message
         self.last_sent: dict[str, tuple[int, int]] = {}
-        self.simulated = d.get("at") == 0
-        self.may_lack_steps = not self.simulated and not d.get("format")
+        self.simulated = data.get("at") == 0
+        self.may_lack_steps = not self.simulated and not data.get("format")
         self.times: dict[tuple[str, Any], float] = {}
         self.counts: Counter[str] = Counter()
 
@@ -139,55 +143,56 @@ class Replay(LineChecks):
     def line(self, e: LogEvent) -> None:
         """Checks one line. Raises LineRejected, or UsageError if it does not belong to a record."""
         line = e.lines[0]
-        d = line.data
+        data = line.data
         if is_header(line):
             return
         if e.clock_error:
             raise LineRejected("order", e.clock_error)
-        if (node := d.get("node")) is not None and type(node) is not str:
+        if (node := data.get("node")) is not None and type(node) is not str:
             raise LineRejected("behaviour", "`node` should be a name")
         self._check_number(line)
         self._check_time(line)
-        if (what := str(d.get("event"))) in OUTSIDE_EVENTS:
-            self._check_fields(d, what)
-        match what:
+        if (event := str(data.get("event"))) in ENVIRONMENT_EVENTS:
+            self._check_fields(data, event)
+        match event:
             case "run":
                 return
             case "step" | "start" | "restart":
-                self._step(d, self._node_called(d.get("node")))
+                self._step(data, self._find_node(data.get("node")))
             case "crash":
                 # The node may be down already: a crash during start-up has no start line before it.
-                self._node_called(d.get("node")).running = False
+                self._find_node(data.get("node")).running = False
             case "lost" | "duplicated":
-                m = self._message(d.get("id"))
-                if m.target != d.get("node"):
+                message = self._message(data.get("id"))
+                if message.target != data.get("node"):
                     raise LineRejected(
-                        "message", f"{d['id']} is not for {d.get('node')}, but for {m.target}"
+                        "message",
+                        f"{data['id']} was sent to {message.target}, not to {data.get('node')}",
                     )
-                if what == "lost" and not self.redelivers:
+                if event == "lost" and not self.redelivers:
                     raise LineRejected(
-                        "message", f"a {self.instance.network} network loses nothing"
+                        "message", f"a {self.instance.network} network does not lose messages"
                     )
             case "resume":
-                self._resume(d, self._node_called(d.get("node")))
+                self._resume(data, self._find_node(data.get("node")))
             case "partition":
-                self._check_sides(d["sides"])
+                self._check_sides(data["sides"])
             case "invoke" | "return":
-                self._client(d, what)
-            case _ if what not in OUTSIDE_EVENTS:
-                raise LineRejected("behaviour", f"there is no event `{what}` in a record")
-        self.counts[what] += 1
+                self._client(data, event)
+            case _ if event not in ENVIRONMENT_EVENTS:
+                raise LineRejected("behaviour", f"unknown event `{event}`")
+        self.counts[event] += 1
 
-    def _resume(self, d: dict[str, Any], node: RecordedNode) -> None:
+    def _resume(self, data: dict[str, Any], node: RecordedNode) -> None:
         """The record of a node begins: its variables are taken as the line gives them."""
-        f = self.follower
-        if self.earlier is None or node.name in f.started:
+        follower = self.follower
+        if self.earlier is None or node.name in follower.started:
             raise LineRejected(
                 "behaviour",
                 f"{node.name} cannot resume here, as its earlier steps belong to this record",
             )
-        own = f.own(node.process, node.identity)
-        match d:
+        own = follower.own(node.process, node.identity)
+        match data:
             case {
                 "state": dict(state),
                 "sent": [int(start), int(number)],
@@ -212,49 +217,56 @@ class Replay(LineChecks):
         node.running = True
         self.sent.skip(node.name, start, number)
         self.earlier.handled.update(
-            mid for (_, to), channel in self.channels.items() if to == node.name for mid in channel
+            message_id
+            for (_, to), channel in self.channels.items()
+            if to == node.name
+            for message_id in channel
         )
-        finding = f.start(node.name, node.identity, {**own, **logged})
-        self.clients.advance(node.process, f.own(node.process, node.identity))
+        finding = follower.start(node.name, node.identity, {**own, **logged})
+        self.clients.advance(node.process, follower.own(node.process, node.identity))
         self._check_finding(finding)
 
-    def _check_fields(self, d: dict[str, Any], what: str) -> None:
+    def _check_fields(self, data: dict[str, Any], event: str) -> None:
         """Checks that the line has the fields of this event, and no others."""
-        have = d.keys() - {"n", "at", "event"}
-        if more := sorted(have - OUTSIDE_EVENTS[what]):
-            raise LineRejected("behaviour", f"`{what}` has no `{more[0]}`")
-        if less := sorted(OUTSIDE_EVENTS[what] - have - OPTIONAL):
-            raise LineRejected("behaviour", f"`{what}` has a `{less[0]}`")
+        present = data.keys() - {"n", "at", "event"}
+        if unknown := sorted(present - ENVIRONMENT_EVENTS[event]):
+            raise LineRejected("behaviour", f"unknown field `{unknown[0]}` in `{event}`")
+        if missing := sorted(ENVIRONMENT_EVENTS[event] - present - OPTIONAL):
+            raise LineRejected("behaviour", f"the field `{missing[0]}` of `{event}` is missing")
 
     def _check_sides(self, sides: Any) -> None:
         """Checks that each node is on one side."""
         are_lists = isinstance(sides, list) and all(isinstance(side, list) for side in sides)
         if not are_lists or sorted(str(x) for side in sides for x in side) != sorted(self.nodes):
             raise LineRejected(
-                "behaviour", f"the sides of a partition are all of {', '.join(self.nodes)}"
+                "behaviour",
+                f"each node must be on one side of the partition: {', '.join(self.nodes)}",
             )
 
-    def _client(self, d: dict[str, Any], what: str) -> None:
-        """A client sends a request or gets an answer."""
-        if str(d.get("client") or d.get("node")) in self.nodes:
+    def _client(self, data: dict[str, Any], event: str) -> None:
+        """A client sends a request or gets a response."""
+        if str(data.get("client") or data.get("node")) in self.nodes:
             raise LineRejected(
-                "behaviour", f"{d.get('client') or d.get('node')} is a node, not a client"
+                "behaviour", f"{data.get('client') or data.get('node')} is a node, not a client"
             )
         if (
             self.simulated
             and self.clients.process
-            and what == "invoke"
-            and not from_store_operation(d["op"], d["args"])
+            and event == "invoke"
+            and not from_store_operation(data["op"], data["args"])
         ):
             # a real node accepts any request, and answers unknown ones with None
             raise LineRejected(
                 "client",
-                f"no client asks {d['op']} {json.dumps(d['args'])}: "
+                f"invalid request {data['op']} {json.dumps(data['args'])}: "
                 "the store has no such operation",
             )
         try:
-            (self.clients.request if what == "invoke" else self.clients.answer)(d)
-        except Unexplained as why:
+            if event == "invoke":
+                self.clients.request(data)
+            else:
+                self.clients.answer(data)
+        except ClientMismatch as why:
             raise LineRejected("client", str(why)) from None
 
     def _check_number(self, line: LogLine) -> None:
@@ -263,14 +275,12 @@ class Replay(LineChecks):
         before = self.numbers.get(line.file, 0)
         if n != before + 1 and not (n == 1 and line.data.get("event") == "run"):
             raise LineRejected(
-                "order", f"a line is missing: `n` is {n}, and was {before} in the line before"
+                "order", f"a line is missing: `n` is {n}, but was {before} in the previous line"
             )
         self.numbers[line.file] = before + 1 if n != 1 else 1
 
     def _check_time(self, line: LogLine) -> None:
-        """Checks that time does not run backwards: in a simulation overall, on a real cluster for
-        each node.
-        """
+        """Checks that time never decreases: globally in a simulation, per node on a cluster."""
         at = line.data.get("at")
         key = (line.file, None if self.simulated else line.data.get("node"))
         if isinstance(at, bool) or not isinstance(at, int | float):
@@ -281,82 +291,89 @@ class Replay(LineChecks):
         if at < before:
             of = "" if self.simulated else f" of {key[1]}"
             raise LineRejected(
-                "order", f"time runs backwards: it is {at}, and was {before} in the line before{of}"
+                "order",
+                f"time runs backwards: it is {at}, but was {before} in the previous line{of}",
             )
         self.times[key] = at
 
-    def _node_called(self, name: Any) -> RecordedNode:
+    def _find_node(self, name: Any) -> RecordedNode:
         if name not in self.nodes:
             raise LineRejected(
-                "behaviour", f"there is no node `{name}`: there are {', '.join(self.nodes)}"
+                "behaviour", f"unknown node `{name}`; the nodes are {', '.join(self.nodes)}"
             )
         return self.nodes[name]
 
-    def _step(self, d: dict[str, Any], node: RecordedNode) -> None:
-        f = self.follower
-        steps = self.steps.get((node.process, str(d.get("action"))), [])
-        kind = steps[0].action.kind if steps else None
-        if kind is None or (kind if kind in ("start", "restart") else "step") != d["event"]:
-            raise LineRejected(
-                "behaviour", f"{node.process} has no {d['event']} `{d.get('action')}`"
-            )
-        starts = kind in ("start", "restart")
-        if (kind == "start") != (node.name not in f.started):
-            raise LineRejected(
-                "behaviour",
-                f"{node.name} has started before"
-                if kind == "start"
-                else f"{node.name} has not started",
-            )
-        if not starts and not node.running:
-            raise LineRejected("behaviour", f"{node.name} does not run")
-        # on a real cluster a kill need not be recorded
+    def _check_lifecycle(self, node: RecordedNode, kind: str) -> None:
+        """Checks that a node starts once, takes steps while it is up, and restarts when down."""
+        has_started = node.name in self.follower.started
+        if kind == "start" and has_started:
+            raise LineRejected("behaviour", f"{node.name} has already started")
+        if kind != "start" and not has_started:
+            raise LineRejected("behaviour", f"{node.name} has not started")
+        if kind not in ("start", "restart") and not node.running:
+            raise LineRejected("behaviour", f"{node.name} is not running")
+        # On a real cluster, a kill need not be recorded.
         if kind == "restart" and node.running and self.simulated:
-            raise LineRejected("behaviour", f"{node.name} starts again, and has not crashed")
-        before = f.state
-        own = {} if starts else f.own(node.process, node.identity)
-        self._check_cause(d, node, kind)
-        received = self._check_received(d.get("received"), node, d.get("clock"))
-        whole = self._full_message(received) if received else None
-        step, messages = self._take(steps, d, node, received, whole)
+            raise LineRejected("behaviour", f"{node.name} restarts without having crashed")
+
+    def _step(self, data: dict[str, Any], node: RecordedNode) -> None:
+        follower = self.follower
+        steps = self.steps.get((node.process, str(data.get("action"))), [])
+        kind = steps[0].action.kind if steps else None
+        starts = kind in ("start", "restart")
+        if kind is None or data["event"] != (kind if starts else "step"):
+            raise LineRejected(
+                "behaviour", f"{node.process} has no {data['event']} `{data.get('action')}`"
+            )
+        self._check_lifecycle(node, kind)
+        before = follower.state
+        own = {} if starts else follower.own(node.process, node.identity)
+        self._check_cause(data, node, kind)
+        received = self._check_received(data.get("received"), node, data.get("clock"))
+        full_message = self._full_message(received) if received else None
+        step, messages = self._take(steps, data, node, received, full_message)
         if (
             kind == "restart"
             and self.may_lack_steps
-            and (logged := self._unrecorded_state(d, node))
+            and (logged := self._unrecorded_state(data, node))
         ):
             before = self._continue_from(node, logged)
-            f = self.follower
-            step = next(s for s in self.steps[node.process, step.action.name])
-        if d["action"] == self.requests:
-            self._check_request(d, node, step)
-        self._check_sent(d.get("sent"), node, messages, d)
-        self._check_variables(d, node, own, step)
-        self._check_clock(d, node, received, starts)
+            follower = self.follower
+            step = self.steps[node.process, step.action.name][0]
+        if data["action"] == self.requests:
+            self._check_request(data, node, step)
+        self._check_sent(data.get("sent"), node, messages, data)
+        self._check_variables(data, node, own, step)
+        self._check_clock(data, node, received, starts)
         node.running = True
         if kind == "start":
-            self._check_finding(f.check_start(node.name, before))
-        elif self.earlier and len(f.started) < len(self.nodes):
-            f.taken += 1  # the other nodes have not begun, so the global state is not known yet
+            self._check_finding(follower.check_start(node.name, before))
+        elif self.earlier and len(follower.started) < len(self.nodes):
+            follower.taken += (
+                1  # the other nodes have not begun, so the global state is not known yet
+            )
         else:
-            self._check_finding(f.check(before, step, messages, whole))
+            self._check_finding(follower.check(before, step, messages, full_message))
 
-    def _unrecorded_state(self, d: dict[str, Any], node: RecordedNode) -> dict[str, Value] | None:
-        """The variables in the line of a restart, if they differ from the spec's in durable
-        variables only; otherwise None. In format 0, a node could persist a step and be killed
-        before it recorded it.
+    def _unrecorded_state(
+        self, data: dict[str, Any], node: RecordedNode
+    ) -> dict[str, Value] | None:
+        """The variables in the line of a restart, if only durable ones differ from the spec's.
+
+        In format 0, a node could persist a step and be killed before it recorded it.
         """
         now = self.follower.own(node.process, node.identity)
-        state = d.get("state")
+        state = data.get("state")
         if not isinstance(state, dict) or state.keys() != now.keys():
             return None
         logged = {v: self._variable(v, x, {}) for v, x in state.items()}
-        other = {v for v, x in logged.items() if not same(x, now[v])}
-        return logged if other and all(self.instance.vars[v].durable for v in other) else None
+        differing = {v for v, x in logged.items() if not same(x, now[v])}
+        return (
+            logged if differing and all(self.instance.vars[v].durable for v in differing) else None
+        )
 
     def _continue_from(self, node: RecordedNode, logged: dict[str, Value]) -> State:
-        """Steps of a node are missing: from here on the record is checked like one that begins in
-        the middle of the run.
-        """
+        """Continues after missing steps of a node, as in a record that begins in mid-run."""
         old = self.follower
         if self.earlier is None:
             self.earlier = EarlierMessages()
@@ -371,7 +388,10 @@ class Replay(LineChecks):
             self.earlier.begins.setdefault(name, last)
         self.earlier.begins[node.name] = self.last_sent.get(node.name, (0, 0))[0], 1 << 62
         self.earlier.handled.update(
-            mid for (_, to), channel in self.channels.items() if to == node.name for mid in channel
+            message_id
+            for (_, to), channel in self.channels.items()
+            if to == node.name
+            for message_id in channel
         )
         self.follower.start(node.name, node.identity, logged)
         return self.follower.state
@@ -381,49 +401,45 @@ class Replay(LineChecks):
         for s in self.follower.compiled.steps:
             self.steps.setdefault((s.action.process, s.action.name), []).append(s)
 
-    def _check_cause(self, d: dict[str, Any], node: RecordedNode, kind: str) -> None:
-        """Checks `cause`: a step without a message comes from a timer or a client's request; other
-        steps have no cause.
-        """
-        cause = d.get("cause")
-        takes = d["action"] == self.requests
+    def _check_cause(self, data: dict[str, Any], node: RecordedNode, kind: str) -> None:
+        """Checks `cause`: only actions have one, which is a timer or a client's request."""
+        cause = data.get("cause")
+        action = data["action"]
         if kind != "action" and cause is not None:
-            raise LineRejected("behaviour", f"`{d['action']}` has no `cause`")
-        if (
-            kind == "action"
-            and not takes
-            and cause != "timer"
-            and (self.requests is not None or cause is not None)
-        ):
-            raise LineRejected(
-                "behaviour", f"the cause of `{d['action']}` is a timer, and not {cause}"
-            )
-        if takes and not (isinstance(cause, list) and len(cause) == 2):
-            raise LineRejected(
-                "behaviour",
-                f"the cause of `{d['action']}` is what a client has asked, and not {cause}",
-            )
+            raise LineRejected("behaviour", f"`{action}` cannot have a `cause`")
+        if action == self.requests:
+            if not (isinstance(cause, list) and len(cause) == 2):
+                raise LineRejected(
+                    "behaviour", f"the cause of `{action}` should be a request, not {cause}"
+                )
+        elif kind == "action" and cause != "timer":
+            may_be_absent = self.requests is None
+            if cause is not None or not may_be_absent:
+                raise LineRejected(
+                    "behaviour", f"the cause of `{action}` should be a timer, not {cause}"
+                )
 
-    def _check_request(self, d: dict[str, Any], node: RecordedNode, step: CompiledAction) -> None:
+    def _check_request(
+        self, data: dict[str, Any], node: RecordedNode, step: CompiledAction
+    ) -> None:
         """Checks that the step takes the command that the client requested."""
-        t = next((t for n, t in step.action.params if base_name(n) == self.clients.param), None)
+        name = self.clients.param
+        t = next((t for n, t in step.action.params if base_name(n) == name), None)
+        value = self.value(t, data["params"][name], name) if t else None
+        client, number = data["cause"]
         try:
-            value = (
-                self.value(t, d["params"][self.clients.param], self.clients.param) if t else None
-            )
-            client, number = d["cause"]
             self.clients.check_command(node.name, client, number, value)
-        except Unexplained as why:
+        except ClientMismatch as why:
             raise LineRejected("client", str(why)) from None
 
     def _check_finding(self, finding: PropertyFinding | None) -> None:
-        if finding:
-            text = (
-                f": {fault_text(self.instance, finding.fault)}"
-                if finding.fault
-                else " is violated after this step"
-            )
-            raise LineRejected("property", f"{finding.name}{text}", property=finding.name)
+        if finding is None:
+            return
+        if finding.fault:
+            reason = f"{finding.name}: {fault_text(self.instance, finding.fault)}"
+        else:
+            reason = f"{finding.name} is violated after this step"
+        raise LineRejected("property", reason, property=finding.name)
 
     def finish(self) -> None:
         """Checks after the last line. Raises LineRejected."""
@@ -434,10 +450,10 @@ class Replay(LineChecks):
     def _take(
         self,
         steps: list[CompiledAction],
-        d: dict[str, Any],
+        data: dict[str, Any],
         node: RecordedNode,
         received: SentMessage | None,
-        whole: Rec | None,
+        full_message: Rec | None,
     ) -> tuple[CompiledAction, list[Rec]]:
         """Takes the first of `steps` that is enabled; returns it and the messages that it sends.
 
@@ -446,21 +462,19 @@ class Replay(LineChecks):
         """
         reasons: list[str] = []
         for step in steps:
-            a = step.action
-            if (a.receive.message if a.receive else None) != (
-                received.message if received else None
-            ):
-                reasons.append(f"{a.name} receives {a.receive.message if a.receive else 'nothing'}")
+            action = step.action
+            handled = action.receive.message if action.receive else None
+            if handled != (received.message if received else None):
+                reasons.append(f"{action.name} receives {handled or 'nothing'}")
                 continue
-            params = self._params(d.get("params"), step)
+            params = self._params(data.get("params"), step)
+            choose = self._choices(data.get("choices"))
             try:
-                return step, self.follower.take(
-                    step, node.identity, params, whole, self._choices(d.get("choices"))
-                )
+                return step, self.follower.take(step, node.identity, params, full_message, choose)
             except NotEnabled as why:
                 reasons += self._explain(step, node, params, received, why)
             except EvaluationError as fault:
-                reasons.append(f"{a.name}: {fault_text(self.instance, fault)}")
+                reasons.append(f"{action.name}: {fault_text(self.instance, fault)}")
         raise LineRejected("behaviour", *reasons)
 
     def _params(self, given: Any, step: CompiledAction) -> tuple[Value, ...]:
@@ -482,7 +496,7 @@ class Replay(LineChecks):
             at: Any = sites[site]
             pair = next(rest, None)
             if not isinstance(pair, list) or len(pair) != 2 or pair[0] != base_name(at.name):
-                raise LineRejected("behaviour", f"there is no choice of `{base_name(at.name)}`")
+                raise LineRejected("behaviour", f"the choice of `{base_name(at.name)}` is missing")
             return self.value(at.type, pair[1], pair[0])
 
         return choose
@@ -496,29 +510,24 @@ class Replay(LineChecks):
         why: NotEnabled,
     ) -> Iterator[str]:
         """Explains why a step is not enabled, with values."""
-        a = step.action
-        names = [n for n, _ in a.params]
-        env = dict(
-            zip(names, (node.identity, *params) if names[:1] == ["self"] else params, strict=False)
-        )
-        if a.receive and received:
-            env |= dict(zip(a.receive.fields, received.payload, strict=False))
-            if a.receive.sender:
-                env[a.receive.sender] = self.nodes[received.source].party
+        action = step.action
+        names = [n for n, _ in action.params]
+        arguments = (node.identity, *params) if names[:1] == ["self"] else params
+        env = dict(zip(names, arguments, strict=False))
+        if action.receive and received:
+            env |= dict(zip(action.receive.fields, received.payload, strict=False))
+            if action.receive.sender:
+                env[action.receive.sender] = self.nodes[received.source].party
+        scope = EvaluationScope(self.instance, self.follower.state)
         try:
-            ends = [
-                s
-                for s in run(a.body, env, EvaluationScope(self.instance, self.follower.state))
-                if s.statement is why.site
-            ]
+            blocked = [path for path in run(action.body, env, scope) if path.statement is why.site]
         except EvaluationError:
-            ends = []
-        reason = (
-            obstacle(Explainer(self.instance), ends[0])
-            if ends
-            else f"not enabled ({self.instance.model.place(why.site)})"
-        )
-        yield f"{node.name}: {a.name}: {reason}"
+            blocked = []
+        if blocked:
+            reason = obstacle(Explainer(self.instance), blocked[0])
+        else:
+            reason = f"not enabled ({self.instance.model.place(why.site)})"
+        yield f"{node.name}: {action.name}: {reason}"
 
 
 __all__ = ["Replay", "is_header"]

@@ -1,4 +1,4 @@
-"""Reads the plain JSON that `report.trace.Plain` writes, as values of an instance.
+"""Reads the plain JSON that `report.trace.JsonEncoder` writes, as values of an instance.
 
 Sorts may be of any size.
 """
@@ -67,34 +67,36 @@ class PlainReader:
         v = self.instance.vars[var]
         return v.type.val if v.keyed and isinstance(v.type, types.MapOf) else v.type
 
-    def read(self, t: types.Type, j: Any) -> Value:
+    def read(self, t: types.Type, encoded: Any) -> Value:
         """The value of type t. Raises NotAValue."""
         try:
-            return self.reader(t)(j)
+            return self.reader(t)(encoded)
         except READ_ERRORS:
-            text = repr(j)
+            text = repr(encoded)
             raise NotAValue(
-                f"{text if len(text) < 60 else text[:58] + ' …'} is no {types.show(t)}"
+                f"{text if len(text) < 60 else text[:58] + ' …'} is not of type {types.show(t)}"
             ) from None
 
     def reader(self, t: types.Type) -> Read:
         """A function that reads values of one type. It raises one of READ_ERRORS."""
-        known = self.readers.get(id(t))  # hashing a type is slow
-        if known is None:
-            known = self.readers[id(t)] = t, self._reader(t)
-        return known[1]
+        cached = self.readers.get(id(t))  # hashing a type is slow
+        if cached is None:
+            cached = self.readers[id(t)] = t, self._reader(t)
+        return cached[1]
 
     def _reader(self, t: types.Type) -> Read:
         match t:
             case types.Option(e):
                 inner = self.reader(e)
-                return lambda j: None if j is None else inner(j)
+                return lambda encoded: None if encoded is None else inner(encoded)
             case types.Bool():
-                return lambda j: j if type(j) is bool else _fail()
+                return lambda encoded: encoded if type(encoded) is bool else _fail()
             case types.Int(int(lo), int(hi)):
-                return lambda j: j if type(j) is int and lo <= j <= hi else _fail()
+                return lambda encoded: (
+                    encoded if type(encoded) is int and lo <= encoded <= hi else _fail()
+                )
             case types.Int():
-                return lambda j: j if type(j) is int else _fail()
+                return lambda encoded: encoded if type(encoded) is int else _fail()
             case types.Enum(_, members):
                 return {m: m for m in members}.__getitem__
             case types.Sort(s, int(size)) if size <= MAX_TABLE:
@@ -104,31 +106,37 @@ class PlainReader:
                 return lru_cache(MAX_TABLE)(partial(self._identity, t))
             case types.Record(name, fields):
                 parts = [(n, self.reader(f)) for n, f in fields]
-                return lambda j: (
-                    Rec(name, tuple([f(j[n]) for n, f in parts]))
-                    if len(j) == len(parts)
+                return lambda encoded: (
+                    Rec(name, tuple([f(encoded[n]) for n, f in parts]))
+                    if len(encoded) == len(parts)
                     else _fail()
                 )
             case types.Union(variants):
                 named = {r.name: self.reader(r) for r in variants}
-                return lambda j: named[j["record"]]({n: x for n, x in j.items() if n != "record"})
+                return lambda encoded: named[encoded["record"]](
+                    {n: x for n, x in encoded.items() if n != "record"}
+                )
             case types.Tuple(es):
                 items = [self.reader(e) for e in es]
-                return lambda j: (
-                    tuple([f(x) for f, x in zip(items, j, strict=True)])
-                    if type(j) is list
+                return lambda encoded: (
+                    tuple([f(x) for f, x in zip(items, encoded, strict=True)])
+                    if type(encoded) is list
                     else _fail()
                 )
             case types.Seq(e, cap):
-                item, most = self.reader(e), cap if isinstance(cap, int) else sys.maxsize
-                return lambda j: (
-                    tuple([item(x) for x in j]) if type(j) is list and len(j) <= most else _fail()
+                item = self.reader(e)
+                max_length = cap if isinstance(cap, int) else sys.maxsize
+                return lambda encoded: (
+                    tuple([item(x) for x in encoded])
+                    if type(encoded) is list and len(encoded) <= max_length
+                    else _fail()
                 )
             case types.Set(e, cap):
-                item, most = self.reader(e), cap if isinstance(cap, int) else sys.maxsize
-                return lambda j: (
-                    frozenset([item(x) for x in j])
-                    if type(j) is list and len(j) <= most
+                item = self.reader(e)
+                max_length = cap if isinstance(cap, int) else sys.maxsize
+                return lambda encoded: (
+                    frozenset([item(x) for x in encoded])
+                    if type(encoded) is list and len(encoded) <= max_length
                     else _fail()
                 )
             case types.BagOf():
@@ -136,35 +144,36 @@ class PlainReader:
             case types.MapOf(k, e) if types.card(k) <= MAX_TABLE:
                 keys = self.keys(k)
                 value = self.reader(e)
-                return lambda j: (
-                    Map((keys[x], value(y)) for x, y in j.items())
-                    if len(j) == len(keys)
+                return lambda encoded: (
+                    Map((keys[x], value(y)) for x, y in encoded.items())
+                    if len(encoded) == len(keys)
                     else _fail()
                 )
             case types.MapOf():
                 return partial(self._large_map, t)
-        return lambda j: _fail()
+        return lambda encoded: _fail()
 
     def _identity(self, t: types.Sort, name: str) -> Id:
         i = self.numbers.get(t.name, {}).get(name)
-        i = int(name.removeprefix(t.name)) - 1 if i is None and name.startswith(t.name) else i
+        if i is None and name.startswith(t.name):
+            i = int(name.removeprefix(t.name)) - 1
         if i is None or not 0 <= i < (t.size or 0) or self.display.identity(Id(t.name, i)) != name:
             raise ValueError
         return Id(t.name, i)
 
-    def _bag(self, t: types.BagOf, j: list[Any]) -> Bag:
+    def _bag(self, t: types.BagOf, encoded: list[Any]) -> Bag:
         item = self.reader(t.elem)
-        bag = Bag({item(x["element"]): x["count"] for x in j})
+        bag = Bag({item(x["element"]): x["count"] for x in encoded})
         return bag if types.is_member(bag, t) else _fail()
 
-    def _large_map(self, t: types.MapOf, j: dict[str, Any]) -> Map:
+    def _large_map(self, t: types.MapOf, encoded: dict[str, Any]) -> Map:
         keys = self.keys(t.key)
         value = self.reader(t.val)
         sparse = types.is_sparse(t)
-        pairs = {keys[x]: value(y) for x, y in j.items() if not sparse or x != REST}
+        pairs = {keys[x]: value(y) for x, y in encoded.items() if not sparse or x != REST}
         if not sparse:
             return Map(pairs) if len(pairs) == types.card(t.key) else _fail()
-        rest = value(j[REST])
+        rest = value(encoded[REST])
         return Sparse(rest, pairs) if rest not in pairs.values() else _fail()
 
     def keys(self, t: types.Type) -> dict[str, Value]:

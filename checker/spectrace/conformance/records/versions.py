@@ -1,5 +1,4 @@
-"""Format versions of stored data (records and cluster folders), and the text of the spec that the
-data was made with.
+"""Format versions of stored data (records and cluster folders), and the spec text it contains.
 
 Stored data contains its `format`, `text` and `sizes`, so it keeps its meaning when a shipped spec
 changes. Data of format 0 only names its spec; `format0.tar.xz` has the specs of that time, and
@@ -44,7 +43,11 @@ def check_format(data: Any, what: str) -> int:
 def texts_of_format_0() -> dict[str, str]:
     """The specs of format 0, by name."""
     with tarfile.open(ARCHIVE) as tar:
-        return {m.name.removesuffix(".spec"): tar.extractfile(m).read().decode() for m in tar}  # type: ignore[union-attr]
+        return {
+            member.name.removesuffix(".spec"): file.read().decode()
+            for member in tar
+            if (file := tar.extractfile(member))
+        }
 
 
 def is_shipped(model: Model) -> bool:
@@ -75,11 +78,9 @@ def model_as_recorded(model: Model, data: dict[str, Any], of: str) -> Model:
     A user's file is taken as it is.
     """
     text = text_of(model.name, data) if is_shipped(model) else None
-    return (
-        model
-        if text in (None, model.source.packed)
-        else load_stored_model(model.name, str(text), of)
-    )
+    if text is None or text == model.source.packed:
+        return model
+    return load_stored_model(model.name, text, of)
 
 
 def load_stored_model(name: str, text: str, of: str) -> Model:
@@ -99,9 +100,11 @@ def sizes_to_json(instance: Instance) -> dict[str, Any]:
 
 def sizes_from_json(model: Model, given: dict[str, Any]) -> dict[str, Value]:
     """Reads what `sizes_to_json` gave, without sorts and parameters that the spec does not have."""
-    words = {n for n, p in model.params.items() if isinstance(p.type, Bool | Enum)}
-    known = {n: v for n, v in given.items() if n in model.sorts or n in model.params}
-    return {n: int(v) if isinstance(v, str) and n not in words else v for n, v in known.items()}
+    symbolic = {n for n, p in model.params.items() if isinstance(p.type, Bool | Enum)}
+    declared = {n: v for n, v in given.items() if n in model.sorts or n in model.params}
+    return {
+        n: int(v) if isinstance(v, str) and n not in symbolic else v for n, v in declared.items()
+    }
 
 
 __all__ = [
