@@ -5,6 +5,7 @@ import gc
 import os
 import sys
 import zlib
+from collections import Counter
 from collections.abc import Generator
 from contextlib import suppress
 from pathlib import Path
@@ -35,12 +36,27 @@ def pytest_configure(config: pytest.Config) -> None:
     from rotation import Rotation
 
     config.pluginmanager.register(Rotation())
+    config.addinivalue_line(
+        "markers", "mostly_slow(every): one in so many cases runs by default; the others are slow"
+    )
+
+
+@pytest.hookimpl(tryfirst=True)  # before `-m` selects
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """Marks the cases of `mostly_slow` tests as slow, except for a regular sample."""
+    cases: Counter[str] = Counter()
+    for item in items:
+        marker = item.get_closest_marker("mostly_slow")
+        if marker is None or item.get_closest_marker("slow"):
+            continue
+        test = item.nodeid.partition("[")[0]
+        if cases[test] % marker.kwargs["every"]:
+            item.add_marker(pytest.mark.slow(drafts=True))  # see engines/conftest.py
+        cases[test] += 1
 
 
 def pytest_runtest_setup(item: pytest.Item) -> None:
-    """Random tests try the same examples each time, so that a new failure comes from a change and
-    not from chance.  With SPECTRACE_RANDOM they try others.
-    """
+    """Seeds Hypothesis from the test's id, so that a new failure comes from a change, not chance."""
     if "SPECTRACE_RANDOM" not in os.environ:
         core.global_force_seed = zlib.crc32(item.nodeid.encode())
 
@@ -54,8 +70,9 @@ def pytest_runtest_call(item: pytest.Item) -> None:
 
 
 def pytest_runtest_logstart() -> None:
-    """Excludes long-lived objects, such as collected tests and cached specs, from garbage
-    collection.  Scanning them again and again would take a twelfth of the time.
+    """Excludes long-lived objects, such as cached specs, from garbage collection.
+
+    Scanning them again and again would take a twelfth of the time.
     """
     gc.collect()
     gc.freeze()
@@ -63,9 +80,7 @@ def pytest_runtest_logstart() -> None:
 
 @pytest.hookimpl(wrapper=True)
 def pytest_make_collect_report(collector: pytest.Collector) -> Generator[None, object, object]:
-    """Workers import a test file one after the other: the first compiles it and parses its specs,
-    the others find them cached.
-    """
+    """Lets one worker at a time import a test file, so that the others find its caches filled."""
     if not isinstance(collector, pytest.Module):
         return (yield)
     with collector.path.open() as file:

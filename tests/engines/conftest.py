@@ -1,6 +1,7 @@
 """Small specs run as unoptimised drafts.
 
-In slow tests and in tests of the compiler, the code is optimised.
+The code is optimised in tests of the compiler, and in slow tests unless they are marked
+`slow(drafts=True)`.
 """
 
 from __future__ import annotations
@@ -21,7 +22,9 @@ def optimised_code(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPat
     module = request.module.__name__
     if module in OPTIMISED | {"test_lanes", "test_filters"}:
         monkeypatch.setattr(lanes, "DRAFT_SPLITS", lanes.MAX_NODES)
-    if module in OPTIMISED or (module not in DRAFTS and request.node.get_closest_marker("slow")):
+    slow = request.node.get_closest_marker("slow")
+    keeps_drafts = module in DRAFTS or slow is None or slow.kwargs.get("drafts")
+    if module in OPTIMISED or not keeps_drafts:
         monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 0.0)
 
 
