@@ -1,5 +1,6 @@
-"""Names that TLA+, TLC's configuration, its modules or the export reserve, in every role of a spec:
-the export replaces them by unique free names, and TLC runs the module.
+"""The export renames identifiers that TLA+, TLC or the export itself reserves.
+
+Each such name is tried in every role that it can have in a spec.
 """
 
 from __future__ import annotations
@@ -8,8 +9,8 @@ import re
 from pathlib import Path
 
 import pytest
-from roles import ROLES, rotated, spec
-from test_tla import agree, native_result, run_tlc
+from roles import ROLES, assign_roles, spec
+from test_tla import agree, native_result, run_tlc, top_level_names
 from tlc import jar
 
 from spectrace.base.source import Source
@@ -21,51 +22,46 @@ from spectrace.report.tla.helpers import NAMES
 from spectrace.report.tla.names import module_name
 from spectrace.report.tla.words import BUILT_IN, CONFIGURATION, MODULES, OPERATORS, OWN, SANY
 
-SIMILAR = """WF SF WF_ SF_ WF_x SF_vars xWF_x W S a_1 b_ x_1 _1 _1x __ _a STATE_ State TLC Bags Sequences message"""
+SIMILAR = """
+    WF SF WF_ SF_ WF_x SF_vars xWF_x W S a_1 b_ x_1 _1 _1x __ _a STATE_ State TLC Bags Sequences
+    message
+"""
 SPEC_KEYWORDS = {"none", "fault"}  # reserved in specs, in some of the roles
 TESTED_NAMES = sorted(
     (SANY | BUILT_IN | CONFIGURATION | OPERATORS | OWN | NAMES | {*SIMILAR.split()}) - SPEC_KEYWORDS
 )
 
 
-def instance_with_roles(by: int) -> Instance:
-    return bind(load_model(Source("names.spec", spec("named", rotated(TESTED_NAMES, by)))))
-
-
-def top_level_names(text: str) -> list[str]:
-    """The top-level names of a module."""
-    lists = re.findall(r"^(?:CONSTANTS|VARIABLES) (.*)$", text, re.M)
-    return [
-        *(n for x in lists for n in x.split(", ")),
-        *re.findall(r"^(\w+)(?:\(.*\))? ==", text, re.M),
-    ]
+def instance_with_roles(offset: int) -> Instance:
+    return bind(load_model(Source("names.spec", spec("named", assign_roles(TESTED_NAMES, offset)))))
 
 
 def bound_names(text: str) -> set[str]:
     """The names of parameters and bound variables."""
-    given = re.findall(r"^\w+\((.*)\) ==", text, re.M)
-    return {n for x in given for n in x.split(", ")} | set(
-        re.findall(r"(?:\\[EA]|\[|\{|CHOOSE) ?(\w+) \\in", text)
-    )
+    signatures = re.findall(r"^\w+\((.*)\) ==", text, re.M)
+    parameters = {name for signature in signatures for name in signature.split(", ")}
+    variables = re.findall(r"(?:\\[EA]|\[|\{|CHOOSE) ?(\w+) \\in", text)
+    return parameters | set(variables)
 
 
 @pytest.mark.parametrize(
-    "by", [pytest.param(i, marks=[pytest.mark.slow] if i % 5 else []) for i in range(len(ROLES))]
+    "offset",
+    [pytest.param(i, marks=[pytest.mark.slow] if i % 5 else []) for i in range(len(ROLES))],
 )
-def test_every_name_is_free(by: int) -> None:
-    text, config = export(instance_with_roles(by))
+def test_every_name_is_free(offset: int) -> None:
+    text, config = export(instance_with_roles(offset))
     names = top_level_names(text)
     assert len(names) == len(set(names)) > 100 and not bound_names(text) & set(names)
-    given = (bound_names(text) | set(names)) - NAMES - OWN
-    assert not given & (SANY | BUILT_IN | CONFIGURATION | OPERATORS)
-    assert not [n for n in given if n.startswith(("WF_", "SF_"))]
+    chosen = (bound_names(text) | set(names)) - NAMES - OWN
+    assert not chosen & (SANY | BUILT_IN | CONFIGURATION | OPERATORS)
+    assert not [n for n in chosen if n.startswith(("WF_", "SF_"))]
     values = re.findall(r"^    (\w+) = \1$", config, re.M)
     assert len(values) > 5 and not [x for x in values if re.match("[A-Za-z]_", x)]
 
 
-def test_names_stay_apart() -> None:
+def test_distinct_names_stay_distinct() -> None:
     """`identifier` is injective, so record fields do not collide."""
-    every = {
+    names = {
         *TESTED_NAMES,
         *MODULES,
         *(f"{n}_" for n in TESTED_NAMES),
@@ -76,11 +72,11 @@ def test_names_stay_apart() -> None:
         "xSF",
         "xxSF",
     }
-    assert len({identifier(n) for n in every}) == len(every)
+    assert len({identifier(n) for n in names}) == len(names)
 
 
 def test_module_names_do_not_shadow_standard_modules() -> None:
-    """Some file systems do not tell tlc.tla from TLC.tla."""
+    """Some file systems do not distinguish tlc.tla from TLC.tla."""
     taken = {m.lower() for m in MODULES}
     assert not [
         m for m in MODULES for n in (m, m.lower(), m.upper()) if module_name(n).lower() in taken
@@ -89,10 +85,10 @@ def test_module_names_do_not_shadow_standard_modules() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("by", range(0, len(ROLES), 3))
-def test_tlc_runs_it(by: int, tmp_path: Path) -> None:
+@pytest.mark.parametrize("offset", range(0, len(ROLES), 3))
+def test_tlc_runs_it(offset: int, tmp_path: Path) -> None:
     jar()
-    instance = instance_with_roles(by)
+    instance = instance_with_roles(offset)
     result = native_result(instance, False)
     agree(result, run_tlc(instance, False, tmp_path))
 

@@ -1,6 +1,4 @@
-"""`steps` against PlusCal: the same algorithm in both languages has the same number of states in
-TLC.
-"""
+"""`steps` and PlusCal give the same number of states for the same algorithm."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
-"""Behaviours of random specs as ITF: they round-trip, and every value has the type that `varTypes`
-gives in
-Apalache's notation.
+"""Behaviours of random specs round-trip through ITF.
+
+Every value must have the type that `varTypes` declares in Apalache's notation.
 """
 
 from __future__ import annotations
@@ -34,9 +34,9 @@ class TypeParser:
     def __init__(self, text: str) -> None:
         self.tokens = TOKEN.findall(text)
 
-    def take(self, wanted: str | None = None) -> str:
+    def take(self, expected: str | None = None) -> str:
         token = self.tokens.pop(0)
-        assert wanted in (None, token)
+        assert expected in (None, token)
         return token
 
     def next_is(self, token: str) -> bool:
@@ -77,51 +77,49 @@ class TypeParser:
         self.take(":")
         return name, self.read()
 
-    def comma_separated(self, end: str, each: Any) -> list[Any]:
-        out = [each()]
+    def comma_separated(self, end: str, parse_item: Any) -> list[Any]:
+        items = [parse_item()]
         while self.next_is(","):
             self.take()
-            out.append(each())
+            items.append(parse_item())
         self.take(end)
-        return out
+        return items
 
 
-def fits(j: Any, t: Any) -> bool:
+def fits(data: Any, t: Any) -> bool:
     """Does an ITF value have this type?"""
     match t:
         case ("Int",):
-            return bool(j.keys() == {"#bigint"} and re.fullmatch("-?[0-9]+", j["#bigint"]))
+            return bool(data.keys() == {"#bigint"} and re.fullmatch("-?[0-9]+", data["#bigint"]))
         case ("Bool",):
-            return isinstance(j, bool)
+            return isinstance(data, bool)
         case ("Str",):
-            return isinstance(j, str) and "_OF_" not in j
+            return isinstance(data, str) and "_OF_" not in data
         case ("UNIT",):
-            return bool(j == "U_OF_UNIT")
+            return bool(data == "U_OF_UNIT")
         case ("map", key, value):
-            return j.keys() == {"#map"} and all(
-                fits(k, key) and fits(v, value) for k, v in j["#map"]
+            return data.keys() == {"#map"} and all(
+                fits(k, key) and fits(v, value) for k, v in data["#map"]
             )
         case ("#tup", parts):
             return (
-                j.keys() == {"#tup"}
-                and len(j["#tup"]) == len(parts)
-                and all(map(fits, j["#tup"], parts))
+                data.keys() == {"#tup"}
+                and len(data["#tup"]) == len(parts)
+                and all(map(fits, data["#tup"], parts))
             )
         case ("Set", elem):
-            return j.keys() == {"#set"} and all(fits(x, elem) for x in j["#set"])
+            return data.keys() == {"#set"} and all(fits(x, elem) for x in data["#set"])
         case ("Seq", elem):
-            return isinstance(j, list) and all(fits(x, elem) for x in j)
+            return isinstance(data, list) and all(fits(x, elem) for x in data)
         case ("record", fields):
-            return j.keys() == fields.keys() and all(fits(j[n], f) for n, f in fields.items())
+            return data.keys() == fields.keys() and all(fits(data[n], f) for n, f in fields.items())
         case ("variant", variants):
-            return j.keys() == {"tag", "value"} and fits(j["value"], variants[j["tag"]])
+            return data.keys() == {"tag", "value"} and fits(data["value"], variants[data["tag"]])
     raise AssertionError(t)
 
 
 def check_round_trip(seed: int) -> None:
-    """Writes one behaviour of a random spec as ITF, and checks the states read back and the types
-    of their values.
-    """
+    """Writes a behaviour of a random spec as ITF, reads it back, and checks its types."""
     try:
         text = attempted(random.Random(seed).randint)
         instance = bind(load_model(Source("random", text)))

@@ -1,7 +1,6 @@
-"""Random whole specs, exported and given to TLC: the same states, depth and verdict, and
-counterexamples of the same length.
+"""TLC agrees with the native engine on the exports of random specs.
 
-This covers constructs that no shipped spec uses.  SPECTRACE_SEED (a number) selects other specs.
+This covers constructs that no shipped spec uses. SPECTRACE_SEED (a number) selects other specs.
 """
 
 from __future__ import annotations
@@ -15,7 +14,7 @@ import pytest
 from hypothesis import HealthCheck, Phase, given, reject, seed, settings
 from hypothesis import strategies as st
 from rotation import chunks
-from test_tla import Tlc, agree, read_back, run_tlc
+from test_tla import agree, is_in_same_level, read_back, run_tlc
 from tlc import jar
 
 from spectrace.base.errors import BindError, UsageError
@@ -25,7 +24,7 @@ from spectrace.core.typed.capacities import MAX_UNSIZED_SET
 from spectrace.core.typed.instance import Instance, MessageType
 from spectrace.core.typed.types import card
 from spectrace.engines.native.run import Exploration
-from spectrace.engines.results import Limits, Result, Verdict
+from spectrace.engines.results import Limits, Result
 from spectrace.language.load import load_model
 from spectrace.report.tla import Exporter, ExportError
 
@@ -36,39 +35,25 @@ MAX_STATES = 5_000
 SEED = int(os.environ.get("SPECTRACE_SEED", "0"))
 
 
-def explored(instance: Instance, symmetry: bool, deadlock: bool) -> Result | None:
-    """Our result, or None if there is nothing to compare: too many states, fewer than two, or no
-    symmetry to use.
-    """
+def explore(instance: Instance, symmetry: bool, deadlock: bool) -> Result | None:
+    """Our result, or None if the instance is too large, is trivial, or lacks the symmetry."""
     exploration = Exploration(instance, symmetry, deadlock=deadlock)
     try:
         result = exploration.run(Limits(max_states=MAX_STATES))
     finally:
         exploration.close()
-    cut = result.stopped_by not in (None, "event")
-    return None if cut or result.distinct_states < 2 or exploration.symmetry != symmetry else result
-
-
-def same_level(result: Result, tlc: Tlc) -> bool:
-    """Did TLC report another violation of the same level?  In TLC a fault is an extra step, and a
-    violating step may be found before a deadlock in the same level.
-    """
-    ours = 0 if result.trace is None else len(result.trace)
-    if (
-        result.verdict == Verdict.DEADLOCK
-        and "Deadlock reached" not in tlc.text
-        and tlc.steps == ours + 1
-    ):
-        return not tlc.holds
-    fault = result.verdict == Verdict.SPEC_FAULT or "NoFault" in tlc.text
-    return not tlc.holds and (ours == tlc.steps or (fault and ours == tlc.steps - 1))
+    if result.stopped_by not in (None, "event"):
+        return None
+    if result.distinct_states < 2 or exploration.symmetry != symmetry:
+        return None
+    return result
 
 
 def compare(text: str, symmetry: bool, folder: Path) -> None:
     deadlock = "deadlock: off" not in text.split("\n")[0]
     try:
         instance = bind(load_model(Source("random", text)))
-        result = explored(instance, symmetry, deadlock)
+        result = explore(instance, symmetry, deadlock)
         if result is None:
             reject()
         tlc = run_tlc(instance, symmetry, folder, deadlock)
@@ -85,7 +70,7 @@ def compare(text: str, symmetry: bool, folder: Path) -> None:
     try:
         agree(result, tlc)
     except AssertionError as error:
-        assert same_level(result, tlc), f"{result}\n\n{tlc.text[-2000:]}\n\n{text}\n\n{error}"
+        assert is_in_same_level(result, tlc), f"{result}\n\n{tlc.text[-2000:]}\n\n{text}\n\n{error}"
     try:
         read_back(instance, tlc, folder)
     except UsageError:

@@ -1,6 +1,4 @@
-"""Proofs written as SMT-LIB: the files have the answers of their queries, and a second solver
-confirms the shipped proofs.
-"""
+"""The SMT-LIB export: each file has its query's answer, and cvc5 confirms the shipped proofs."""
 
 from __future__ import annotations
 
@@ -38,7 +36,7 @@ def test_the_proof_of_an_instance() -> None:
     assert sum("preserved" in n for n in files) == 5 * 7  # lemmas, actions
 
 
-def test_what_is_refuted_is_satisfiable() -> None:
+def test_refuted_obligations_are_satisfiable() -> None:
     files = export_smt2("two_phase_commit", "hasty", {"RM": 2})
     answers = {n: (status(t), z3_answer(t)) for n, t in files.items()}
     assert ("sat", "sat") in answers.values() and all(a == b for a, b in answers.values())
@@ -59,18 +57,18 @@ def test_the_proof_for_any_size() -> None:
 def test_unanswered_queries_are_written_as_unknown(
     unbounded: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def late(*_: object, **__: object) -> None:
+    def time_out(*_: object, **__: object) -> None:
         raise TimeLimitExceeded
 
-    monkeypatch.setattr("spectrace.proving.induction.ask_all", late)
-    monkeypatch.setattr("spectrace.engines.smt.unbounded.induction.Unbounded._check", late)
+    monkeypatch.setattr("spectrace.proving.induction.ask_all", time_out)
+    monkeypatch.setattr("spectrace.engines.smt.unbounded.induction.Unbounded._check", time_out)
     files = export_smt2("mutex", unbounded=unbounded)
     assert any("preserved" in n for n in files)
     assert {status(t) for t in files.values()} == {"unknown"}
 
 
 @pytest.mark.parametrize("unbounded", [False, True])
-def test_no_time_to_write_the_questions(unbounded: bool) -> None:
+def test_no_time_to_write_the_queries(unbounded: bool) -> None:
     with pytest.raises(
         UnsupportedError, match="time limit reached before the proof obligations were encoded"
     ):
@@ -91,7 +89,7 @@ CVC5_OPTIONS = ({}, {"enum-inst": "true"}, {"finite-model-find": "true"})
 SECONDS = (2, 5, 60)
 
 
-def confirmed(text: str) -> bool:
+def cvc5_confirms(text: str) -> bool:
     """Does cvc5 say unsat, with one of these options?"""
     import cvc5
 
@@ -102,10 +100,10 @@ def confirmed(text: str) -> bool:
             solver.setOption(n, v)
         parser = cvc5.InputParser(solver)
         parser.setStringInput(cvc5.InputLanguage.SMT_LIB_2_6, text, "proof")
-        out = ""
+        output = ""
         while not (command := parser.nextCommand()).isNull():
-            out += command.invoke(solver, parser.getSymbolManager())
-        if out.strip() == "unsat":
+            output += command.invoke(solver, parser.getSymbolManager())
+        if output.strip() == "unsat":
             return True
     return False
 
@@ -117,4 +115,4 @@ SHIPPED = ["two_phase_commit", "lock_server", "raft_election", "flexible_paxos",
 @pytest.mark.parametrize("spec", SHIPPED)
 def test_another_solver_confirms_the_shipped_proofs(spec: str) -> None:
     files = export_smt2(spec, unbounded=True)
-    assert [n for n, t in files.items() if not confirmed(t)] == []
+    assert [n for n, t in files.items() if not cvc5_confirms(t)] == []

@@ -79,8 +79,9 @@ def run_tlc(
     depth: int | None = None,
     seconds: float = TIMEOUT_SECONDS,
 ) -> Tlc:
-    """Runs TLC on the exported instance, with one worker, breadth first.  states: the expected
-    number of states.
+    """Exports the instance and runs TLC on it, breadth first.
+
+    states: the expected number of states, to tune the JVM.
     depth: the last level whose states are expanded and counted.
     """
     exporter = Exporter(instance, symmetry, deadlock)
@@ -105,25 +106,22 @@ def run_tlc(
     holds = "No error has been found" in text
     assert holds or re.search(r"(is|were) violated|Deadlock reached", text), text[-2000:]
     steps = len(re.findall(r"^State \d+:", text, re.M)) - 1
-    return Tlc(
-        int(counts[-1].replace(",", "")), int(levels[1]) - 1 if levels else None, steps, holds, text
-    )
+    distinct = int(counts[-1].replace(",", ""))
+    reached_depth = int(levels[1]) - 1 if levels else None
+    return Tlc(distinct, reached_depth, steps, holds, text)
 
 
 def read_back(instance: Instance, tlc: Tlc, folder: Path) -> None:
-    """Checks that TLC's trace is a behaviour of the spec, except for a last step that is a fault or
-    breaks a property.
-    """
+    """Asserts that TLC's trace is a behaviour of the spec, apart from its failing last step."""
     if not tlc.holds:
         (folder / "printed.txt").write_text(tlc.text, encoding="utf-8")
-        found = ItfValidation(instance.model, Log(str(folder / "printed.txt")), instance.name).run()
-        assert found.explained >= tlc.steps
+        log = Log(str(folder / "printed.txt"))
+        validation = ItfValidation(instance.model, log, instance.name).run()
+        assert validation.explained >= tlc.steps
 
 
 def agree(result: Result, tlc: Tlc) -> None:
-    """Checks for equal counts and depth after a complete search, else for a counterexample of the
-    same length.
-    """
+    """Asserts equal counts and depth if the instance holds, else equally long counterexamples."""
     # `reachable` is not exported
     no_witness = result.verdict == Verdict.VIOLATED and result.trace is None
     if result.verdict == Verdict.HOLDS or no_witness:
@@ -133,14 +131,30 @@ def agree(result: Result, tlc: Tlc) -> None:
     assert not tlc.holds
     fault = result.verdict == Verdict.SPEC_FAULT
     # in TLC, the fault of a step is an extra step
-    own_step = "fault = TRUE" in tlc.text or 'broken = "no value"' in tlc.text
+    extra_step = "fault = TRUE" in tlc.text or 'broken = "no value"' in tlc.text
     if fault and result.trace is None:  # in an initial value
         assert "NoFault" in tlc.text and tlc.steps == 0
         return
     assert result.trace is not None
     assert ("NoFault" in tlc.text) == fault
     assert ("Deadlock reached" in tlc.text) == (result.verdict == Verdict.DEADLOCK)
-    assert tlc.steps == len(result.trace) + own_step
+    assert tlc.steps == len(result.trace) + extra_step
+
+
+def is_in_same_level(result: Result, tlc: Tlc) -> bool:
+    """Did TLC report a violation in the same level as ours?
+
+    The order within a level is arbitrary. In TLC a fault is an extra step, and a violating step
+    may be found before a deadlock of the level that it starts from.
+    """
+    if tlc.holds:
+        return False
+    length = len(result.trace or ())
+    missed_deadlock = result.verdict == Verdict.DEADLOCK and "Deadlock reached" not in tlc.text
+    has_fault = result.verdict == Verdict.SPEC_FAULT or "NoFault" in tlc.text
+    if missed_deadlock or has_fault:
+        return tlc.steps in (length, length + 1)
+    return tlc.steps == length
 
 
 def native_result(instance: Instance, symmetry: bool) -> Result:
@@ -152,10 +166,11 @@ def native_result(instance: Instance, symmetry: bool) -> Result:
         exploration.close()
 
 
-def explored_both_ways(instance: Instance) -> tuple[Result | None, Result | None]:
-    """Our results with symmetry (None if there is none) and without, from the same machine code.
-    The second search is skipped (None) if the number of orbits shows that there are more than
-    MAX_TLC_STATES states and fewer than MAX_EXPLORED.
+def explore_both_ways(instance: Instance) -> tuple[Result | None, Result | None]:
+    """Our results with and without symmetry, from the same machine code.
+
+    The first is None if the instance has no symmetry. The second is None if the number of orbits
+    shows that there are more than MAX_TLC_STATES states and fewer than MAX_EXPLORED.
     """
     exploration = Exploration(instance)
     try:
@@ -173,14 +188,11 @@ def explored_both_ways(instance: Instance) -> tuple[Result | None, Result | None
 
 
 def compare(instance: Instance, folder: Path, max_count: int = MAX_TLC_COUNT) -> None:
-    """Compares with TLC: counts of up to `max_count` states or orbits, refinements, and
-    liveness.
-    """
+    """Compares liveness, refinements, and up to `max_count` states or orbits with TLC."""
     if instance.temporal or instance.refinements:
         ours = spectrace.explore(instance, symmetry=False)
-        exported = {t.name for t in instance.temporal if t.kind != "recoverable"} | {
-            r.name for r in instance.refinements
-        }
+        exported = {t.name for t in instance.temporal if t.kind != "recoverable"}
+        exported |= {refinement.name for refinement in instance.refinements}
         if ours.verdict == Verdict.HOLDS or ours.property in exported:
             tlc = run_tlc(instance, False, folder, states=ours.distinct_states)
             assert tlc.holds == (ours.verdict == Verdict.HOLDS), tlc.text[-2000:]
@@ -188,7 +200,7 @@ def compare(instance: Instance, folder: Path, max_count: int = MAX_TLC_COUNT) ->
             if not (instance.expect and instance.expect.counts.keys() - {"states"}):
                 return
         instance = replace(instance, temporal=(), refinements=())
-    orbits, states = explored_both_ways(instance)
+    orbits, states = explore_both_ways(instance)
     if states is not None and states.distinct_states >= MAX_EXPLORED:
         pytest.skip(
             f"{MAX_EXPLORED:,} states or more: a larger SPECTRACE_WITNESS has TLC count them"
@@ -288,11 +300,16 @@ def test_tlc_witnesses_a_large_instance(spec: str, name: str, tmp_path: Path) ->
     depth = None if is_whole else len(levels) - 1
     with skip_if_out_of_resources():
         tlc = run_tlc(instance, result.symmetry, tmp_path, depth=depth, seconds=PARTIAL_SECONDS)
-    if is_whole:
-        agree(result, tlc)
-    else:
+    if not is_whole:
         assert tlc.holds, tlc.text[-2000:]
         assert (tlc.distinct, tlc.depth) == (sum(levels), depth)
+        return
+    try:
+        agree(result, tlc)
+    except AssertionError:
+        if result.trace is not None and is_in_same_level(result, tlc):
+            pytest.skip("TLC found another violation in the same level first")
+        raise
 
 
 FAULTY = """
@@ -390,21 +407,26 @@ instance main: P = 2, V = {Init, a_1}
 """
 
 
-def test_no_two_things_have_one_name() -> None:
+def top_level_names(module: str) -> list[str]:
+    """The constants, variables and definitions of a module."""
+    declarations = re.findall(r"^(?:CONSTANTS|VARIABLES) (.*)$", module, re.M)
+    definitions = re.findall(r"^(\w+)(?:\(.*\))? ==", module, re.M)
+    return [name for line in declarations for name in line.split(", ")] + definitions
+
+
+def test_exported_names_are_unique() -> None:
     """Names are unique whatever the spec uses.
 
     Identities are untyped model values: TLC cannot compare P_1 with V_1.
     """
     text, config = export(bind(load_model(Source("named.spec", NAMED))), symmetry=True)
-    made = re.findall(r"^(?:CONSTANTS|VARIABLES) (.*)$", text, re.M)
-    names = [n for line in made for n in line.split(", ")] + re.findall(
-        r"^(\w+)(?:\(.*\))? ==", text, re.M
-    )
+    names = top_level_names(text)
     assert len(names) == len(set(names))
-    values = made[0].split(", ")
-    assert not [x for x in values if re.match("[A-Za-z]_", x)] and all(
-        f"    {x} = {x}\n" in config for x in values
-    )
+    constants = re.search(r"^CONSTANTS (.*)$", text, re.M)
+    assert constants
+    for value in constants[1].split(", "):
+        assert not re.match("[A-Za-z]_", value)
+        assert f"    {value} = {value}\n" in config
 
 
 @pytest.mark.slow

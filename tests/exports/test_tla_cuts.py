@@ -1,4 +1,4 @@
-"""TLC on the export of a step that overflows, and its trace read back."""
+"""TLC agrees on a step that overflows, and its trace is a behaviour of the spec."""
 
 from __future__ import annotations
 

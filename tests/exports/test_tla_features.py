@@ -1,5 +1,7 @@
-"""Every feature of the language, exported and run by TLC: tests check that the specs in `features/`
-and the engines' corner cases together use every node of the syntax and every operator.
+"""TLC agrees on every feature of the language.
+
+Together, the specs in `features/` and the engines' corner cases must use every syntax node and
+every operator.
 """
 
 from __future__ import annotations
@@ -41,20 +43,25 @@ NOT_EXPORTED = {s.ScenarioDecl, s.Event, s.Who, s.Listing}
 GENERATED = {"endless", "in_set", "fits", "inject", "is", "project"}
 
 
-def parts(x: Any) -> Iterator[Any]:
-    """A node and all its descendants."""
-    yield x
-    inside = x.values() if isinstance(x, dict) else x if isinstance(x, list | tuple) else ()
-    if dataclasses.is_dataclass(x) and not isinstance(x, type):
-        inside = [getattr(x, f.name) for f in dataclasses.fields(x)]
-    for y in inside:
-        yield from parts(y)
+def walk(node: Any) -> Iterator[Any]:
+    """Yields a node and all its descendants."""
+    yield node
+    if dataclasses.is_dataclass(node) and not isinstance(node, type):
+        children = [getattr(node, field.name) for field in dataclasses.fields(node)]
+    elif isinstance(node, dict):
+        children = list(node.values())
+    elif isinstance(node, list | tuple):
+        children = list(node)
+    else:
+        children = []
+    for child in children:
+        yield from walk(child)
 
 
-def test_every_node_of_the_syntax_is_there() -> None:
-    every = {c for c in vars(s).values() if isinstance(c, type) and issubclass(c, s.Node)}
-    used = {type(x) for text in TEXTS.values() for x in parts(parse(Source("features", text)))}
-    assert every - used == BASES | NOT_EXPORTED
+def test_every_node_of_the_syntax_is_used() -> None:
+    node_types = {c for c in vars(s).values() if isinstance(c, type) and issubclass(c, s.Node)}
+    used = {type(x) for text in TEXTS.values() for x in walk(parse(Source("features", text)))}
+    assert node_types - used == BASES | NOT_EXPORTED
 
 
 def test_omitted_scenarios_are_mentioned() -> None:
@@ -66,21 +73,21 @@ def test_omitted_scenarios_are_mentioned() -> None:
     )
 
 
-def test_every_operator_is_there() -> None:
+def test_every_operator_is_used() -> None:
     used = {
         x.op
         for text in TEXTS.values()
-        for x in parts(load_model(Source("features", text)))
+        for x in walk(load_model(Source("features", text)))
         if isinstance(x, ir.Apply)
     }
     assert set(TABLE) - used == GENERATED
 
 
-def test_every_fault_and_network_is_there() -> None:
-    trees = [x for text in TEXTS.values() for x in parts(parse(Source("features", text)))]
+def test_every_fault_and_network_is_used() -> None:
+    trees = [x for text in TEXTS.values() for x in walk(parse(Source("features", text)))]
     faults = {(x.kind.name, x.target is not None) for x in trees if isinstance(x, s.FaultItem)}
-    on_all = {("loss", False), ("duplication", False)}
-    assert faults >= on_all | {
+    untargeted = {("loss", False), ("duplication", False)}
+    assert faults >= untargeted | {
         (f, True) for f in ("crash", "stop", "byzantine", "loss", "duplication")
     }
     assert {x.kind.name for x in trees if isinstance(x, s.NetworkDecl)} == {"set", "bag", "fifo"}
@@ -93,15 +100,13 @@ def test_every_feature_is_exported() -> None:
 
 
 @pytest.mark.parametrize("name", ["together", "waiting"])
-def test_features_go_together(name: str) -> None:
+def test_features_combine(name: str) -> None:
     model = load_model(Source(name, TEXTS[name]))
-    native, slow = (
+    native, reference = (
         spectrace.check(model, engine=engine, symmetry=False) for engine in ("native", "python")
     )
-    assert (
-        native.verdict == slow.verdict == "holds"
-        and native.distinct_states == slow.distinct_states > 30
-    )
+    assert native.verdict == reference.verdict == "holds"
+    assert native.distinct_states == reference.distinct_states > 30
 
 
 @pytest.mark.slow

@@ -1,6 +1,4 @@
-"""TLC's numbers have 32 bits: the export refuses larger constants, and warns of arithmetic that may
-overflow.
-"""
+"""TLC has 32-bit numbers: the export refuses larger constants and warns of possible overflow."""
 
 from __future__ import annotations
 
@@ -27,21 +25,21 @@ SMALL = {"START": "0", "ARGUMENT": "0..3", "RESULT": "min(x, 5)", "LITERAL": "21
 
 def exporter(instance: str = "one", **replacements: str) -> Exporter:
     text = SPEC
-    for word, said in (SMALL | replacements).items():
-        text = text.replace(word, said)
+    for word, replacement in (SMALL | replacements).items():
+        text = text.replace(word, replacement)
     return Exporter(
         bind(load_model(Source("a/sizes.spec", text)), instance), symmetry=False, deadlock=True
     )
 
 
-def test_wide_ranges_of_small_values_are_no_trouble() -> None:
+def test_wide_ranges_of_small_values_need_no_warning() -> None:
     exported = exporter()
     text, _ = exported.text()
     assert exported.numbers.warnings == [] and "0000000" not in text
 
 
 @pytest.mark.parametrize(
-    ("place", "number", "other"),
+    ("location", "number", "replacements"),
     [
         ("8:23", "2,147,483,648", {"LITERAL": "2147483648"}),
         ("8:23", "-3,000,000,000", {"LITERAL": "-3000000000"}),
@@ -50,18 +48,18 @@ def test_wide_ranges_of_small_values_are_no_trouble() -> None:
         ("6:18", "4,000,000,000", {"instance": "much"}),
     ],
 )
-def test_large_constants_are_refused_with_their_place(
-    place: str, number: str, other: dict[str, str]
+def test_large_constants_are_refused_with_their_location(
+    location: str, number: str, replacements: dict[str, str]
 ) -> None:
     with pytest.raises(
         ExportError,
-        match=f"^a/sizes.spec:{place}: TLC has no numbers beyond 2,147,483,647, but this needs {number}$",
+        match=f"^a/sizes.spec:{location}: TLC has no numbers beyond 2,147,483,647, but this needs {number}$",
     ):
-        export(exporter(**other).instance)
+        export(exporter(**replacements).instance)
 
 
 @pytest.mark.parametrize(
-    ("result", "told", "most"),
+    ("result", "expression", "largest"),
     [
         ("x + d", "x + d", "10,000,000,003"),
         ("x * x - x * x", "x * x", "100,000,000,000,000,000,000"),
@@ -69,9 +67,13 @@ def test_large_constants_are_refused_with_their_place(
         ("sum(x for i in range(0, 3))", "sum(x for i in range(0, 3))", "30,000,000,000"),
     ],
 )
-def test_possible_overflow_gets_a_warning(result: str, told: str, most: str) -> None:
+def test_possible_overflow_gets_a_warning(result: str, expression: str, largest: str) -> None:
     exported = exporter(RESULT=result)
     text, _ = exported.text()
     (warning,) = exported.numbers.warnings[:1]
-    assert warning.startswith("a/sizes.spec:7:") and f"`{told}`" in warning and most in warning
+    assert (
+        warning.startswith("a/sizes.spec:7:")
+        and f"`{expression}`" in warning
+        and largest in warning
+    )
     assert "\\* sizes.spec:7:" in text

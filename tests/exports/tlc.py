@@ -1,5 +1,6 @@
-"""Runs TLC. One JVM serves many runs (Runs.java), because starting one takes twice as long as a
-small run.
+"""Runs TLC.
+
+One JVM serves many runs (Runs.java), because starting one takes twice as long as a small run.
 """
 
 from __future__ import annotations

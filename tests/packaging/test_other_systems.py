@@ -1,4 +1,4 @@
-"""Windows, and checkouts with its line ends."""
+"""Windows, and checkouts with CRLF line endings."""
 
 from __future__ import annotations
 
@@ -19,14 +19,16 @@ del signal.pthread_sigmask, signal.setitimer
 """
 
 
-def run_without_posix(program: str, *words: str) -> subprocess.CompletedProcess[str]:
-    call = [sys.executable, "-c", WITHOUT_POSIX + program, *words]
-    return subprocess.run(call, capture_output=True, text=True, env=environment())
+def run_without_posix(program: str, *arguments: str) -> subprocess.CompletedProcess[str]:
+    command = [sys.executable, "-c", WITHOUT_POSIX + program, *arguments]
+    return subprocess.run(command, capture_output=True, text=True, env=environment())
 
 
 def test_a_command_on_windows() -> None:
-    done = run_without_posix("from spectrace.start import main; main()", "check", "paxos")
-    assert done.returncode == 1 and "use WSL" in done.stderr and done.stderr.count("\n") == 1
+    process = run_without_posix("from spectrace.start import main; main()", "check", "paxos")
+    assert (
+        process.returncode == 1 and "use WSL" in process.stderr and process.stderr.count("\n") == 1
+    )
 
 
 def test_the_library_on_windows() -> None:
@@ -56,6 +58,6 @@ def test_kernels_with_crlf_need_no_numba(tmp_path: Path, monkeypatch: pytest.Mon
 
 @pytest.mark.skipif(not (REPO / ".git").exists() or not shutil.which("git"), reason="needs a clone")
 def test_git_checks_scripts_out_with_lf() -> None:
-    call = ["git", "-c", "core.autocrlf=true", "cat-file", "--filters", "HEAD:.ci/run"]
-    script = subprocess.run(call, cwd=REPO, capture_output=True, check=True).stdout
+    command = ["git", "-c", "core.autocrlf=true", "cat-file", "--filters", "HEAD:.ci/run"]
+    script = subprocess.run(command, cwd=REPO, capture_output=True, check=True).stdout
     assert b"\n" in script and b"\r" not in script

@@ -1,6 +1,4 @@
-"""The installed package works beside other packages and folders called `checker`, `impl` or
-`specs`.
-"""
+"""The installed package works beside packages and folders called `checker`, `impl` or `specs`."""
 
 from __future__ import annotations
 
@@ -14,7 +12,7 @@ import pytest
 
 import spectrace
 
-THEIRS = "raise SystemExit('not this one')\n"
+FAILING_MODULE = "raise SystemExit('not this one')\n"
 SPEC = (installed.ROOT / "tests" / "cli" / "specs" / "lock.spec").read_text()
 
 
@@ -38,7 +36,7 @@ def repository(tmp_path: Path) -> Path:
         "typing.py",
     ):
         (tmp_path / name).parent.mkdir(exist_ok=True)
-        (tmp_path / name).write_text(THEIRS)
+        (tmp_path / name).write_text(FAILING_MODULE)
     (tmp_path / "lock.spec").write_text(SPEC)
     return tmp_path
 
@@ -63,10 +61,8 @@ def test_other_tests_run_the_checkout() -> None:
     ]
 
 
-def test_one_package(python: Path) -> None:
-    """Whatever is installed lies in our two packages, except for the .pth file that makes
-    `import checker` work.
-    """
+def test_the_contents_of_the_wheel(python: Path) -> None:
+    """The wheel holds our two packages, and the .pth file that makes `import checker` work."""
     with zipfile.ZipFile(next(python.parents[2].glob("*.whl"))) as wheel:
         names = wheel.namelist()
     tops = {name.split("/")[0] for name in names}
@@ -111,12 +107,10 @@ def test_the_library_beside_a_file_called_types(python: Path, repository: Path) 
 
 
 def test_with_the_repository_on_the_path(python: Path, repository: Path) -> None:
-    """The files that shadow the standard library are removed first: with them on PYTHONPATH, Python
-    does not start.
-    """
+    """Python cannot start with files on PYTHONPATH that shadow the standard library."""
     for name in ("types.py", "typing.py"):
         (repository / name).unlink()
-    (repository / "numpy.py").write_text(THEIRS)
+    (repository / "numpy.py").write_text(FAILING_MODULE)
     process = run_in(
         [python.with_name("spectrace"), "check", "lock.spec"], repository, PYTHONPATH="."
     )
@@ -147,10 +141,15 @@ def test_beside_packages_of_these_names(tmp_path: Path, python: Path) -> None:
             wheel.writestr(f"{name}-1.dist-info/RECORD", "")
     (tmp_path / "lock.spec").write_text(SPEC)
     ours_first, theirs_first = (installed.fresh(tmp_path / name) for name in ("ours", "theirs"))
-    there = installed.packages(python.parents[1])
-    here = installed.packages(tmp_path / "ours")
+    shared_packages = installed.packages(python.parents[1])
+    our_packages = installed.packages(tmp_path / "ours")
     # what pip has installed
-    shutil.copytree(there, here, ignore=shutil.ignore_patterns("__pycache__"), dirs_exist_ok=True)
+    shutil.copytree(
+        shared_packages,
+        our_packages,
+        ignore=shutil.ignore_patterns("__pycache__"),
+        dirs_exist_ok=True,
+    )
     for other, wheels in ((ours_first, theirs), (theirs_first, theirs), (theirs_first, [ours])):
         installed.install(other, *wheels)
     for other in (ours_first, theirs_first):
@@ -163,9 +162,7 @@ def test_beside_packages_of_these_names(tmp_path: Path, python: Path) -> None:
 
 
 def test_the_old_name(python: Path, tmp_path: Path) -> None:
-    """`import checker` gives the library, with a warning that names `spectrace`, unless another
-    package has that name.
-    """
+    """`import checker` gives the library and a warning, unless another package has that name."""
     program = """
 import checker, spectrace
 from checker.conformance import EventLog
@@ -215,14 +212,14 @@ from spectrace.impl.runtime.protocol import COMMANDS, Operation, Protocol, Servi
 print(spectrace.checker.conformance.EventLog is spectrace.EventLog, BindError is spectrace.BindError,
       isinstance(PROTOCOL, Protocol))
 """
-    done = run_in([python, "-W", "error", "-c", program], tmp_path)
-    assert done.stdout == "True True True\n", done.stderr
-    done = run_in([python, "-m", "spectrace.checker.distributed", "--help"], tmp_path)
-    assert "ray" in (done.stdout + done.stderr).lower() and "Traceback" not in done.stderr
+    process = run_in([python, "-W", "error", "-c", program], tmp_path)
+    assert process.stdout == "True True True\n", process.stderr
+    process = run_in([python, "-m", "spectrace.checker.distributed", "--help"], tmp_path)
+    assert "ray" in (process.stdout + process.stderr).lower() and "Traceback" not in process.stderr
 
 
-def test_a_users_protocol_in_the_old_place(python: Path, tmp_path: Path) -> None:
-    own = installed.fresh(tmp_path / "own")
+def test_a_users_protocol_in_the_old_location(python: Path, tmp_path: Path) -> None:
+    own_python = installed.fresh(tmp_path / "own")
     packages = installed.packages(tmp_path / "own")
     shutil.copytree(installed.packages(python.parents[1]), packages, dirs_exist_ok=True)
     (packages / "spectrace" / "impl" / "mine").mkdir(parents=True)
@@ -234,5 +231,5 @@ def test_a_users_protocol_in_the_old_place(python: Path, tmp_path: Path) -> None
     program = (
         "from spectrace_impl.runtime.protocol import protocol_of; print(protocol_of('mine').sizes)"
     )
-    done = run_in([own, "-c", program], tmp_path)
-    assert done.stdout == "{'n': 7}\n", done.stderr
+    process = run_in([own_python, "-c", program], tmp_path)
+    assert process.stdout == "{'n': 7}\n", process.stderr

@@ -1,8 +1,7 @@
-"""Every shipped spec in which values are committed, chosen, decided or acknowledged has a property
-that detects their loss.
+"""Every shipped spec that commits, chooses or acknowledges values can detect their loss.
 
 For each spec, LOST has a minimal instance in which a crash loses such a value, and the property
-that must then be violated.  EXEMPT has the exceptions, each with its reason.
+that must then be violated. EXEMPT has the exceptions, each with its reason.
 """
 
 from __future__ import annotations
@@ -91,7 +90,8 @@ LOST = {
     ),
     "raft_snapshot": (
         "LeaderCompleteness",
-        "Server = 2, Value = 1, max_term = 2, max_log = 1, fault crash(Server) <= 2, volatile log\n    bound in_flight <= 1",
+        "Server = 2, Value = 1, max_term = 2, max_log = 1, fault crash(Server) <= 2, "
+        "volatile log\n    bound in_flight <= 1",
     ),
     "three_phase_commit": ("Stable", "sites = 2, fault crash(Site) <= 1, volatile state"),
     "transaction": ("Atomic", "Shard = 1, Replica = 1, fault crash(Shard) <= 1, volatile state"),

@@ -6,9 +6,9 @@ from pathlib import Path
 DATA = Path(__file__).parent / "data"
 
 
-def unpack(kind: str, name: str, where: Path) -> Path:
+def unpack(kind: str, name: str, folder: Path) -> Path:
     with tarfile.open(DATA / kind / f"{name}.tar.xz") as tar:
-        # from Python 3.11.4 on
-        safely = {"filter": "data"} if hasattr(tarfile, "data_filter") else {}
-        tar.extractall(where, **safely)
-    return where / name
+        # `filter` needs Python 3.11.4
+        options = {"filter": "data"} if hasattr(tarfile, "data_filter") else {}
+        tar.extractall(folder, **options)
+    return folder / name

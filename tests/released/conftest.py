@@ -1,4 +1,4 @@
-"""The release that is being made, installed as people have it, outside of this checkout."""
+"""The current version, installed from a wheel outside the checkout."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ import recorded
 
 @pytest.fixture(scope="session")
 def ask(tmp_path_factory: pytest.TempPathFactory) -> Iterator[recorded.Ask]:
-    """ask(name, …): what a function of recorded.py answers there."""
+    """`ask(name, *arguments)` calls a function of recorded.py in the installed version."""
     folder = tmp_path_factory.getbasetemp()
     python = installed.shared(folder.parent if folder.name.startswith("popen-") else folder)
     command = [str(python), recorded.__file__]
@@ -29,12 +29,12 @@ def ask(tmp_path_factory: pytest.TempPathFactory) -> Iterator[recorded.Ask]:
     )
     assert server.stdin and server.stdout
 
-    def question(*words: str | Path) -> Any:
+    def call(*arguments: str | Path) -> Any:
         assert server.stdin and server.stdout
-        print(json.dumps([str(word) for word in words]), file=server.stdin, flush=True)
+        print(json.dumps([str(argument) for argument in arguments]), file=server.stdin, flush=True)
         return json.loads(server.stdout.readline())
 
-    assert question("home").startswith(str(python.parents[1]))
-    yield question
+    assert call("home").startswith(str(python.parents[1]))
+    yield call
     server.stdin.close()
     server.wait(timeout=60)

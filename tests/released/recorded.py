@@ -1,13 +1,13 @@
-"""What a release answers, and whether it still does: command lines, flags and the library, in what
-matters of them.
+"""Records the observable behaviour of a release: command lines, flags, library and programs.
 
-Run by itself it writes down what the spectrace that is installed beside the running Python answers:
+With a release's name, it records the spectrace that is installed for the running Python:
 
     .../bin/python tests/released/recorded.py 0.1.0
 
-What matters of an answer: the exit code, the verdict on each line of text, every key of a JSON
-object, and of its values those in SAME.  Wordings, times and the choice among equally short
-behaviours are free.
+Without one, it serves the tests, which compare the current behaviour with the recordings.
+
+A recording of a command holds the exit code, the verdict on each line of text, every JSON key, and
+the values of STABLE_KEYS. Wording, timings and the choice among equally short traces may change.
 """
 
 from __future__ import annotations
@@ -30,36 +30,28 @@ from pathlib import Path
 from typing import Any
 
 HERE = Path(__file__).resolve().parent
-Ask = Callable[..., Any]  # asks another process for what a function in here answers
-VERDICTS = r"(holds|violated|deadlock|spec fault|unknown|proved|nothing wrong seen|ACCEPT|REJECT|ok|FAIL|skipped|error)\b"
+Ask = Callable[..., Any]  # calls a function of this module in another process
+VERDICTS = (
+    r"(holds|violated|deadlock|spec fault|unknown|proved|nothing wrong seen"
+    r"|ACCEPT|REJECT|ok|FAIL|skipped|error)\b"
+)
 # fmt: off
-SAME = {
-    "spec", "instance", "verdict", "property", "distinct_states", "transitions", "depth", "cut", "symmetry", "symmetric_sorts",
-    "deadlock_checked", "stopped_by", "engine", "threads", "sizes", "limits", "fired", "witnesses", "expected", "as_expected",
-    "kind", "exit", "ok", "status", "found", "orbits", "states", "seed", "traces", "steps", "events", "format", "written",
+# JSON keys whose values must not change
+STABLE_KEYS = {
+    "spec", "instance", "verdict", "property", "distinct_states", "transitions", "depth", "cut",
+    "symmetry", "symmetric_sorts", "deadlock_checked", "stopped_by", "engine", "threads", "sizes",
+    "limits", "fired", "witnesses", "expected", "as_expected", "kind", "exit", "ok", "status",
+    "found", "orbits", "states", "seed", "traces", "steps", "events", "format", "written",
     "changed", "checked", "holds", "accepted", "lines",
 }
-# fmt: on
-OPEN = {
-    "sizes",
-    "limits",
-    "fired",
-    "actions",
-    "witnesses",
-    "values",
-    "files",
-    "counts",
-    "state",
+# JSON keys of objects whose own keys come from the spec or the log
+USER_KEYED = {
+    "sizes", "limits", "fired", "actions", "witnesses", "values", "files", "counts", "state",
     "expected",
-}  # keys in the user's words
-BY_CHANCE = {
-    "traces",
-    "steps",
-    "depth",
-    "fired",
-    "witnesses",
-    "property",
-}  # of random walks: a seed gives others in another version
+}
+# fmt: on
+# Results of random walks: the same seed may give other walks in another version.
+RANDOM_KEYS = {"traces", "steps", "depth", "fired", "witnesses", "property"}
 
 
 # command lines
@@ -71,15 +63,15 @@ def lines(release: str) -> list[str]:
     return [line for line in text.splitlines() if line and not line.startswith("#")]
 
 
-def answers(line: str, folder: str | Path) -> list[dict[str, Any]]:
-    """What the commands of a line answer, one after the other, in a folder with the specs."""
+def run_line(line: str, folder: str | Path) -> list[dict[str, Any]]:
+    """Runs the commands of a line in a folder with the specs, and returns their recordings."""
     for spec in (HERE / "specs").iterdir():
         shutil.copy(spec, folder)
-    with _inside(folder):
-        return [_answer(command) for command in line.split(" && ")]
+    with contextlib.chdir(folder):
+        return [_run_command(command) for command in line.split(" && ")]
 
 
-def _answer(command: str) -> dict[str, Any]:
+def _run_command(command: str) -> dict[str, Any]:
     from spectrace.cli import run
 
     out = io.TextIOWrapper(io.BytesIO(), encoding="utf-8")
@@ -92,47 +84,35 @@ def _answer(command: str) -> dict[str, Any]:
         same = {
             k: v
             for k, v in data.items()
-            if k in SAME and not (isinstance(v, list) and v and isinstance(v[0], dict))
+            if k in STABLE_KEYS and not (isinstance(v, list) and v and isinstance(v[0], dict))
         }
         return {"exit": code, "keys": sorted(set(_keys(data))), "same": same}
-    heads = [re.match(VERDICTS, line) for line in (text + err.getvalue()).splitlines()]
-    return {"exit": code, "says": [found[1] for found in heads if found]}
+    matches = [re.match(VERDICTS, line) for line in (text + err.getvalue()).splitlines()]
+    return {"exit": code, "says": [match[1] for match in matches if match]}
 
 
-def _keys(data: Any, at: str = "") -> Iterator[str]:
-    """Every key, with the way to it."""
+def _keys(data: Any, prefix: str = "") -> Iterator[str]:
+    """Yields the dotted path of every key."""
     if isinstance(data, list):
         for item in data:
-            yield from _keys(item, at + "[]")
+            yield from _keys(item, prefix + "[]")
     if isinstance(data, dict):
         for key, value in data.items():
-            yield f"{at}.{key}".lstrip(".")
-            if key not in OPEN:
-                yield from _keys(value, f"{at}.{key}".lstrip("."))
+            yield f"{prefix}.{key}".lstrip(".")
+            if key not in USER_KEYED:
+                yield from _keys(value, f"{prefix}.{key}".lstrip("."))
 
 
-def by_user(key: str) -> bool:
+def is_user_key(key: str) -> bool:
     """Does a part of this key come from the spec or the log?"""
-    return any(part in OPEN for part in key.replace("[]", "").split(".")[:-1])
-
-
-@contextlib.contextmanager
-def _inside(folder: str | Path) -> Iterator[None]:
-    before = Path.cwd()
-    os.chdir(folder)
-    try:
-        yield
-    finally:
-        os.chdir(before)
+    return any(part in USER_KEYED for part in key.replace("[]", "").split(".")[:-1])
 
 
 # flags
 
 
 def flags() -> dict[str, dict[str, Any]]:
-    """Every command with its arguments and flags: their names, whether they take a value and must
-    be given, what they are otherwise.
-    """
+    """The arguments and flags of every command."""
     from typer.main import get_command
 
     from spectrace.cli import app
@@ -145,13 +125,13 @@ def flags() -> dict[str, dict[str, Any]]:
     }
 
 
-def _flag(p: Any) -> dict[str, Any]:
-    default = p.default if isinstance(p.default, str | int | float | bool) else None
-    takes = not getattr(p, "is_flag", False)
+def _flag(option: Any) -> dict[str, Any]:
+    default = option.default if isinstance(option.default, str | int | float | bool) else None
+    takes = not getattr(option, "is_flag", False)
     return {
         "takes": takes,
-        "several": bool(getattr(p, "multiple", False) or p.nargs == -1),
-        "must": p.required,
+        "several": bool(getattr(option, "multiple", False) or option.nargs == -1),
+        "must": option.required,
         "default": default,
     }
 
@@ -160,33 +140,31 @@ def _flag(p: Any) -> dict[str, Any]:
 
 
 def library() -> dict[str, Any]:
-    """Everything public of the library: functions with their parameters, classes with what their
-    objects have.
-    """
+    """The public functions with their parameters, and the public classes with their members."""
     import spectrace
 
-    return {name: _offered(getattr(spectrace, name)) for name in spectrace.__all__}
+    return {name: _describe(getattr(spectrace, name)) for name in spectrace.__all__}
 
 
-def _offered(thing: Any) -> Any:
-    if not isinstance(thing, type):
-        return {"takes": _takes(thing)}
-    if issubclass(thing, enum.Enum):
-        return {"members": {m.name: m.value for m in thing}}
-    fields = [f.name for f in dataclasses.fields(thing)] if dataclasses.is_dataclass(thing) else []
-    members = [m for c in thing.__mro__ if c.__module__ != "builtins" for m in vars(c).items()]
+def _describe(obj: Any) -> Any:
+    if not isinstance(obj, type):
+        return {"takes": _parameters(obj)}
+    if issubclass(obj, enum.Enum):
+        return {"members": {m.name: m.value for m in obj}}
+    fields = [f.name for f in dataclasses.fields(obj)] if dataclasses.is_dataclass(obj) else []
+    members = [m for c in obj.__mro__ if c.__module__ != "builtins" for m in vars(c).items()]
     methods = [
         n for n, x in members if not n.startswith("_") and (callable(x) or isinstance(x, property))
     ]
-    made = thing.__name__ in ("EventLog", "Limits")  # the others are only received
-    return {"has": sorted({*fields, *methods}), **({"takes": _takes(thing)} if made else {})}
+    description: dict[str, Any] = {"has": sorted({*fields, *methods})}
+    if obj.__name__ in ("EventLog", "Limits"):  # users do not construct the other classes
+        description["takes"] = _parameters(obj)
+    return description
 
 
-def _takes(thing: Callable[..., Any]) -> list[list[Any]]:
-    """Each parameter: its name, whether it may be given by position, and whether it may be left
-    out.
-    """
-    params = inspect.signature(thing).parameters.values()
+def _parameters(obj: Callable[..., Any]) -> list[list[Any]]:
+    """The name of each parameter, whether it may be positional, and whether it is optional."""
+    params = inspect.signature(obj).parameters.values()
     return [[p.name, p.kind is not p.KEYWORD_ONLY, p.default is not p.empty] for p in params]
 
 
@@ -197,20 +175,20 @@ def programs(release: str) -> list[Path]:
     return sorted((HERE / release / "programs").glob("*.py"))
 
 
-def printed(program: str | Path, folder: str | Path) -> str:
-    """What a program prints, run in a folder with the specs."""
+def run_program(program: str | Path, folder: str | Path) -> str:
+    """Runs a program in a folder with the specs, and returns its output."""
     for spec in (HERE / "specs").iterdir():
         shutil.copy(spec, folder)
-    with _inside(folder), contextlib.redirect_stdout(io.StringIO()) as out:
+    with contextlib.chdir(folder), contextlib.redirect_stdout(io.StringIO()) as out:
         runpy.run_path(str(program), run_name="__main__")
     return out.getvalue()
 
 
-# writing it down
+# recording
 
 
 def record(release: str) -> None:
-    """Writes down what the spectrace that runs here answers."""
+    """Writes the recordings of a release."""
 
     def write(name: str, data: Any) -> None:
         rows = (
@@ -219,36 +197,40 @@ def record(release: str) -> None:
         )
         (HERE / release / name).write_text("{\n" + ",\n".join(rows) + "\n}\n")
 
-    def fresh(make: Callable[[Path], Any]) -> Any:
+    def in_new_folder(make: Callable[[Path], Any]) -> Any:
         with tempfile.TemporaryDirectory() as folder:
             return make(Path(folder))
 
     write(
-        "commands.json", {line: fresh(lambda f, x=line: answers(x, f)) for line in lines(release)}
+        "commands.json",
+        {line: in_new_folder(lambda f, x=line: run_line(x, f)) for line in lines(release)},
     )
     write("flags.json", flags())
     write("library.json", library())
     for program in programs(release):
-        program.with_suffix(".txt").write_text(fresh(lambda f, x=program: printed(x, f)))
+        program.with_suffix(".txt").write_text(
+            in_new_folder(lambda f, x=program: run_program(x, f))
+        )
 
 
 def home() -> str:
-    """Where the spectrace is that answers."""
+    """The path of the imported spectrace."""
     import spectrace
 
     return str(spectrace.__file__)
 
 
 def serve() -> None:
-    """Answers questions, one JSON array a line: the name of a function in here, and what it
-    takes.
-    """
+    """Answers requests, one JSON array per line: the name of a function, and its arguments."""
     out = os.fdopen(os.dup(1), "w")
     os.dup2(2, 1)
-    for question in sys.stdin:
-        name, *given = json.loads(question)
-        print(json.dumps(globals()[name](*given)), file=out, flush=True)
+    for request in sys.stdin:
+        name, *arguments = json.loads(request)
+        print(json.dumps(globals()[name](*arguments)), file=out, flush=True)
 
 
 if __name__ == "__main__":
-    record(sys.argv[1]) if len(sys.argv) > 1 else serve()
+    if len(sys.argv) > 1:
+        record(sys.argv[1])
+    else:
+        serve()

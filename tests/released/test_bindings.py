@@ -1,6 +1,4 @@
-"""Bindings written for a release are read by every later version, with each key that they could
-have.
-"""
+"""Every key that a binding could have in a release is still accepted."""
 
 from __future__ import annotations
 
@@ -13,13 +11,11 @@ EVERY_KEY = Path(__file__).parent / "data" / "bindings" / "every_key.toml"
 
 
 def test_every_key_is_accepted() -> None:
-    found = load_binding(EVERY_KEY)
+    binding = load_binding(EVERY_KEY)
     for key, value in tomllib.loads(EVERY_KEY.read_text()).items():
         if not isinstance(value, (dict, list)):
-            assert getattr(found, key) == value
-    assert (found.event[0].do, found.silent[0].limit, found.send.as_, found.receive.sender) == (
-        "Prepare",
-        1,
-        "it",
-        "sender",
-    )
+            assert getattr(binding, key) == value
+    assert binding.event[0].do == "Prepare"
+    assert binding.silent[0].limit == 1
+    assert binding.send.as_ == "it"
+    assert binding.receive.sender == "sender"

@@ -1,6 +1,4 @@
-"""What was written against a release keeps working: its command lines, flags, library and
-programs.
-"""
+"""The command lines, flags, library calls and programs of every release keep working."""
 
 from __future__ import annotations
 
@@ -16,37 +14,34 @@ RELEASES = sorted(p.parent.name for p in recorded.HERE.glob("*/commands.txt"))
 
 
 @cache
-def told(release: str, name: str) -> dict[str, Any]:
-    """What a release answered."""
-    found = json.loads((recorded.HERE / release / name).read_text())
-    assert isinstance(found, dict)
-    return found
+def load_recording(release: str, name: str) -> dict[str, Any]:
+    recording = json.loads((recorded.HERE / release / name).read_text())
+    assert isinstance(recording, dict)
+    return recording
 
 
 @pytest.mark.parametrize(
     ("release", "line"), [(r, line) for r in RELEASES for line in recorded.lines(r)]
 )
 def test_a_command_line(release: str, line: str, tmp_path: Path, ask: recorded.Ask):
-    then = told(release, "commands.json")[line]
-    now = ask("answers", line, tmp_path)
-    assert len(then) == len(now)
-    free = recorded.BY_CHANCE if line.startswith("spectrace simulate ") else set()
-    for old, new in zip(then, now, strict=True):
+    before = load_recording(release, "commands.json")[line]
+    now = ask("run_line", line, tmp_path)
+    assert len(before) == len(now)
+    may_differ = recorded.RANDOM_KEYS if line.startswith("spectrace simulate ") else set()
+    for old, new in zip(before, now, strict=True):
         assert new["exit"] == old["exit"]
         assert new.get("says") == old.get("says")
-        there = {k for k in old.get("keys", ()) if not recorded.by_user(k)}
-        assert there <= set(new.get("keys", ())), "keys are gone"
-        same = {k: v for k, v in old.get("same", {}).items() if k not in free}
+        old_keys = {k for k in old.get("keys", ()) if not recorded.is_user_key(k)}
+        assert old_keys <= set(new.get("keys", ())), "keys are gone"
+        same = {k: v for k, v in old.get("same", {}).items() if k not in may_differ}
         assert {k: new["same"].get(k) for k in same} == same
 
 
 @pytest.mark.parametrize("release", RELEASES)
 def test_every_flag(release: str, ask: recorded.Ask):
-    """It is there under its name, takes a value as it did, is as little needed, and means the same
-    if it is left out.
-    """
+    """Each flag keeps its name, arity and default, and does not become required."""
     now = ask("flags")
-    for command, flags in told(release, "flags.json").items():
+    for command, flags in load_recording(release, "flags.json").items():
         names = {name: flag for opts, flag in now[command].items() for name in opts.split()}
         for opts, old in flags.items():
             for name in opts.split():
@@ -61,9 +56,9 @@ def test_every_flag(release: str, ask: recorded.Ask):
 
 @pytest.mark.parametrize("release", RELEASES)
 def test_the_library(release: str, ask: recorded.Ask):
-    """Everything public is there; calls that were right still are."""
+    """Every public name still exists, and calls that were valid still are."""
     now = ask("library")
-    for name, old in told(release, "library.json").items():
+    for name, old in load_recording(release, "library.json").items():
         new = now[name]
         assert set(old.get("has", ())) <= set(new.get("has", ())), name
         assert old.get("members", {}).items() <= new.get("members", {}).items(), name
@@ -72,19 +67,19 @@ def test_the_library(release: str, ask: recorded.Ask):
 
 
 def _callable_as_before(old: list[list[Any]], new: list[list[Any]]) -> bool:
-    """Positions and names stay, and whatever is new can be left out."""
-    names = {
-        name: (at, positional, optional) for at, (name, positional, optional) in enumerate(new)
+    """Do the parameters keep their names and positions, and are all new ones optional?"""
+    remaining = {
+        name: (i, positional, optional) for i, (name, positional, optional) in enumerate(new)
     }
-    for at, (name, positional, optional) in enumerate(old):
-        where, by_position, may_miss = names.pop(name, (None, False, False))
-        if (
-            where is None
-            or (positional and (not by_position or where != at))
-            or (optional and not may_miss)
-        ):
+    for old_index, (name, was_positional, was_optional) in enumerate(old):
+        if name not in remaining:
             return False
-    return all(optional for _, _, optional in names.values())
+        index, positional, optional = remaining.pop(name)
+        if was_positional and not (positional and index == old_index):
+            return False
+        if was_optional and not optional:
+            return False
+    return all(optional for _, _, optional in remaining.values())
 
 
 @pytest.mark.parametrize(
@@ -93,4 +88,4 @@ def _callable_as_before(old: list[list[Any]], new: list[list[Any]]) -> bool:
     ids=lambda p: f"{p.parts[-3]}-{p.stem}",
 )
 def test_a_program(program: Path, tmp_path: Path, ask: recorded.Ask):
-    assert ask("printed", program, tmp_path) == program.with_suffix(".txt").read_text()
+    assert ask("run_program", program, tmp_path) == program.with_suffix(".txt").read_text()

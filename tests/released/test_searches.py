@@ -1,6 +1,4 @@
-"""Searches and sweeps that 0.2.0 saved continue, with the results that it gave for uninterrupted
-runs.
-"""
+"""Searches and sweeps that 0.2.0 saved resume, with the results of its uninterrupted runs."""
 
 import json
 import sqlite3

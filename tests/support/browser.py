@@ -25,17 +25,12 @@ FLAGS = [
     "--no-first-run",
     "--no-pings",
     "--remote-debugging-pipe",
-]
-FLAGS += [
-    f"--disable-{x}"
-    for x in (
-        "gpu",
-        "sync",
-        "extensions",
-        "background-networking",
-        "component-update",
-        "default-apps",
-    )
+    "--disable-gpu",
+    "--disable-sync",
+    "--disable-extensions",
+    "--disable-background-networking",
+    "--disable-component-update",
+    "--disable-default-apps",
 ]
 KEYS = {"ArrowRight": 39, "ArrowLeft": 37, "ArrowDown": 40, "ArrowUp": 38, "Home": 36, "End": 35}
 
@@ -50,7 +45,7 @@ class Browser:
         assert CHROMIUM
         (read_commands, self.commands) = os.pipe()
         (self.answers, write_answers) = os.pipe()
-        ends = f'exec 3<&{read_commands} 4>&{write_answers}; exec "$@"'
+        redirections = f'exec 3<&{read_commands} 4>&{write_answers}; exec "$@"'
         command = [
             CHROMIUM,
             *FLAGS,
@@ -59,14 +54,14 @@ class Browser:
             "about:blank",
         ]
         self.process = subprocess.Popen(
-            ["bash", "-c", ends, "bash", *command],
+            ["bash", "-c", redirections, "bash", *command],
             pass_fds=(read_commands, write_answers),
             stderr=subprocess.DEVNULL,
         )
         os.close(read_commands)
         os.close(write_answers)
-        self.count = 0
-        self.rest = b""
+        self.last_id = 0
+        self.buffer = b""
         self.requests: list[str] = []
         self.errors: list[str] = []
         self.session: str | None = None
@@ -77,40 +72,38 @@ class Browser:
 
     def _messages(self) -> Iterator[dict[str, Any]]:
         while True:
-            while b"\0" in self.rest:
-                one, _, self.rest = self.rest.partition(b"\0")
-                yield json.loads(one)
-            found = os.read(self.answers, 1 << 16)
-            if not found:
+            while b"\0" in self.buffer:
+                message, _, self.buffer = self.buffer.partition(b"\0")
+                yield json.loads(message)
+            data = os.read(self.answers, 1 << 16)
+            if not data:
                 raise EOFError("the browser has ended")
-            self.rest += found
+            self.buffer += data
 
-    def _until(self, wanted: Any) -> dict[str, Any]:
-        """Reads messages until one satisfies `wanted`, and returns it."""
-        for m in self._messages():
-            match m.get("method"):
+    def _read_until(self, matches: Any) -> dict[str, Any]:
+        """Reads messages until one satisfies `matches`, and returns it."""
+        for message in self._messages():
+            match message.get("method"):
                 case "Network.requestWillBeSent":
-                    self.requests.append(m["params"]["request"]["url"])
+                    self.requests.append(message["params"]["request"]["url"])
                 case "Runtime.exceptionThrown":
-                    self.errors.append(json.dumps(m["params"]["exceptionDetails"]))
-                case "Log.entryAdded" if m["params"]["entry"]["level"] == "error":
-                    self.errors.append(m["params"]["entry"]["text"])
-            if wanted(m):
-                return m
+                    self.errors.append(json.dumps(message["params"]["exceptionDetails"]))
+                case "Log.entryAdded" if message["params"]["entry"]["level"] == "error":
+                    self.errors.append(message["params"]["entry"]["text"])
+            if matches(message):
+                return message
         raise AssertionError
 
     def ask(self, method: str, **params: Any) -> dict[str, Any]:
         """Calls a method of the protocol."""
-        self.count += 1
-        n = self.count
-        about = {"sessionId": self.session} if self.session else {}
-        os.write(
-            self.commands,
-            json.dumps({"id": n, "method": method, "params": params, **about}).encode() + b"\0",
-        )
-        found = self._until(lambda m: m.get("id") == n)
-        assert "error" not in found, found
-        return dict(found["result"])
+        self.last_id += 1
+        request = {"id": self.last_id, "method": method, "params": params}
+        if self.session:
+            request["sessionId"] = self.session
+        os.write(self.commands, json.dumps(request).encode() + b"\0")
+        response = self._read_until(lambda message: message.get("id") == self.last_id)
+        assert "error" not in response, response
+        return dict(response["result"])
 
     def open(self, file: Path, fragment: str = "") -> None:
         """Loads a page from a file."""
@@ -122,7 +115,7 @@ class Browser:
         self.errors = []
         self.ask("Page.navigate", url="about:blank")
         self.ask("Page.navigate", url=address)
-        self._until(lambda m: m.get("method") == "Page.loadEventFired")
+        self._read_until(lambda message: message.get("method") == "Page.loadEventFired")
         while (
             self.run("document.readyState") != "complete"
             or self.run("location.href") == "about:blank"
@@ -131,11 +124,11 @@ class Browser:
 
     def run(self, script: str) -> Any:
         """The value of an expression in the page, or of its promise."""
-        found = self.ask(
+        response = self.ask(
             "Runtime.evaluate", expression=script, returnByValue=True, awaitPromise=True
         )
-        assert "exceptionDetails" not in found, found
-        return found["result"].get("value")
+        assert "exceptionDetails" not in response, response
+        return response["result"].get("value")
 
     def press(self, key: str) -> None:
         code = KEYS.get(key, ord(key[0].upper()))
@@ -146,11 +139,11 @@ class Browser:
 
     def click(self, selector: str) -> None:
         """Clicks into the middle of an element, or of its first 300 pixels if it is wider."""
-        find = f"document.querySelector({json.dumps(selector)})"
-        self.run(f"{find}.scrollIntoView({{block: 'center'}})")
-        at = self.run(f"{find}.getBoundingClientRect().toJSON()")
-        x = at["x"] + min(at["width"], 300) / 2
-        y = at["y"] + at["height"] / 2
+        element = f"document.querySelector({json.dumps(selector)})"
+        self.run(f"{element}.scrollIntoView({{block: 'center'}})")
+        box = self.run(f"{element}.getBoundingClientRect().toJSON()")
+        x = box["x"] + min(box["width"], 300) / 2
+        y = box["y"] + box["height"] / 2
         for kind in ("mousePressed", "mouseReleased"):
             self.ask("Input.dispatchMouseEvent", type=kind, x=x, y=y, button="left", clickCount=1)
 
@@ -170,11 +163,8 @@ class Browser:
 
     def paper(self, file: Path) -> None:
         """Writes the printed page as PDF."""
-        file.write_bytes(
-            base64.b64decode(
-                self.ask("Page.printToPDF", preferCSSPageSize=True, printBackground=True)["data"]
-            )
-        )
+        pdf = self.ask("Page.printToPDF", preferCSSPageSize=True, printBackground=True)
+        file.write_bytes(base64.b64decode(pdf["data"]))
 
     def close(self) -> None:
         os.close(self.commands)
@@ -185,8 +175,8 @@ class Browser:
 
 @contextmanager
 def browser(folder: Path) -> Iterator[Browser]:
-    found = Browser(folder)
+    instance = Browser(folder)
     try:
-        yield found
+        yield instance
     finally:
-        found.close()
+        instance.close()

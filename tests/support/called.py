@@ -1,6 +1,4 @@
-"""The arguments and environment that run the command line as a subprocess, and the result of a
-command.
-"""
+"""Runs of the command line: how to start one as a subprocess, and what one returns."""
 
 from __future__ import annotations
 
@@ -27,16 +25,15 @@ class Outcome:
     @property
     def json(self) -> dict[str, Any]:
         """The JSON object on stdout, which must hold nothing else."""
-        found = json.loads(self.out)
-        assert isinstance(found, dict)
-        return found
+        data = json.loads(self.out)
+        assert isinstance(data, dict)
+        return data
 
     @property
     def text(self) -> str:
         """stdout without the line that differs between runs: times, rates, memory."""
-        return (
-            "\n".join(line for line in self.out.splitlines() if ": compiled in " not in line) + "\n"
-        )
+        lines = [line for line in self.out.splitlines() if ": compiled in " not in line]
+        return "\n".join(lines) + "\n"
 
 
 Command = Callable[..., Outcome]

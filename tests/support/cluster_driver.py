@@ -1,9 +1,8 @@
-"""Makes the nodes of a cluster repeat behaviours of their spec: the same actions, parameters,
-choices, messages and crashes.
+"""Makes the nodes of a cluster replay behaviours of their spec.
 
-After each step all variables of all nodes and the sent messages are compared with the spec.  The
-nodes are the same `Core`s as in real and simulated clusters.  A node that crashes restarts with
-what its steps have persisted.
+They take the same actions, parameters, choices, messages and crashes. After each step, the
+variables of all nodes and the sent messages are compared with the spec. The nodes are the same
+`Core`s as in real and simulated clusters. A crashed node restarts from its persisted variables.
 """
 
 from __future__ import annotations
@@ -50,18 +49,20 @@ class Driver:
         self.in_transit: list[Envelope] = []
         self.boots = 0
 
-    def run(self, b: CoverTrace) -> int:
+    def run(self, trace: CoverTrace) -> int:
         """Takes every step of a behaviour, and returns their number.  Raises DeviationError."""
-        for a in self.plan.addresses.values():
-            self._boot(a, None, b.initial)
-        self._compare(b.initial, "initially")
-        before = b.initial
-        for n, move in enumerate(b.moves, 1):
-            where = f"step {n}, {move.action.name} of {move.action.process} {move.me if move.me is not None else ''}".strip()
+        for address in self.plan.addresses.values():
+            self._boot(address, None, trace.initial)
+        self._compare(trace.initial, "initially")
+        before = trace.initial
+        for n, move in enumerate(trace.moves, 1):
+            where = f"step {n}, {move.action.name} of {move.action.process}"
+            if move.me is not None:
+                where += f" {move.me}"
             self._move(move, before, where)
             self._compare(move.state, where)
             before = move.state
-        return len(b.moves)
+        return len(trace.moves)
 
     # steps
 
@@ -85,29 +86,32 @@ class Driver:
     def _boot(self, address: Address, stored: State | None, wanted: State) -> None:
         """Starts a node with those initial values that the spec has chosen."""
         self.boots += 1
-        own = self._own(address, wanted)
+        node_state = self._node_state(address, wanted)
         core = Core(self.plan, address, random.Random(0))
         core.boots = self.boots
         action = core.process.start if stored is None else core.process.restart
-        ready = core.take(action, stored, (), None, lambda way: way.state == own)
+        ready = core.take(action, stored, (), None, lambda outcome: outcome.state == node_state)
         if ready is None:
-            raise DeviationError(f"{address.name} does not start with {own}")
+            raise DeviationError(f"{address.name} does not start with {node_state}")
         self.cores[address.name] = core
         self._complete(ready)
 
     def _step(self, move: CoverStep, where: str) -> None:
         """Takes an action or handler with the parameters and choices of the spec."""
         core = self.cores[self._address(move).name]
-        e = None
+        envelope = None
         if move.received is not None:
-            e = self._receive(move.received, core.address, where)
-        params = [x for n, x in move.choices if n != "self"][
-            : len([n for n, _ in move.action.params if n != "self"])
-        ]
+            envelope = self._receive(move.received, core.address, where)
+        param_count = sum(name != "self" for name, _ in move.action.params)
+        params = [value for name, value in move.choices if name != "self"][:param_count]
         chosen = tuple((base_name(n), x) for n, x in move.choices[len(move.action.params) :])
         for action in self._actions(core, move):
             ready = core.take(
-                action, core.state, tuple(params), e, lambda way: way.choices == chosen
+                action,
+                core.state,
+                tuple(params),
+                envelope,
+                lambda outcome: outcome.choices == chosen,
             )
             if ready is not None:
                 self._compare_sent(ready, move, where)
@@ -117,12 +121,11 @@ class Driver:
 
     def _actions(self, core: Core, move: CoverStep) -> Iterator[LocalAction]:
         receive = move.action.receive
-        found = (
-            core.process.handlers.get(receive.message, ())
-            if receive
-            else core.process.spontaneous.values()
-        )
-        return (a for a in found if a.action.name == move.action.name)
+        if receive:
+            actions = core.process.handlers.get(receive.message, ())
+        else:
+            actions = core.process.spontaneous.values()
+        return (local for local in actions if local.action.name == move.action.name)
 
     def _complete(self, ready: Ready) -> None:
         """Persists a step and sends its messages."""
@@ -131,78 +134,77 @@ class Driver:
 
     # messages
 
-    def _receive(self, m: Rec, to: Address, where: str) -> Envelope:
-        """The envelope in transit for the message that the spec delivers; removes it unless the
-        network is a set.
-        """
-        for e in self.in_transit:
-            if e.target == to.name and self._record_of(e) == m:
+    def _receive(self, message: Rec, to: Address, where: str) -> Envelope:
+        """The envelope of a message that the spec delivers. Only a set network keeps it."""
+        for envelope in self.in_transit:
+            if envelope.target == to.name and self._record_of(envelope) == message:
                 if self.plan.network != "set":
-                    self.in_transit.remove(e)
-                return e
-        raise DeviationError(f"{where}: nobody has sent {m} to {to.name}")
+                    self.in_transit.remove(envelope)
+                return envelope
+        raise DeviationError(f"{where}: nobody has sent {message} to {to.name}")
 
-    def _record_of(self, e: Envelope) -> Rec:
+    def _record_of(self, envelope: Envelope) -> Rec:
         """A message as a value of the instance."""
-        m = self.instance.messages[e.message]
-        receiver = self.plan.addresses[e.target].party
-        sender = self.plan.addresses[e.source].party
-        return Rec(
-            e.message, (*e.fields, *([receiver] if m.to else []), *([sender] if m.sender else []))
-        )
+        message = self.instance.messages[envelope.message]
+        values = list(envelope.fields)
+        if message.to:
+            values.append(self.plan.addresses[envelope.target].party)
+        if message.sender:
+            values.append(self.plan.addresses[envelope.source].party)
+        return Rec(envelope.message, tuple(values))
 
     def _compare_sent(self, ready: Ready, move: CoverStep, where: str) -> None:
-        have = Counter((e.target, e.message, e.fields) for e in ready.send)
-        want = Counter(x for m in move.sent for x in self._copies(m))
-        if have != want:
-            raise DeviationError(f"{where}: it sends {dict(have)}, and {dict(want)} in the spec")
+        actual = Counter((sent.target, sent.message, sent.fields) for sent in ready.send)
+        expected = Counter(x for message in move.sent for x in self._copies(message))
+        if actual != expected:
+            raise DeviationError(
+                f"{where}: it sends {dict(actual)}, and {dict(expected)} in the spec"
+            )
 
-    def _copies(self, m: Rec) -> Iterator[tuple[str, str, tuple[Value, ...]]]:
+    def _copies(self, message: Rec) -> Iterator[tuple[str, str, tuple[Value, ...]]]:
         """A message of the spec, once for each receiver."""
-        decl = self.instance.messages[m.name]
+        decl = self.instance.messages[message.name]
         n = len(decl.payload.fields)
-        for a in self.plan.receivers(m.name, m.values[n] if decl.to else None):
-            yield a.name, m.name, m.values[:n]
+        for address in self.plan.receivers(message.name, message.values[n] if decl.to else None):
+            yield address.name, message.name, message.values[:n]
 
     def _change_network(self, before: State, after: State) -> None:
         """Loses or duplicates the same messages as the spec."""
         old = self._network(before)
         new = self._network(after)
-        for m in (old - new).elements():
-            self.in_transit.remove(next(e for e in self.in_transit if self._record_of(e) == m))
-        for m in (new - old).elements():
-            self.in_transit.append(next(e for e in self.in_transit if self._record_of(e) == m))
+        for message in (old - new).elements():
+            self.in_transit.remove(self._find_envelope(message))
+        for message in (new - old).elements():
+            self.in_transit.append(self._find_envelope(message))
+
+    def _find_envelope(self, message: Rec) -> Envelope:
+        return next(sent for sent in self.in_transit if self._record_of(sent) == message)
 
     def _network(self, state: State) -> Counter[Rec]:
         """The messages in transit in a state of the spec."""
-        found: Counter[Rec] = Counter()
-        for name, m in self.instance.messages.items():
-            content = state[m.var]
+        counts: Counter[Rec] = Counter()
+        for name, message in self.instance.messages.items():
+            content = state[message.var]
             for x in messages_in_network(EvaluationScope(self.instance, state), name):
-                found[x] += content[x] if isinstance(content, Bag) else 1
-        return found
+                counts[x] += content[x] if isinstance(content, Bag) else 1
+        return counts
 
     # variables
 
-    def _own(self, a: Address, state: State) -> State:
+    def _node_state(self, address: Address, state: State) -> State:
         """The variables of one node in a state of the spec."""
-        out = {}
-        for v in self.plan.process(a).vars:
-            value = state[v]
-            out[v] = (
-                value[a.identity]
-                if isinstance(value, Map) and self.instance.vars[v].keyed
-                else value
-            )
-        return out
+        variables = {}
+        for name in self.plan.process(address).vars:
+            value = state[name]
+            if isinstance(value, Map) and self.instance.vars[name].keyed:
+                value = value[address.identity]
+            variables[name] = value
+        return variables
 
     def _compare(self, state: State, where: str) -> None:
         for name, core in self.cores.items():
-            for v, want in self._own(core.address, state).items():
-                if core.state[v] != want:
+            for v, expected in self._node_state(core.address, state).items():
+                if core.state[v] != expected:
                     raise DeviationError(
-                        f"{where}: `{v}` of {name} is {core.state[v]}, and {want} in the spec"
+                        f"{where}: `{v}` of {name} is {core.state[v]}, and {expected} in the spec"
                     )
-
-
-__all__ = ["DeviationError", "Driver", "make_instance_and_plan"]

@@ -1,9 +1,8 @@
-"""Behaviours of an instance that together take every class of step, to drive an implementation
-through them.
+"""Finds behaviours that together take every class of step, to drive an implementation.
 
 A class is an action, the branches taken in its body, the variables it changed and the kinds of
-messages it sent.  `find_cover` explores breadth first and finds a shortest behaviour for each
-class.  It drops a behaviour that is a prefix of another.
+messages it sent. `find_cover` explores breadth first and finds a shortest behaviour for each class.
+It drops a behaviour that is a prefix of another.
 """
 
 from __future__ import annotations
@@ -25,9 +24,7 @@ StepClass = tuple[str | None, str, frozenset[int | str]]
 
 @dataclass(frozen=True)
 class CoverStep:
-    """One step: the action, its parameters and choices by name, the received message, the sent
-    ones, and the state after it.
-    """
+    """One step: the action, its parameters and choices, its messages, and the next state."""
 
     action: Transition
     choices: tuple[tuple[str, Value], ...]
@@ -93,36 +90,37 @@ def instrument(compiled: CompiledInstance) -> set[int]:
     """
     hits: set[int] = set()
     tree = _Branches().visit(ast.parse(compiled.module.source))
-    space = {**compiled.module.namespace, "HIT": hits.add}
-    exec(compile(ast.fix_missing_locations(tree), "<branches>", "exec"), space)
+    namespace = {**compiled.module.namespace, "HIT": hits.add}
+    exec(compile(ast.fix_missing_locations(tree), "<branches>", "exec"), namespace)
 
-    def fresh(run: Callable[..., Any]) -> Callable[..., Any]:
-        def called(*args: Any) -> Any:
+    def clearing_hits(run: Callable[..., Any]) -> Callable[..., Any]:
+        def wrapper(*args: Any) -> Any:
             hits.clear()
             return run(*args)
 
-        return called
+        return wrapper
 
     compiled.steps[:] = [
-        replace(s, run=fresh(space[f"action_{i}"])) for i, s in enumerate(compiled.steps)
+        replace(s, run=clearing_hits(namespace[f"action_{i}"]))
+        for i, s in enumerate(compiled.steps)
     ]
     return hits
 
 
 class _Explorer:
-    """Explores the state graph up to `most` states."""
+    """Explores the state graph up to `max_states` states."""
 
-    def __init__(self, instance: Instance, most: int) -> None:
+    def __init__(self, instance: Instance, max_states: int) -> None:
         self.compiled = CompiledInstance(replace(instance, properties=()))
-        self.most = most
+        self.max_states = max_states
         self.hits = instrument(self.compiled)
         self.parents: dict[Any, tuple[Any, CoverStep | None, State]] = {}
-        self.found: dict[StepClass, tuple[Any, CoverStep]] = {}
+        self.examples: dict[StepClass, tuple[Any, CoverStep]] = {}
         self.transitions = 0
 
     def run(self) -> bool:
         """Explores; True if the whole graph was seen."""
-        frontier = [s for s in self.compiled.initial() if self._new(s, None, None)]
+        frontier = [s for s in self.compiled.initial() if self._add(s, None, None)]
         for state in frontier:
             key = _key(state)
             for move in self._moves(state):
@@ -131,16 +129,16 @@ class _Explorer:
                 happened: frozenset[int | str] = frozenset(
                     (*self.hits, *changed, *[m.name for m in move.sent])
                 )
-                self.found.setdefault(
+                self.examples.setdefault(
                     (move.action.process, move.action.name, happened), (key, move)
                 )
                 if (
                     _key(move.state) not in self.parents
-                    and self._inside(move.state)
-                    and self._new(move.state, key, move)
+                    and self._is_within_bound(move.state)
+                    and self._add(move.state, key, move)
                 ):
                     frontier.append(move.state)
-            if len(self.parents) > self.most:
+            if len(self.parents) > self.max_states:
                 return False
         return True
 
@@ -150,22 +148,22 @@ class _Explorer:
                 if isinstance(result, tuple):
                     yield CoverStep(step.action, choices, message, tuple(result[1]), result[0])
 
-    def _inside(self, state: State) -> bool:
+    def _is_within_bound(self, state: State) -> bool:
         bound = self.compiled.bound
         return bound is None or bound.holds(state, state, None)
 
-    def _new(self, state: State, parent: Any, move: CoverStep | None) -> bool:
-        k = _key(state)
-        if k in self.parents:
+    def _add(self, state: State, parent: Any, move: CoverStep | None) -> bool:
+        key = _key(state)
+        if key in self.parents:
             return False
-        self.parents[k] = parent, move, state
+        self.parents[key] = parent, move, state
         return True
 
-    def behaviour(self, at: Any, move: CoverStep) -> CoverTrace:
+    def behaviour(self, key: Any, move: CoverStep) -> CoverTrace:
         """The shortest path to a state, followed by one more step."""
         moves = [move]
         while True:
-            at, last, state = self.parents[at]
+            key, last, state = self.parents[key]
             if last is None:
                 return CoverTrace(state, tuple(reversed(moves)))
             moves.append(last)
@@ -175,26 +173,21 @@ def _key(state: State) -> Any:
     return tuple(state.values())
 
 
-def find_cover(instance: Instance, most: int = 100_000) -> Cover:
-    """Behaviours that take every class of step of an instance, as found in its first `most` states.
-    Raises TooLarge.
-    """
-    explorer = _Explorer(instance, most)
+def find_cover(instance: Instance, max_states: int = 100_000) -> Cover:
+    """Covers the classes of steps in the first `max_states` states. Raises TooLarge."""
+    explorer = _Explorer(instance, max_states)
     whole = explorer.run()
     traces = sorted(
-        (explorer.behaviour(*x) for x in explorer.found.values()), key=lambda b: -len(b.moves)
+        (explorer.behaviour(*x) for x in explorer.examples.values()),
+        key=lambda trace: -len(trace.moves),
     )
     seen: set[Any] = set()
     kept = []
-    for b in traces:
-        prefixes = [
-            (_key(b.initial), *((m.action.name, m.choices, m.received) for m in b.moves[:n]))
-            for n in range(1, len(b.moves) + 1)
-        ]
+    for trace in traces:
+        start = _key(trace.initial)
+        steps = [(move.action.name, move.choices, move.received) for move in trace.moves]
+        prefixes = [(start, *steps[:n]) for n in range(1, len(steps) + 1)]
         if prefixes[-1] not in seen:
-            kept.append(b)
+            kept.append(trace)
         seen.update(prefixes)
-    return Cover(kept, set(explorer.found), len(explorer.parents), explorer.transitions, whole)
-
-
-__all__ = ["Cover", "CoverStep", "CoverTrace", "find_cover"]
+    return Cover(kept, set(explorer.examples), len(explorer.parents), explorer.transitions, whole)

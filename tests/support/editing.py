@@ -19,7 +19,7 @@ class Editor:
     """Sends messages, and collects the server's notifications and requests."""
 
     def __init__(self, folder: Path) -> None:
-        call = [*command("lsp", "--stdio")]
+        call = command("lsp", "--stdio")
         self.process = subprocess.Popen(
             call,
             stdin=subprocess.PIPE,
@@ -27,7 +27,7 @@ class Editor:
             stderr=subprocess.PIPE,
             env=environment(),
         )
-        self.count = 0
+        self.last_id = 0
         self.told: list[dict[str, Any]] = []
         self.ask("initialize", processId=None, rootUri=folder.as_uri(), capabilities=CAPABILITIES)
         self.tell("initialized")
@@ -44,27 +44,29 @@ class Editor:
         while line := self.process.stdout.readline().strip():
             if line.lower().startswith(b"content-length:"):
                 length = int(line.split(b":")[1])
-        found = json.loads(self.process.stdout.read(length))
-        assert isinstance(found, dict)
-        if "id" in found and "method" in found:
-            self._send(id=found["id"], result=None)
-        return found
+        message = json.loads(self.process.stdout.read(length))
+        assert isinstance(message, dict)
+        if "id" in message and "method" in message:
+            self._send(id=message["id"], result=None)
+        return message
 
     def tell(self, method: str, **params: Any) -> None:
         self._send(method=method, params=params)
 
     def answer(self, method: str, **params: Any) -> dict[str, Any]:
         """The whole response to a request."""
-        self.count += 1
-        self._send(id=self.count, method=method, params=params)
-        while (found := self._read()).get("id") != self.count or "method" in found:
-            self.told.append(found)
-        return found
+        self.last_id += 1
+        self._send(id=self.last_id, method=method, params=params)
+        while True:
+            message = self._read()
+            if message.get("id") == self.last_id and "method" not in message:
+                return message
+            self.told.append(message)
 
     def ask(self, method: str, **params: Any) -> Any:
-        found = self.answer(method, **params)
-        assert "error" not in found, found
-        return found["result"]
+        message = self.answer(method, **params)
+        assert "error" not in message, message
+        return message["result"]
 
     def leave(self) -> tuple[int, str]:
         """Shuts the server down; returns its exit code and stderr."""
@@ -76,10 +78,10 @@ class Editor:
     def wait(self, method: str) -> dict[str, Any]:
         """The parameters of the server's next message with this method."""
         while True:
-            for i, found in enumerate(self.told):
-                if found.get("method") == method:
+            for i, message in enumerate(self.told):
+                if message.get("method") == method:
                     del self.told[i]
-                    return found.get("params") or {}
+                    return message.get("params") or {}
             self.told.append(self._read())
 
 
@@ -95,9 +97,10 @@ class File:
 
     def problems(self) -> list[dict[str, Any]]:
         """The next diagnostics that are published for this file."""
-        while (found := self.editor.wait("textDocument/publishDiagnostics"))["uri"] != self.uri:
-            pass
-        return list(found["diagnostics"])
+        while True:
+            params = self.editor.wait("textDocument/publishDiagnostics")
+            if params["uri"] == self.uri:
+                return list(params["diagnostics"])
 
     def change(self, text: str) -> None:
         self.text = text
@@ -111,18 +114,18 @@ class File:
         line = before.rsplit("\n", 1)[-1]
         return {"line": before.count("\n"), "character": len(line.encode("utf-16-le")) // 2}
 
-    def ask(self, method: str, at: str | None = None, **more: Any) -> Any:
-        place = {} if at is None else {"position": self.at(at)}
+    def ask(self, method: str, at: str | None = None, **params: Any) -> Any:
+        position = {} if at is None else {"position": self.at(at)}
         return self.editor.ask(
-            f"textDocument/{method}", textDocument={"uri": self.uri}, **place, **more
+            f"textDocument/{method}", textDocument={"uri": self.uri}, **position, **params
         )
 
     def text_at(self, span: dict[str, Any]) -> str:
         """The text of a range on one line."""
         line = self.text.split("\n")[span["start"]["line"]].encode("utf-16-le")
-        return line[2 * span["start"]["character"] : 2 * span["end"]["character"]].decode(
-            "utf-16-le"
-        )
+        start = 2 * span["start"]["character"]
+        end = 2 * span["end"]["character"]
+        return line[start:end].decode("utf-16-le")
 
 
 MUTEX = """protocol mutex

@@ -41,9 +41,7 @@ def packages(folder: Path) -> Path:
 
 
 def install(python: Path, *wheels: Path) -> None:
-    """Installs wheels with the pip of the running Python, ignoring a spectrace that is installed
-    there.
-    """
+    """Installs wheels with the running Python's pip, ignoring any spectrace installed there."""
     command = [
         str(python),
         "-m",

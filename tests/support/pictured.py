@@ -1,6 +1,4 @@
-"""Synthetic behaviours to draw, strings with a special meaning in some output format, and an HTML
-parser.
-"""
+"""For tests of pictures: synthetic behaviours, texts that need escaping, and an HTML parser."""
 
 from __future__ import annotations
 
@@ -11,57 +9,55 @@ from spectrace.report.diagrams.diagram import Diagram, DrawnStep, TakenMessage, 
 from spectrace.report.display import StateChange
 
 HOSTILE_TEXTS = (
-    *(
-        "<script>alert(1)</script>",
-        "</script><b>",
-        "<!--",
-        "]]>",
-        "&lt;b&gt;",
-        "&amp;",
-        "a;b",
-        "#35;",
-        "#",
-        "\"q\" 'r'",
-        "`code`",
-    ),
-    *(
-        "%%{init: {}}%%",
-        "end",
-        "end of it",
-        "loop",
-        "a as b",
-        "p0->>p1: hi",
-        "x-->>y",
-        "wrap: x",
-        ":",
-        "style x:#fff;",
-        "$$x$$",
-    ),
-    *(
-        "classDef a:#f;",
-        "**b** __c__",
-        "א שלום",
-        "a\nb",
-        "a\r\tb",
-        "\x00\x1b[31m",
-        "\u202eabc",
-        "\ud800",
-        "\ufffe",
-    ),
-    *(
-        "  lead",
-        "日本語",
-        "é",
-        "%date()",
-        "!include x",
-        "@enduml",
-        "'note",
-        "/' c '/",
-        "<U+0041>",
-        "\\n",
-        "== x ==",
-    ),
-    *("...", "[[http://x]]", "* a", "| a |", "-", "{{", "x" * 300),
+    "<script>alert(1)</script>",
+    "</script><b>",
+    "<!--",
+    "]]>",
+    "&lt;b&gt;",
+    "&amp;",
+    "a;b",
+    "#35;",
+    "#",
+    "\"q\" 'r'",
+    "`code`",
+    "%%{init: {}}%%",
+    "end",
+    "end of it",
+    "loop",
+    "a as b",
+    "p0->>p1: hi",
+    "x-->>y",
+    "wrap: x",
+    ":",
+    "style x:#fff;",
+    "$$x$$",
+    "classDef a:#f;",
+    "**b** __c__",
+    "א שלום",
+    "a\nb",
+    "a\r\tb",
+    "\x00\x1b[31m",
+    "\u202eabc",
+    "\ud800",
+    "\ufffe",
+    "  lead",
+    "日本語",
+    "é",
+    "%date()",
+    "!include x",
+    "@enduml",
+    "'note",
+    "/' c '/",
+    "<U+0041>",
+    "\\n",
+    "== x ==",
+    "...",
+    "[[http://x]]",
+    "* a",
+    "| a |",
+    "-",
+    "{{",
+    "x" * 300,
 )
 
 
@@ -73,54 +69,56 @@ def behaviour(
     names: tuple[str, ...] = (),
 ) -> Diagram:
     """A behaviour with messages, crashes and losses, and with texts from `names`."""
-    r = random.Random(seed)
+    rng = random.Random(seed)
     texts = random.Random(seed)
 
     def word(usual: str) -> str:
         return texts.choice(names) if names else usual
 
-    who = [names[i % len(names)] + str(i) if names else f"N{i + 1}" for i in range(lanes)]
-    found: list[DrawnStep] = []
+    processes = [names[i % len(names)] + str(i) if names else f"N{i + 1}" for i in range(lanes)]
+    drawn: list[DrawnStep] = []
     waiting: list[TakenMessage] = []
     for n in range(1, steps + 1):
-        kind = r.choice(("action", "action", "crash", "handler", "handler", "loss"))
+        kind = rng.choice(("action", "action", "crash", "handler", "handler", "loss"))
         if kind in ("handler", "loss") and waiting:
-            m = waiting.pop(r.randrange(len(waiting)))
-            e = TraceEvent(m.receiver if kind == "handler" else None, kind, m.text, m)
+            message = waiting.pop(rng.randrange(len(waiting)))
+            event = TraceEvent(
+                message.receiver if kind == "handler" else None, kind, message.text, message
+            )
         elif kind == "crash":
-            e = TraceEvent(r.choice(who), "crash", "crash")
+            event = TraceEvent(rng.choice(processes), "crash", "crash")
         else:
-            a = r.choice(who)
-            b = r.choice(who)
+            sender = rng.choice(processes)
+            receiver = rng.choice(processes)
             text = word("Accept(3)")
-            waiting.append(TakenMessage(text, a, b, n))
-            e = TraceEvent(a, "action", word("Propose"), None, ((text, b),))
+            waiting.append(TakenMessage(text, sender, receiver, n))
+            event = TraceEvent(sender, "action", word("Propose"), None, ((text, receiver),))
         changes = tuple(
-            StateChange(f"{v}[{e.process}]", word("1"), word(str(n)))
-            for v in r.sample(("term", "log", "vote"), r.randrange(3))
+            StateChange(f"{v}[{event.process}]", word("1"), word(str(n)))
+            for v in rng.sample(("term", "log", "vote"), rng.randrange(3))
         )
-        found.append(
+        drawn.append(
             DrawnStep(
-                f"{e.process}: {word(e.name)}",
-                e,
-                changes if e.process else (),
-                tuple(t for t, _ in e.sent),
+                f"{event.process}: {word(event.name)}",
+                event,
+                changes if event.process else (),
+                tuple(t for t, _ in event.sent),
                 n == steps,
             )
         )
-    first = [(f"{v}[{p}]", "0") for v in ("term", "log", "vote") for p in who]
-    why = [word("Safe is false"), "    as " + word("x = 3")]
+    initial = [(f"{v}[{p}]", "0") for v in ("term", "log", "vote") for p in processes]
+    explanation = [word("Safe is false"), "    as " + word("x = 3")]
     return Diagram(
         word("made up"),
         word("violated: Safe"),
         True,
         [word("7 states")],
-        who,
+        processes,
         {},
-        first,
-        found,
+        initial,
+        drawn,
         loop,
-        why,
+        explanation,
     )
 
 
@@ -137,7 +135,8 @@ class Page(HTMLParser):
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
         self.tags.append((tag, dict(attrs)))
-        self.scripts += [""] * (tag == "script")
+        if tag == "script":
+            self.scripts.append("")
 
     def handle_data(self, data: str) -> None:
         if self.cdata_elem == "script":

@@ -1,6 +1,4 @@
-"""The shipped specs, each loaded once per process: many tests use the same ones, and parsing takes
-much of their time.
-"""
+"""The shipped specs, loaded once per process, because parsing takes much of the time of a test."""
 
 from __future__ import annotations
 
@@ -15,11 +13,11 @@ NAMES = frozenset(shipped_specs())
 
 
 @cache
-def _shipped(name: str) -> Model:
+def _load_shipped(name: str) -> Model:
     # all test processes start together: one parses, and the others read the cache
     with lock_entry(f"shipped {name}"):
         return spectrace.load(name)
 
 
 def load(spec: str) -> Model:
-    return _shipped(spec) if spec in NAMES else spectrace.load(spec)
+    return _load_shipped(spec) if spec in NAMES else spectrace.load(spec)

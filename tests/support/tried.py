@@ -13,19 +13,17 @@ Test = Callable[..., None]
 
 
 def tried(few: int, many: int, *strategies: Any) -> Callable[[Test], Test]:
-    """A decorator that runs a test with `few` examples of the strategies, and with `many` as a slow
-    test.
-    """
+    """A decorator that runs a test with `few` examples, and with `many` as a slow test."""
     return partial(_test, few, many, strategies)
 
 
 def _test(few: int, many: int, strategies: tuple[Any, ...], function: Test) -> Test:
     @pytest.mark.parametrize("examples", [few, pytest.param(many, marks=pytest.mark.slow)])
     def test(examples: int) -> None:
-        often = settings(
+        configured = settings(
             max_examples=examples, deadline=None, suppress_health_check=list(HealthCheck)
         )
-        often(given(*strategies)(function))()
+        configured(given(*strategies)(function))()
 
     test.__doc__ = function.__doc__
     return test

@@ -24,7 +24,7 @@ def check_both(file: Path, **options: Any) -> spectrace.Result:
 
 
 def summarize(result: spectrace.Result) -> tuple[Any, ...]:
-    """What must be equal for two ways to say or to check one thing."""
+    """The parts of a result that equivalent specs and engines must agree on."""
     if result.verdict == "holds":
         return result.verdict, result.distinct_states, result.transitions
     return result.verdict, result.property, len(result.trace.steps)
