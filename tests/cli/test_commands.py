@@ -111,6 +111,7 @@ instance large: limit = 2000000000
 """.replace("10^9", str(10**9))
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     ("limit", "why"),
     [(("--time-limit", "1s"), "time limit"), (("--max-memory", "20M"), "memory limit")],

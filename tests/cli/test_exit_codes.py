@@ -119,6 +119,7 @@ def test_a_bug_is_reported_without_a_traceback(cli, monkeypatch):
     assert "Traceback" in cli("check", "lock.spec").err
 
 
+@pytest.mark.slow
 def test_limits_apply_before_the_search(cli, tmp_path):
     """Limits also apply while assumptions are evaluated, and very many initial states are not
     listed in advance.

@@ -65,6 +65,7 @@ def rest(terminal: int) -> bytes:
     return seen
 
 
+@pytest.mark.slow
 def test_interrupt_gives_a_partial_verdict():
     code, out, err = interrupt(*BIG, "--json")
     assert code == 130, err
@@ -155,6 +156,7 @@ def test_standard_input(process):
     assert outcome.json["file"] == "<stdin>"
 
 
+@pytest.mark.slow
 def test_a_real_exit_code(process):
     assert process("check", "stuck.spec", "--engine", "python").code == 11
     assert process("check", "nowhere").code == 1
@@ -195,6 +197,7 @@ def test_show_imports_no_engine():
     }
 
 
+@pytest.mark.slow
 def test_a_cached_check_imports_no_compiler():
     program = (
         "import sys, spectrace.cli as c; c.run(['check', 'two_phase_commit', '-D', 'RM=3', "
@@ -236,6 +239,7 @@ def test_a_search_needs_no_numba():
     assert not loaded & {"numba", "z3"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "args",
     [

@@ -79,6 +79,7 @@ def test_a_file_takes_precedence_over_a_shipped_name(tmp_path, monkeypatch):
     assert spec_files.read("two_phase_commit").text == "protocol mine\n"
 
 
+@pytest.mark.slow
 def test_load_check_and_errors_of_the_library(tmp_path):
     import spectrace
 
