@@ -17,12 +17,10 @@ from rotation import chunks
 from test_tla import agree, is_in_same_level, read_back, run_tlc
 from tlc import jar
 
-from spectrace.base.errors import BindError, UsageError
+from spectrace.base.errors import BindError
 from spectrace.base.source import Source
 from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed.capacities import MAX_UNSIZED_SET
-from spectrace.core.typed.instance import Instance, MessageType
-from spectrace.core.typed.types import card
+from spectrace.core.typed.instance import Instance
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.results import Limits, Result
 from spectrace.language.load import load_model
@@ -71,19 +69,7 @@ def compare(text: str, symmetry: bool, folder: Path) -> None:
         agree(result, tlc)
     except AssertionError as error:
         assert is_in_same_level(result, tlc), f"{result}\n\n{tlc.text[-2000:]}\n\n{text}\n\n{error}"
-    try:
-        read_back(instance, tlc, folder)
-    except UsageError:
-        # A known limit: validation drops capacities, so it keeps a message with very many possible
-        # contents in another variable than the export, and refuses the trace.
-        if not any(has_own_list(instance, message) for message in instance.messages.values()):
-            raise
-
-
-def has_own_list(instance: Instance, message: MessageType) -> bool:
-    """Does the message have a variable of its own only because it declares a capacity?"""
-    is_large = card(message.full) > MAX_UNSIZED_SET
-    return instance.network == "set" and is_large and message.var == f"sent {message.name}"
+    read_back(instance, tlc, folder)
 
 
 @pytest.mark.slow

@@ -10,7 +10,11 @@ from typing import Any
 import pytest
 import recorded
 
+from spectrace.proving.options import DEFAULT_DEPTH, DEFAULT_K
+
 RELEASES = sorted(p.parent.name for p in recorded.HERE.glob("*/commands.txt"))
+# These flags default to None, so that the command can warn when one is given in vain.
+LATE_DEFAULTS = {("prove", "--depth"): DEFAULT_DEPTH, ("prove", "--k"): DEFAULT_K}
 
 
 @cache
@@ -46,11 +50,11 @@ def test_every_flag(release: str, ask: recorded.Ask):
         for opts, old in flags.items():
             for name in opts.split():
                 new = names[name]
-                assert (new["takes"], new["several"], new["default"]) == (
-                    old["takes"],
-                    old["several"],
-                    old["default"],
-                ), name
+                default = new["default"]
+                if default is None:
+                    default = LATE_DEFAULTS.get((command, name))
+                assert default == old["default"], name
+                assert (new["takes"], new["several"]) == (old["takes"], old["several"]), name
                 assert old["must"] or not new["must"], name
 
 
