@@ -7,6 +7,7 @@ from __future__ import annotations
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from rotation import rotating
 from worlds import formulas, lowered, numbered, states
 
 import spectrace
@@ -22,7 +23,9 @@ from spectrace.core.typed.traversal import reads, rewrite, subst
 from spectrace.language.load import load_model
 
 
-@pytest.mark.parametrize("examples", [15, pytest.param(150, marks=pytest.mark.slow)])
+@pytest.mark.parametrize(
+    "examples", [15, pytest.param(40, marks=pytest.mark.slow), rotating(150, seconds=30)]
+)
 def test_a_piece_changes_only_with_its_footprint(examples: int) -> None:
     random = st.booleans().flatmap(lambda yes: numbered() if yes else formulas())
     settings(deadline=None, database=None, max_examples=examples, derandomize=True)(
