@@ -89,14 +89,15 @@ def _repr(self: Any) -> str:
 class Same(Generic[T]):
     """Wraps an argument of a cached function, so that it is compared by identity."""
 
-    def __init__(self, it: T) -> None:
-        self.it = it
+    def __init__(self, value: T) -> None:
+        self.value = value
+        self.it = value
 
     def __eq__(self, other: object) -> bool:
-        return isinstance(other, Same) and other.it is self.it
+        return isinstance(other, Same) and other.value is self.value
 
     def __hash__(self) -> int:
-        return id(self.it)
+        return id(self.value)
 
 
 __all__ = ["Same", "content", "dataclass", "replace"]

@@ -15,7 +15,7 @@ SYNONYMS = {
     **dict.fromkeys(["func", "function", "fn", "let", "pred", "predicate"], did_you_mean("def")),
     **dict.fromkeys(
         ["while", "loop"],
-        "`for x in S` runs once forevery element; `steps` repeat actions by `while`",
+        "`for x in S` runs once for every element; `steps` repeat actions by `while`",
     ),
     **dict.fromkeys(
         ["VARIABLE", "VARIABLES"], "`var x: T = …` declares a variable with its initial value"

@@ -28,6 +28,9 @@ from spectrace.language.network import Network
 from spectrace.language.parse import Parsed, not_too_deep, read_once
 from spectrace.language.refinement import Load, Refinements
 from spectrace.language.resolve import Resolver, each
+from spectrace.language.rules.definitions import check_definition
+from spectrace.language.rules.lookup import check_global
+from spectrace.language.rules.quantifiers import check_binder_domain
 from spectrace.language.scenarios import IdentityNames, ScenarioReader
 from spectrace.language.scope import TRUE, LocalName, Scope, element
 from spectrace.language.statements import Statements
@@ -134,7 +137,7 @@ class Loader:
         check_cycles(names)
         for d in names.all_defs():
             self.report.at = d.decl.span
-            self.infer("def").define(d)
+            check_definition(self.infer("def"), d)
         for b in names.all_procedures():
             self._procedure(b)
         for decl in self.tree.decls:
@@ -378,15 +381,13 @@ class Loader:
         infer = self.infer("property")
         binders = []
         for b in d.binders:
-            domain = self.infer("constant", what="the set of an outer `forall`").binder_domain(b)
+            constants = self.infer("constant", what="the set of an outer `forall`")
+            domain = check_binder_domain(constants, b)
             for name in b.names:
-                binders.append(
-                    (infer.declare(name, element(domain.type), "the bound name").name, domain)
-                )
-        first = infer.boolean(
-            d.first,
-            f"the expression {f'after `{d.kind}`' if d.then is None else 'before `leads_to`'}",
-        )
+                local = infer.declare(name, element(domain.type), "the bound name")
+                binders.append((local.name, domain))
+        position = f"after `{d.kind}`" if d.then is None else "before `leads_to`"
+        first = infer.boolean(d.first, f"the expression {position}")
         then = infer.boolean(d.then, f"the expression after `{d.kind}`") if d.then else None
         return m.Temporal(d.kind, d.name.name, tuple(binders), first, then, span=d.name.span)
 
@@ -428,7 +429,7 @@ class Loader:
         for f in d.params or []:
             # a choice among the quorums of the family
             if isinstance(f.type, s.Named) and f.type.name in self.names.quorums:
-                domain = infer.symbol(s.Name(f.type.span, f.type.name))
+                domain = check_global(infer, s.Name(f.type.span, f.type.name))
                 local = infer.declare(f.name, element(domain.type), "the parameter")
                 choices.append(ir.Choose(local.name, local.type, domain, TRUE, span=f.span))
             else:

@@ -39,8 +39,8 @@ class Report:
         self.unparsed_names = unparsed_names
         self.errors: list[Diagnostic] = []
         self.at: Span | None = None  # the declaration that is being checked
-        self._codes_at: dict[Span, set[str]] = {}  # codes by place
-        # the places of placeholder expressions (`Typing.placeholder`)
+        self._codes_at: dict[Span, set[str]] = {}  # error codes by location
+        # the locations of placeholder expressions (`TypeChecker.placeholder`)
         self.placeholders: list[Span] = []
         self.warnings: list[Diagnostic] = []
 

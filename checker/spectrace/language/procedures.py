@@ -10,6 +10,7 @@ from spectrace.language.hints import write_instead
 from spectrace.language.infer import Infer
 from spectrace.language.names import Procedure
 from spectrace.language.resolve import BUILT_IN
+from spectrace.language.rules.definitions import check_arity
 from spectrace.language.wording import describe, no_method
 
 Running = tuple[Procedure, ...]  # the stack of definitions that are being inlined
@@ -55,8 +56,8 @@ class Procedures:
             for x in cycle:
                 x.circular = True
             return
-        if not self.infer.arity(
-            call, d.name, [f"{n.name}: {describe(t)}" for n, t in d.params], call.args
+        if not check_arity(
+            self.infer, call, d.name, [f"{n.name}: {describe(t)}" for n, t in d.params], call.args
         ):
             return
         args = [

@@ -26,7 +26,9 @@ from spectrace.language.imports import nodes
 from spectrace.language.infer import Infer
 from spectrace.language.instances import value_of
 from spectrace.language.names import Names, Symbol, nearest
-from spectrace.language.scope import Scope, retype
+from spectrace.language.rules.calls import check_record
+from spectrace.language.rules.coercion import retype
+from spectrace.language.scope import Scope
 from spectrace.language.typenames import TypeReader
 from spectrace.language.uses import NOWHERE, ExternalDecl
 
@@ -321,7 +323,7 @@ class MappingTyping(Infer):
             return self.placeholder(span)
 
     def _abstract_record(self, e: s.Call, t: types.Record) -> ir.Expr:
-        record = self.record(e, t)
+        record = check_record(self, e, t)
         self.names.uses.refer(e.name.span, ExternalDecl("", e.name.name))
         for a in e.args:
             if isinstance(a, s.Keyword):

@@ -19,6 +19,7 @@ from spectrace.core.typed.values import Id
 from spectrace.language import syntax as s
 from spectrace.language.infer import Infer
 from spectrace.language.names import Names
+from spectrace.language.rules.queries import check_pattern
 from spectrace.language.scope import Scope
 from spectrace.language.typenames import TypeReader
 from spectrace.language.wording import describe
@@ -421,7 +422,7 @@ class ScenarioReader:
     def _pattern_value(self, e: s.Expr, name: str, t: Type) -> ir.Expr | None:
         infer = self.infer()
         infer.maps = dict(_maps(e, t))
-        return infer._pattern(e, (name, t))
+        return check_pattern(infer, e, (name, t))
 
     def _chosen(
         self, e: s.Event, choices: list[tuple[str, Type]]

@@ -10,7 +10,7 @@ from spectrace.base.arguments import MAX_SECONDS as MAX_SECONDS
 from spectrace.base.arguments import suggest_name as suggest_name
 from spectrace.base.errors import BindError
 from spectrace.base.errors import UsageError as UsageError
-from spectrace.core.instantiate.sizes import removed_sizes
+from spectrace.core.typed.removed_params import removed_sizes
 from spectrace.core.typed.types import Bool, Enum, Int, Type, show
 
 if TYPE_CHECKING:
@@ -86,7 +86,7 @@ def validate_sizes(model: Model, given: Mapping[str, Size]) -> dict[str, Size]:
                 if settable
                 else f"{model.name} has no sizes or parameters"
             )
-            problem = f"`{name}` is no sort or parameter of {model.name}"
+            problem = f"`{name}` is not a sort or parameter of {model.name}"
             hint = suggest_name(str(name), settable) or has
         elif name in model.sorts:
             if type(value) is not int or value < 1:

@@ -9,9 +9,13 @@ from __future__ import annotations
 from spectrace.core.typed import ir
 from spectrace.core.typed.types import Int, MapOf, Option, Record, Seq, Set, Tuple, Type, Unknown
 from spectrace.language import syntax as s
-from spectrace.language.infer import Infer, resolve_overload
+from spectrace.language.infer import Infer
 from spectrace.language.names import Message, Procedure, SendSite, Variable
 from spectrace.language.procedures import Procedures
+from spectrace.language.rules.indexing import report_not_indexable
+from spectrace.language.rules.lookup import is_process_member, report_missing_field
+from spectrace.language.rules.operators import report_bare_element, resolve_overload
+from spectrace.language.rules.quantifiers import check_elements
 from spectrace.language.scope import TRUE, LocalName, element
 from spectrace.language.wording import a_kind, describe, kind_of
 
@@ -80,7 +84,7 @@ class Statements:
 
     def _choose(self, stmt: s.Choose, out: list[ir.Stmt]) -> None:
         for c in stmt.choices:
-            domain = self.infer.elements(c.domain)
+            domain = check_elements(self.infer, c.domain)
             local = self.infer.declare(c.name, element(domain.type), "the chosen value")
             out.append(ir.Choose(local.name, local.type, domain, TRUE, span=stmt.span))
         if stmt.where:
@@ -139,7 +143,7 @@ class Statements:
         sign = stmt.op[0]
         old = self._old(v, path, stmt)
         node = s.Binary(stmt.span, sign, stmt.target, stmt.value, stmt.span)
-        placeholder = self.infer.one_element(node, stmt.op, old, value)
+        placeholder = report_bare_element(self.infer, node, stmt.op, old, value)
         op = resolve_overload(sign, t, value.type)
         combined = placeholder or self.infer.apply(
             op, [old, value], node, [stmt.target, stmt.value], label=f"`{stmt.op}`"
@@ -170,7 +174,7 @@ class Statements:
     def _root(self, e: s.Expr) -> tuple[Variable, list[s.Expr]] | None:
         """The variable that is assigned, and the indices and fields below it, outermost first."""
         steps: list[s.Expr] = []
-        while isinstance(e, s.Member | s.Index) and not self.infer.is_process_member(e):
+        while isinstance(e, s.Member | s.Index) and not is_process_member(self.infer, e):
             steps.insert(0, e)
             e = e.base
         v = self._variable(e)
@@ -317,7 +321,7 @@ class Statements:
                 f"`{self.infer.text(e.base)} := {self.infer.text(e.base)} with [i] = …`",
             )
         elif not isinstance(t, Unknown):
-            self.infer.no_index(t, e.base)
+            report_not_indexable(self.infer, t, e.base)
         return None, Unknown()
 
     def _no_field(self, t: Type, e: s.Member) -> None:
@@ -331,7 +335,7 @@ class Statements:
                 f"assign the whole: `{text} := the({text}) with {e.name.name} = …`",
             )
         else:
-            self.infer.no_field(t, e.name, self.infer.text(e.base))
+            report_missing_field(self.infer, t, e.name, self.infer.text(e.base))
 
     def _sequence_index(self, e: s.Index) -> ir.Expr | None:
         index = self.infer.expr(e.index)

@@ -1,8 +1,8 @@
-"""Descriptions of types and symbols for error messages, and a type compatibility test that
-tolerates earlier errors.
-"""
+"""Describes types and symbols for error messages, and compares types despite earlier errors."""
 
 from __future__ import annotations
+
+from collections.abc import Iterable
 
 from spectrace.core.typed import subtyping, types
 
@@ -68,6 +68,15 @@ def describe(t: types.Type) -> str:
     return "?"
 
 
+def describe_fields(fields: Iterable[tuple[str, types.Type]]) -> list[str]:
+    """Fields or parameters as `name: type`."""
+    return [f"{name}: {describe(t)}" for name, t in fields]
+
+
+def pluralize(count: int, noun: str) -> str:
+    return f"{count} {noun}" if count == 1 else f"{count} {noun}s"
+
+
 def kind_of(t: types.Type) -> str:
     """The kind of a type's values in words: "a set", "a number"."""
     if t == types.Option(types.Unknown()):
@@ -120,4 +129,5 @@ def fits(a: types.Type, b: types.Type) -> bool:
 
 def a_kind(kind: str) -> str:
     """A kind of symbol with its article."""
-    return f"{'an' if kind in ('enum',) else 'a'} {KIND[kind]}"
+    article = "an" if kind == "enum" else "a"
+    return f"{article} {KIND[kind]}"

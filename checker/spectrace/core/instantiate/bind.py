@@ -199,7 +199,7 @@ class InstanceBuilder:
         spec = replace(without_properties(r.spec), capacities=self.model.capacities)
         sorts = {name: self.binder.type(t) for name, t in r.sorts.items()}
         sizes = {name: types.card(t) for name, t in sorts.items()}
-        sizes |= {name: self.binder.closed(e) for name, e in r.params.items()}
+        sizes |= {name: self.binder.evaluate_constant(e) for name, e in r.params.items()}
         decl = InstanceDecl(self.decl.name, names=self.decl.names)
         try:
             binder = Binder(spec, sizes_of(spec, decl, sizes), sorts)

@@ -1,7 +1,7 @@
 """Expressions and statements of a Model, typed for one choice of sizes.
 
 Parameters become constants and calls are inlined. Every expression is typed again, bottom up, with
-the exact interval of each number; closed parts are evaluated once. Where an operator needs its
+the exact interval of each number; constant parts are evaluated once. Where an operator needs its
 arguments to have a common type, Fit converts them.
 """
 
@@ -43,7 +43,9 @@ from spectrace.core.typed.subtyping import (
 from spectrace.core.typed.traversal import BINDERS, LEAVES, binds, free_names, parts, rewrite, subst
 from spectrace.core.typed.values import Bag, Value
 
-FOLD_LIMIT = 1 << 16  # closed expressions are evaluated once if that takes at most this many steps
+FOLD_LIMIT = (
+    1 << 16
+)  # constant expressions are evaluated once if that takes at most this many steps
 # a definition that is nested deeper is bound anew at each call, so that the limit on nesting holds
 MAX_SHARED_HEIGHT = 30
 
@@ -101,7 +103,9 @@ class Binder:
     def _number(self, bound: Any) -> int | None:
         if isinstance(bound, OpenSize):
             return get_capacity(self.model.capacities, bound.name)
-        return bound if bound is None or isinstance(bound, int) else int(self.closed(bound))
+        return (
+            bound if bound is None or isinstance(bound, int) else int(self.evaluate_constant(bound))
+        )
 
     def capacity(self, bound: Any) -> int | None:
         n = self._number(bound)
@@ -122,7 +126,7 @@ class Binder:
 
     # expressions
 
-    def closed(self, e: ir.Expr) -> Value:
+    def evaluate_constant(self, e: ir.Expr) -> Value:
         """The value of an expression that depends on parameters and sizes only."""
         try:
             return evaluate(self.expr(e, {}), {})
@@ -130,6 +134,8 @@ class Binder:
             if error.needs:
                 raise CapacityExceeded(error.needs) from None
             raise BindError(f"this has no value here: {error.text}", e.span) from None
+
+    closed = evaluate_constant
 
     def expr(self, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
         """The expression, typed for this instance; `env` types the locals."""

@@ -78,7 +78,7 @@ class FaultBuilder:
         return f"{name} in the network" if name in self.model.vars else name
 
     def _budget(self, fault: FaultDecl) -> int:
-        n = self.binder.closed(fault.budget)
+        n = self.binder.evaluate_constant(fault.budget)
         if n < 0:
             raise BindError(f"a budget cannot be negative, but this one is {n}", fault.span)
         return int(n)

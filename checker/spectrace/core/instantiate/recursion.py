@@ -56,7 +56,7 @@ def find_recursive_definitions(defs: dict[str, Def]) -> frozenset[str]:
 
 @lru_cache(maxsize=16)
 def _recursive(defs: Same[dict[str, Def]]) -> frozenset[str]:
-    called = {name: {c.name for c in find_calls(d.body)} for name, d in defs.it.items()}
+    called = {name: {c.name for c in find_calls(d.body)} for name, d in defs.value.items()}
     recursive = set()
     for name in called:
         reached = set[str]()

@@ -11,6 +11,7 @@ from spectrace.core.instantiate.quorums import least_quorum_size
 from spectrace.core.semantics.interpreter import render
 from spectrace.core.typed import ir, types
 from spectrace.core.typed.model import InstanceDecl, Model
+from spectrace.core.typed.removed_params import removed_sizes as removed_sizes
 from spectrace.core.typed.values import Value
 
 
@@ -38,7 +39,7 @@ def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> d
     for name in overrides:
         if name not in model.sorts and name not in model.params:
             raise BindError(
-                f"`{name}` is no sort or parameter of {model.name}",
+                f"`{name}` is not a sort or parameter of {model.name}",
                 hint=f"it has: {', '.join([*model.sorts, *model.params])}",
             )
     declared: dict[str, ir.Expr] = {
@@ -59,7 +60,7 @@ def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> d
                 next(iter(pending.values())).span,
             )
         for name, e in ready.items():
-            sizes[name] = Binder(model, sizes).closed(e)
+            sizes[name] = Binder(model, sizes).evaluate_constant(e)
             del pending[name]
     for name in (*model.sorts, *model.params):
         if name not in sizes:
@@ -70,27 +71,6 @@ def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> d
             )
         _check_size(model, name, sizes[name], None if name in overrides else decl.sizes.get(name))
     return sizes
-
-
-# Former parameters of shipped specs, for sizes that the checker now finds itself. They are still
-# accepted, and ignored.
-REMOVED_PARAMS = {
-    "epaxos_instances": ("under_way",),
-    "kafka_replication": ("asks",),
-    "pacifica": ("under_way",),
-    "raft": ("requests", "votes", "appends", "replies"),
-    "raft_membership": ("requests", "votes", "replies"),
-    "raft_prevote": ("requests", "votes", "replies"),
-    "raft_snapshot": ("requests", "votes", "appends", "replies", "snapshots"),
-    "viewstamped_replication": ("under_way",),
-    "zab": ("channel",),
-    "zookeeper": ("max_notes", "channel"),
-}
-
-
-def removed_sizes(model: Model) -> tuple[str, ...]:
-    """The names of sizes that a spec no longer has."""
-    return tuple(n for n in REMOVED_PARAMS.get(model.name, ()) if n not in model.params)
 
 
 def used_sizes(e: Any) -> set[str]:
@@ -131,7 +111,7 @@ def _check_size(model: Model, name: str, v: Value, given: ir.Expr | None) -> Non
 def check_assumptions(binder: Binder) -> None:
     """Raises AssumptionFails."""
     for a in binder.model.assumes:
-        if not binder.closed(a.expr):
+        if not binder.evaluate_constant(a.expr):
             raise AssumptionFails(f"the assumption does not hold here: {a.text}", a.span)
     for q in binder.model.quorums.values():
         for other in q.meets:
@@ -139,7 +119,7 @@ def check_assumptions(binder: Binder) -> None:
 
 
 def _all_quorums(binder: Binder, name: str) -> list[frozenset[Value]]:
-    quorums = binder.closed(ir.Call(binder.model.defs[name].body.type, name))
+    quorums = binder.evaluate_constant(ir.Call(binder.model.defs[name].body.type, name))
     return sorted(quorums, key=lambda s: (len(s), sorted(s)))
 
 

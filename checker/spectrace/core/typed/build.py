@@ -116,7 +116,7 @@ def fit(e: ir.Expr, t: types.Type, what: str = "", span: Span | None = None) -> 
         v = Bag() if isinstance(t, types.BagOf) and not isinstance(e.value, Bag) else e.value
         return ir.Const(t, v, span=e.span)
     if not (fits(e.type, t) or isinstance(e.type, types.Option) or isinstance(t, types.BagOf)):
-        raise TypeMismatch(f"{types.show(t)}, not {types.show(e.type)}")
+        raise TypeMismatch(types.show(t), actual=types.show(e.type))
     return ir.Fit(t, e, what, span=span or e.span)
 
 

@@ -14,14 +14,20 @@ from spectrace.core.typed.tree import memoized_in_tree
 
 
 class TypeMismatch(Exception):
-    """An operator does not take these arguments. The text says what it takes.
+    """An operator does not accept these arguments.
 
+    expected: what it accepts, or a description of the problem.
     position: the index of the wrong argument, if there is just one.
+    actual: what it was given instead.
     span: the location of the operator, if it is known.
     """
 
-    def __init__(self, text: str, position: int | None = None) -> None:
-        super().__init__(text)
+    def __init__(
+        self, expected: str, position: int | None = None, actual: str | None = None
+    ) -> None:
+        super().__init__(expected if actual is None else f"{expected}, not {actual}")
+        self.expected = expected
+        self.actual = actual
         self.position = position
         self.span: Span | None = None
 

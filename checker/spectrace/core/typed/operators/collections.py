@@ -20,7 +20,6 @@ from spectrace.core.typed.operators.table import (
     fresh_name,
     is_int,
     number,
-    require,
     require_type,
 )
 from spectrace.core.typed.subtyping import (
@@ -39,12 +38,12 @@ def _index(args: Args, _: Any) -> types.Type:
     key = args[1]
     if isinstance(t, types.MapOf):
         if not fits(key, t.key):
-            raise TypeMismatch(f"a key of type {types.show(t.key)}, not {types.show(key)}", 1)
+            raise TypeMismatch(f"a key of type {types.show(t.key)}", 1, types.show(key))
         return t.val
     if isinstance(t, types.Seq):
         require_type(is_int(key), "a number as the index", key, 1)
         return t.elem
-    raise TypeMismatch(f"a map or sequence, not {types.show(t)}", 0)
+    raise TypeMismatch("a map or sequence", 0, types.show(t))
 
 
 def _at(n: Apply, c: Any, i: Any) -> Any:
@@ -62,7 +61,7 @@ def _has_index(n: Apply) -> Expr:
 
 def _with_index(args: Args, attr: Any) -> types.Type:
     of = _index(args[:2], attr)
-    require(fits(args[2], of), f"{types.show(of)}, not {types.show(args[2])}", 2)
+    require_type(fits(args[2], of), types.show(of), args[2], 2)
     return args[0]
 
 
@@ -309,11 +308,8 @@ def _bag(args: Args) -> types.BagOf:
     require_type(isinstance(args[0], types.BagOf), "a bag", args[0], 0)
     assert isinstance(args[0], types.BagOf)
     if len(args) > 1:
-        require(
-            fits(args[1], args[0].elem),
-            f"an element of type {types.show(args[0].elem)}, not {types.show(args[1])}",
-            1,
-        )
+        expected = f"an element of type {types.show(args[0].elem)}"
+        require_type(fits(args[1], args[0].elem), expected, args[1], 1)
     return args[0]
 
 

@@ -22,10 +22,10 @@ from spectrace.core.typed.values import Rec
 
 
 def _record(args: Args, attr: types.Record) -> types.Type:
-    require(len(args) == len(attr.fields), f"{len(attr.fields)} fields, not {len(args)}")
+    require(len(args) == len(attr.fields), f"{len(attr.fields)} fields", actual=str(len(args)))
     for i, (a, (name, t)) in enumerate(zip(args, attr.fields, strict=True)):
         if not fits(a, t):
-            raise TypeMismatch(f"{types.show(t)} for `{name}`, not {types.show(a)}", i)
+            raise TypeMismatch(f"{types.show(t)} for `{name}`", i, types.show(a))
     return attr
 
 
@@ -34,13 +34,15 @@ def _field(args: Args, attr: str) -> types.Type:
     require_type(isinstance(t, types.Record), "a record", t, 0)
     assert isinstance(t, types.Record)
     if attr not in types.positions(t):
-        raise TypeMismatch(f"a field of {t.name} ({', '.join(types.positions(t))}), not `{attr}`")
+        raise TypeMismatch(
+            f"a field of {t.name} ({', '.join(types.positions(t))})", actual=f"`{attr}`"
+        )
     return t.fields[t.index(attr)][1]
 
 
 def _with_field(args: Args, attr: str) -> types.Type:
     of = _field(args[:1], attr)
-    require(fits(args[1], of), f"{types.show(of)} for `{attr}`, not {types.show(args[1])}", 1)
+    require(fits(args[1], of), f"{types.show(of)} for `{attr}`", 1, types.show(args[1]))
     return args[0]
 
 
@@ -48,13 +50,13 @@ def _item(args: Args, attr: int) -> types.Type:
     t = args[0]
     require_type(isinstance(t, types.Tuple), "a tuple", t, 0)
     assert isinstance(t, types.Tuple)
-    require(0 <= attr < len(t.elems), f"a position from 0 to {len(t.elems) - 1}, not {attr}")
+    require(0 <= attr < len(t.elems), f"a position from 0 to {len(t.elems) - 1}", actual=str(attr))
     return t.elems[attr]
 
 
 def _with_item(args: Args, attr: int) -> types.Type:
     of = _item(args[:1], attr)
-    require(fits(args[1], of), f"{types.show(of)} at position {attr}, not {types.show(args[1])}", 1)
+    require(fits(args[1], of), f"{types.show(of)} at position {attr}", 1, types.show(args[1]))
     return args[0]
 
 
@@ -95,7 +97,7 @@ def _variants_with(t: types.Type, field: str) -> list[types.Record]:
     """The variants of a union that have this field."""
     require_type(isinstance(t, types.Union), "one of several records", t, 0)
     variants = [r for r in t.variants if field in dict(r.fields)]  # type: ignore[attr-defined]
-    require(bool(variants), f"a field of {types.show(t)}, not `{field}`")
+    require(bool(variants), f"a field of {types.show(t)}", actual=f"`{field}`")
     return variants
 
 

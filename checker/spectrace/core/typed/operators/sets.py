@@ -60,7 +60,7 @@ def element(t: types.Type, position: int = 0) -> types.Type:
     if isinstance(t, types.Unknown):
         return t
     if not isinstance(t, types.Set):
-        raise TypeMismatch(f"a set, not {types.show(t)}", position)
+        raise TypeMismatch("a set", position, types.show(t))
     return t.elem
 
 
@@ -163,7 +163,7 @@ def _size(args: Args, _: Any) -> types.Type:
 
 def _extreme(args: Args, _: Any) -> types.Type:
     t = element(args[0])
-    require(is_ordered(t), f"a set of ordered values, not of {types.show(t)}", 0)
+    require(is_ordered(t), "a set of ordered values", 0, f"of {types.show(t)}")
     return t
 
 

@@ -138,15 +138,18 @@ def with_named_arguments(args: tuple[Expr, ...], body: Callable[..., Expr]) -> E
     return out
 
 
-def require(ok: bool, text: str, position: int | None = None) -> None:
+def require(
+    ok: bool, expected: str, position: int | None = None, actual: str | None = None
+) -> None:
+    """Raises TypeMismatch unless `ok`."""
     if not ok:
-        raise TypeMismatch(text, position)
+        raise TypeMismatch(expected, position, actual)
 
 
 def require_type(ok: bool, wanted: str, given: types.Type, position: int | None = None) -> None:
     """Like `require`, but formats the type only on failure, which is much faster."""
     if not ok:
-        raise TypeMismatch(f"{wanted}, not {types.show(given)}", position)
+        raise TypeMismatch(wanted, position, types.show(given))
 
 
 def is_int(t: types.Type) -> bool:
