@@ -39,7 +39,9 @@ def replacing(owner: Any, name: str, replacement: Any) -> Patch:
 def check_only_fields(writer: Writer, send: Any, way: Any, env: Any) -> Any:
     fields = writer.model.messages[send.message].payload.fields
     here = writer._here(way)
-    return all_of(here.given(t, a, env) for a, (_, t) in zip(send.args, fields, strict=True))
+    return all_of(
+        here.expression_fits(t, a, env) for a, (_, t) in zip(send.args, fields, strict=True)
+    )
 
 
 def read_everything_again(finder: find.Finder) -> Any:

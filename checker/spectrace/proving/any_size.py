@@ -175,7 +175,7 @@ def prepare(instance: Instance, settings: Settings) -> tuple[Proof, Unbounded]:
         settings.end,
     )
     proof.scope = tuple(encoded.scope())
-    proof.unencoded = tuple(encoded.unread)
+    proof.unencoded = tuple(encoded.unencoded)
     return proof, encoded
 
 

@@ -24,17 +24,17 @@ from spectrace.engines.smt.plan import Query
 from spectrace.engines.smt.timeouts import check
 from spectrace.engines.smt.unbounded.expr import Env, UnboundedExpressions
 from spectrace.engines.smt.unbounded.formula import (
-    F,
+    Formula,
     any_of,
     constants,
-    deepen,
     implies,
+    instantiate_alternations,
     negation,
     skolem,
     unknown,
 )
 from spectrace.engines.smt.unbounded.induction import Unbounded
-from spectrace.engines.smt.unbounded.shapes import NeedsNumbers, NotEncodable
+from spectrace.engines.smt.unbounded.shapes import NeedsIntegers, NotEncodable
 from spectrace.proving.lemmas.atoms import Atom, Atoms, Clause
 from spectrace.proving.lemmas.backward import (
     INITIALLY,
@@ -61,7 +61,7 @@ class AnySize:
         self.vocabulary = vocabulary
         self.end = end
         self.actions = {n: i for i, n in enumerate(p.distinct(encoded.steps))}
-        self._clause_formulas: dict[Clause, F] = {}
+        self._clause_formulas: dict[Clause, Formula] = {}
         self._model: Any = None
         self.implied = self._find_implied(start)
 
@@ -103,7 +103,7 @@ class AnySize:
             used |= core
         return frozenset(used)
 
-    def _cases(self, t: Target, part: str) -> list[list[F]]:
+    def _cases(self, t: Target, part: str) -> list[list[Formula]]:
         if t.query:
             return list(self.encoded.cases(t.query))
         assert t.clause
@@ -114,26 +114,28 @@ class AnySize:
         hypothesis = [*encoded.good.values(), self.formula(t.clause, encoded.here)]
         cases = []
         for path in encoded.paths[self.actions[part]].completed:
-            after = UnboundedExpressions(encoded.w, path.state, path.net)
+            after = UnboundedExpressions(encoded.theory, path.state, path.net)
             cases.append([*hypothesis, *path.guards, negation(self.formula(t.clause, after))])
         return cases
 
     # the solver
 
-    def _formulas(self, case: list[F], given: list[Clause]) -> tuple[list[Any], dict[Any, Clause]]:
+    def _formulas(
+        self, case: list[Formula], given: list[Clause]
+    ) -> tuple[list[Any], dict[Any, Clause]]:
         """The assertions, and the clauses by the assumption literal that enables each."""
         asserted = [skolem(f.pos) for f in case]
-        asserted[-1:] = [deepen(f, constants(asserted)) for f in asserted[-1:]]
+        asserted[-1:] = [instantiate_alternations(f, constants(asserted)) for f in asserted[-1:]]
         names = {z3.Bool(f"given {i}"): c for i, c in enumerate(given)}
         extra = [z3.Implies(n, skolem(self._here(c).pos)) for n, c in names.items()]
         return [
             *asserted,
             *extra,
-            *self.encoded.local(asserted),
+            *self.encoded.local_totality(asserted),
             *self.encoded.background([*asserted, *extra]),
         ], names
 
-    def _case(self, case: list[F], given: list[Clause]) -> frozenset[Clause] | None:
+    def _case(self, case: list[Formula], given: list[Clause]) -> frozenset[Clause] | None:
         """The clauses in the unsat core; None if there is a counterexample.
 
         Raises Undecided if the solver finds neither.
@@ -190,9 +192,13 @@ class AnySize:
 
     def sorts(self) -> list[Any]:
         """The uninterpreted sorts of the encoding."""
-        w = self.encoded.w
-        own = [w.sort(Sort(n)) for n in self.encoded.model.sorts]
-        return [*own, *(s for _, s in w.ordered.values()), *(w.quorum(n)[0] for n in w.quorums)]
+        theory = self.encoded.theory
+        own = [theory.sort(Sort(n)) for n in self.encoded.model.sorts]
+        return [
+            *own,
+            *(s for _, s in theory.ordered.values()),
+            *(theory.quorum_sort(n) for n in theory.quorums),
+        ]
 
     def _at_most_elements(self, sort: Any, n: int) -> Any:
         x = unknown(sort)
@@ -201,12 +207,12 @@ class AnySize:
 
     # clauses
 
-    def _here(self, c: Clause) -> F:
+    def _here(self, c: Clause) -> Formula:
         if c not in self._clause_formulas:
             self._clause_formulas[c] = self.formula(c, self.encoded.here)
         return self._clause_formulas[c]
 
-    def formula(self, c: Clause, where: UnboundedExpressions) -> F:
+    def formula(self, c: Clause, where: UnboundedExpressions) -> Formula:
         """The clause as a formula over a state."""
         kinds: dict[int, Type] = {}
         for a, vs, _ in c.literals:
@@ -220,18 +226,18 @@ class AnySize:
         where: UnboundedExpressions,
         left: list[tuple[int, Type]],
         known: dict[int, Value],
-    ) -> F:
+    ) -> Formula:
         if not left:
             return any_of(
                 self._literal(a, [known[v] for v in vs], sign, where) for a, vs, sign in c.literals
             )
         (v, t), *rest = left
-        w = self.encoded.w
-        return w.for_all(
-            t, lambda x: implies(w.fits(t, x), self._over(c, where, rest, {**known, v: x}))
+        theory = self.encoded.theory
+        return theory.for_all(
+            t, lambda x: implies(theory.fits(t, x), self._over(c, where, rest, {**known, v: x}))
         )
 
-    def _literal(self, a: int, xs: list[Value], sign: bool, where: UnboundedExpressions) -> F:
+    def _literal(self, a: int, xs: list[Value], sign: bool, where: UnboundedExpressions) -> Formula:
         atom = self.vocabulary.atoms[a]
         env: Env = {n: x for (n, _), x in zip(atom.slots, xs, strict=True)}
         f = where.formula(atom.expr, env)
@@ -256,7 +262,7 @@ def within_epr(encoded: Unbounded, a: Atom) -> Atom:
     """
     try:
         f, slots = generic(encoded, a)
-    except (NotEncodable, NeedsNumbers):
+    except (NotEncodable, NeedsIntegers):
         return replace(a, signs=(False, False))
     mine = {x.sort().name() for x in slots} - _alternating_sorts(encoded)
     return replace(
@@ -277,12 +283,12 @@ def _alternating_sorts(encoded: Unbounded) -> set[str]:
     )
 
 
-def generic(encoded: Unbounded, a: Atom) -> tuple[F, list[Any]]:
+def generic(encoded: Unbounded, a: Atom) -> tuple[Formula, list[Any]]:
     """The formula of an atom with fresh constants in its slots, and these constants."""
     slots = []
     env: Env = {}
     for n, t in a.slots:
-        _, sorts, make = encoded.w.alternatives(t)[0]
+        _, sorts, make = encoded.theory.alternatives(t)[0]
         xs = [unknown(s) for s in sorts]
         slots += xs
         env[n] = make(xs)
@@ -326,9 +332,9 @@ class Structure(Tables):
         self.domains = [[self._domain(t) for _, t in a.slots] for a in self.atoms]
 
     def _domain(self, t: Type) -> list[Any]:
-        sort = self.oracle.encoded.w.sort(t)
+        sort = self.oracle.encoded.theory.sort(t)
         if isinstance(t, Enum):
-            return [self.oracle.encoded.w.member(t, m) for m in t.members]
+            return [self.oracle.encoded.theory.member(t, m) for m in t.members]
         return self.elements(sort)
 
     def elements(self, sort: Any) -> list[Any]:
@@ -336,7 +342,8 @@ class Structure(Tables):
         if sort == z3.BoolSort():
             return [z3.BoolVal(False), z3.BoolVal(True)]
         enum = next(
-            (list(ms.values()) for s, ms in self.oracle.encoded.w.enums.values() if s == sort), None
+            (list(ms.values()) for s, ms in self.oracle.encoded.theory.enums.values() if s == sort),
+            None,
         )
         if enum is not None:
             return enum

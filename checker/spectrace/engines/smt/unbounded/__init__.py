@@ -1,1 +1,1 @@
-"""Induction for any sizes: sorts without a size, in first-order logic."""
+"""Proofs by induction for all sizes: an encoding in first-order logic with uninterpreted sorts."""

@@ -1,4 +1,4 @@
-"""Non-linear arithmetic, which solvers cannot decide.
+"""Linear operators, and an approximation of the remainder, which is not linear.
 
 The remainder by an unknown divisor d > 0 is exact for dividends x with -d <= x < 2d, as in
 `(n + 1) % nodes`. Otherwise it is an uninterpreted function with values between 0 and the divisor.
@@ -13,8 +13,8 @@ from typing import Any
 import z3
 
 from spectrace.engines.smt.unbounded import names
-from spectrace.engines.smt.unbounded.shapes import Lit, Term, Value
-from spectrace.engines.smt.unbounded.values import World
+from spectrace.engines.smt.unbounded.shapes import Numeral, Term, Value
+from spectrace.engines.smt.unbounded.values import ValueOperations
 
 LINEAR: dict[str, Callable[..., Any]] = {
     "add": lambda x, y: x + y,
@@ -25,11 +25,11 @@ LINEAR: dict[str, Callable[..., Any]] = {
 }
 
 
-def remainder(w: World, a: Value, b: Value) -> Value:
+def remainder(theory: ValueOperations, a: Value, b: Value) -> Value:
     """a % b, with the sign of b; arbitrary for b = 0."""
-    if isinstance(a, Lit) and isinstance(b, Lit) and b.n:
-        return Lit(a.n % b.n)
-    divisor = b.n if isinstance(b, Lit) else 0  # 0: not a constant
+    if isinstance(a, Numeral) and isinstance(b, Numeral) and b.n:
+        return Numeral(a.n % b.n)
+    divisor = b.n if isinstance(b, Numeral) else 0  # 0: not a constant
 
     def body(xs: list[Any]) -> Value:
         if divisor > 0:
@@ -38,7 +38,7 @@ def remainder(w: World, a: Value, b: Value) -> Value:
             return Term(-(-xs[0] % -divisor))
         return Term(_remainder(*xs))
 
-    return w.whole_numbers([a, b], body)
+    return theory.with_integers([a, b], body)
 
 
 def _remainder(x: Any, y: Any) -> Any:

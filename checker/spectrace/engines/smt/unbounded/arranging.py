@@ -11,7 +11,7 @@ from typing import Any
 import z3
 
 from spectrace.core.typed import types
-from spectrace.engines.smt.unbounded.formula import F, implies, is_true, same, unknown
+from spectrace.engines.smt.unbounded.formula import Formula, implies, is_true, same, unknown
 from spectrace.engines.smt.unbounded.sequences import POSITION, position
 from spectrace.engines.smt.unbounded.shapes import (
     Members,
@@ -25,99 +25,117 @@ from spectrace.engines.smt.unbounded.shapes import (
 from spectrace.engines.smt.unbounded.theory import Theory
 
 
-def filtered(w: Theory, s: SymbolicSequence, keeps: Callable[[Any], F]) -> SymbolicSequence:
-    """The items at the positions that are kept.
+def filter_sequence(
+    theory: Theory, sequence: SymbolicSequence, keeps: Callable[[Any], Formula]
+) -> SymbolicSequence:
+    """The items at the positions that satisfy `keeps`.
 
-    rank(i): how many are kept before i. source(k): the position of item k.
+    `rank(i)` counts the kept positions before i, and `source(k)` is the original position of
+    item k of the result.
     """
     i, j, k = (unknown(POSITION, name) for name in "ijk")
-    if s.items is None or is_true(condition := keeps(i)):
-        return s
-    # the same encoding in all axioms, so that they are consistent also where the condition faults
+    if sequence.items is None:
+        return sequence
+    condition = keeps(i)
+    if is_true(condition):
+        return sequence
+
+    # All axioms use one polarity, so that they stay consistent where the condition is undefined.
     kept = condition.pos
-    f = w.definitions.family("filtered", kept, i)
-    rank = f.function("rank")
-    source = f.function("source")
-    after = rank(i) + z3.If(kept, 1, 0)
-    f.axiom([i], [i >= 0], rank(i) >= 0, rank(i) <= i)
-    f.axiom([i, j], [i >= 0, i < j], after <= rank(j), rank(j) < after + j - i)
-    f.axiom([i], [i >= 0, kept], source(rank(i)) == i)
-    there = source(k)
-    f.axiom(
+    family = theory.definitions.family("filtered", kept, i)
+    rank = family.function("rank")
+    source = family.function("source")
+    next_rank = rank(i) + z3.If(kept, 1, 0)
+    family.axiom([i], [i >= 0], rank(i) >= 0, rank(i) <= i)
+    family.axiom([i, j], [i >= 0, i < j], next_rank <= rank(j), rank(j) < next_rank + j - i)
+    family.axiom([i], [i >= 0, kept], source(rank(i)) == i)
+
+    origin = source(k)
+    family.axiom(
         [j, k],
         [j >= 0, k >= 0, k < rank(j)],
-        there >= 0,
-        there < j,
-        rank(there) == k,
-        z3.substitute(kept, (i, there)),
+        origin >= 0,
+        origin < j,
+        rank(origin) == k,
+        z3.substitute(kept, (i, origin)),
     )
-    gap = f.function("gap")(j)  # a position before j that is not kept, if there is one
-    f.axiom([j], [j >= 0, rank(j) < j], gap >= 0, gap < j, z3.Not(z3.substitute(kept, (i, gap))))
-    return SymbolicSequence(
-        s.elem, w.within(position(w, s.length), lambda n: Term(rank(n))), lambda x: s.at(source(x))
-    )
+    gap = family.function("gap")(j)  # a position before j that is not kept, if there is one
+    gap_is_dropped = z3.Not(z3.substitute(kept, (i, gap)))
+    family.axiom([j], [j >= 0, rank(j) < j], gap >= 0, gap < j, gap_is_dropped)
+
+    length = theory.with_term(position(theory, sequence.length), lambda n: Term(rank(n)))
+    return SymbolicSequence(sequence.elem, length, lambda x: sequence.at(source(x)))
 
 
-def sorted_items(w: Theory, s: SymbolicSequence) -> SymbolicSequence:
-    """source(n, k): the position in the sequence of the k-th smallest of its first n items.
+def sort_sequence(theory: Theory, sequence: SymbolicSequence) -> SymbolicSequence:
+    """The items in ascending order.
 
-    rank: its inverse.
+    `source(n, k)` is the position of the k-th smallest of the first n items, and `rank` is its
+    inverse.
     """
-    if s.items is None:
-        return s
+    if sequence.items is None:
+        return sequence
     i, j, n = (unknown(POSITION, name) for name in "ijn")
-    # a `Cut` or `Pick` (shapes.py) may denote no value, and then the items have no total order
-    if not _is_term(s.at(i)):
+    # A `Cut` or `Pick` may denote no value, and then the items are not totally ordered.
+    if not _is_term(sequence.at(i)):
         raise NotEncodable(
             "`sorted` of items that are found by a quantifier",
-            "store the sequence in one step, sort it in the next",
+            "store the sequence in one step, and sort it in the next",
         )
-    less = w.less(s.elem, s.at(i), s.at(j)).pos
-    f = w.definitions.family("sorted", less, i, j)
-    rank = f.function("rank", 2)
-    source = f.function("source", 2)
-    for there, back in ((rank, source), (source, rank)):
-        f.axiom(
-            [n, i], [i >= 0, i < n], there(n, i) >= 0, there(n, i) < n, back(n, there(n, i)) == i
-        )
-    f.axiom(
-        [n, i, j],
-        [j >= 0, j < i, i < n],
-        z3.Not(z3.substitute(less, (i, source(n, i)), (j, source(n, j)))),
-    )
-    return SymbolicSequence(
-        s.elem,
-        s.length,
-        lambda x: w.within(position(w, s.length), lambda length: s.at(source(length, x))),
-    )
+    less = theory.less(sequence.elem, sequence.at(i), sequence.at(j)).pos
+    family = theory.definitions.family("sorted", less, i, j)
+    rank = family.function("rank", 2)
+    source = family.function("source", 2)
+    for permutation, inverse in ((rank, source), (source, rank)):
+        image = permutation(n, i)
+        family.axiom([n, i], [i >= 0, i < n], image >= 0, image < n, inverse(n, image) == i)
+    out_of_order = z3.substitute(less, (i, source(n, i)), (j, source(n, j)))
+    family.axiom([n, i, j], [j >= 0, j < i, i < n], z3.Not(out_of_order))
+
+    def item(k: Any) -> Value:
+        length = position(theory, sequence.length)
+        return theory.with_term(length, lambda count: sequence.at(source(count, k)))
+
+    return SymbolicSequence(sequence.elem, sequence.length, item)
 
 
-def sorted_numbers(w: Theory, s: Members) -> SymbolicSequence:
-    """A set of numbers as an ascending sequence. The axioms are guarded by all elements being in
-    the range of their type, since an infinite set cannot be sorted.
+def sort_set(theory: Theory, members: Members) -> SymbolicSequence:
+    """A set of numbers as an ascending sequence.
+
+    An infinite set cannot be sorted, so the axioms apply only if all elements are within the range
+    of their type.
     """
-    if not isinstance(s.elem, types.Int) or any(end is None for end in w.bounds(s.elem)):
+    if not isinstance(members.elem, types.Int) or any(
+        end is None for end in theory.bounds(members.elem)
+    ):
         raise NotEncodable(
-            f"`sorted` of a set of {types.show(s.elem)}",
-            "a set of numbers in a range, or a sequence, can be sorted",
+            f"`sorted` of a set of {types.show(members.elem)}",
+            "only a sequence, or a set of numbers from a range, can be sorted",
         )
     x, i, j = (unknown(POSITION, name) for name in "xij")
-    has = w.contains(s, Term(x)).pos
-    finite = z3.ForAll([x], implies(same(has), w.in_range(s.elem, Term(x))).pos)
-    f = w.definitions.family("ascending", has, x)
-    item = f.function("item")
-    rank = f.function("rank")
-    n = f.function("length", 0)()
-    least, most = w.bounds(s.elem)
-    f.axiom([], [finite], n >= 0, z3.Or(n == 0, n <= most - least + 1))
-    f.axiom([x], [finite, has], rank(x) >= 0, rank(x) < n, item(rank(x)) == x)
-    f.axiom([i], [finite, i >= 0, i < n], rank(item(i)) == i, z3.substitute(has, (x, item(i))))
-    f.axiom([i, j], [finite, i >= 0, i < j, j < n], item(i) < item(j))
-    return SymbolicSequence(s.elem, Term(n), lambda k: Term(item(k)))
+    is_member = theory.contains(members, Term(x)).pos
+    finite = z3.ForAll([x], implies(same(is_member), theory.in_range(members.elem, Term(x))).pos)
+    family = theory.definitions.family("ascending", is_member, x)
+    item = family.function("item")
+    rank = family.function("rank")
+    length = family.function("length", 0)()
+    least, most = theory.bounds(members.elem)
+    family.axiom([], [finite], length >= 0, z3.Or(length == 0, length <= most - least + 1))
+    family.axiom([x], [finite, is_member], rank(x) >= 0, rank(x) < length, item(rank(x)) == x)
+    family.axiom(
+        [i],
+        [finite, i >= 0, i < length],
+        rank(item(i)) == i,
+        z3.substitute(is_member, (x, item(i))),
+    )
+    family.axiom([i, j], [finite, i >= 0, i < j, j < length], item(i) < item(j))
+    return SymbolicSequence(members.elem, Term(length), lambda k: Term(item(k)))
 
 
-def _is_term(v: Value) -> bool:
-    """Is the value made of terms, without relations?"""
-    if isinstance(v, Opt):
-        return v.present.plain and (v.value is None or _is_term(v.value))
-    return all(map(_is_term, v.values)) if isinstance(v, Parts) else isinstance(v, Term)
+def _is_term(value: Value) -> bool:
+    """Does the value consist of terms only, without relations?"""
+    if isinstance(value, Opt):
+        return value.present.plain and (value.value is None or _is_term(value.value))
+    if isinstance(value, Parts):
+        return all(map(_is_term, value.values))
+    return isinstance(value, Term)

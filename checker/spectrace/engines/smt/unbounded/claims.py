@@ -18,8 +18,11 @@ from spectrace.core.typed.types import Bool, Int
 from spectrace.engines.smt.unbounded import names
 
 TIMEOUT_MS = 1000
-NUMBERS = {"add": "__add__", "sub": "__sub__", "mul": "__mul__"}
-ORDERS = {
+# The method of a Z3 term for each binary operator.
+METHODS = {
+    "add": "__add__",
+    "sub": "__sub__",
+    "mul": "__mul__",
     "lt": "__lt__",
     "le": "__le__",
     "gt": "__gt__",
@@ -30,16 +33,14 @@ ORDERS = {
 
 
 def intersecting_pairs(model: Model) -> list[tuple[str, str]]:
-    """The pairs of families whose quorums intersect: majorities with themselves, others as
-    declared.
+    """The pairs of quorum families that intersect.
+
+    A family of majorities intersects itself; other pairs are declared in the spec.
     """
-    halves = [(n, n) for n, d in model.quorums.items() if d.majority]
-    return halves + [
-        (n, other)
-        for n, d in model.quorums.items()
-        for other in d.meets
-        if not (n == other and d.majority)
-    ]
+    pairs = [(name, name) for name, family in model.quorums.items() if family.majority]
+    for name, family in model.quorums.items():
+        pairs += [(name, other) for other in family.meets if other != name or not family.majority]
+    return pairs
 
 
 class _NotArithmetic(Exception):
@@ -48,13 +49,11 @@ class _NotArithmetic(Exception):
 
 @dataclass(frozen=True)
 class _SizeTerms:
-    """Translates conditions on sizes into terms. `params`: the values of bool and enum parameters.
-    `binder`: the name of the counted set; `size`: its size.
-    """
+    """Translates conditions on sizes into integer terms."""
 
-    params: dict[str, Any]
-    binder: str | None = None
-    size: Any = None
+    params: dict[str, Any]  # the values of bool and enum parameters
+    binder: str | None = None  # the name of the set whose members are counted
+    size: Any = None  # the term for its size
 
     def term(self, e: Expr) -> Any:
         match e:
@@ -73,18 +72,18 @@ class _SizeTerms:
             case Apply(_, "len", (Local(_, name),)) if name == self.binder:
                 return self.size
             case Apply(_, op, args):
-                return self._applied(op, [self.term(a) for a in args])
+                return self._apply(op, [self.term(a) for a in args])
         raise _NotArithmetic
 
-    def _applied(self, op: str, xs: list[Any]) -> Any:
+    def _apply(self, op: str, args: list[Any]) -> Any:
         if op == "not":
-            return z3.Not(xs[0])
-        if op in ("div", "mod") and z3.is_int_value(xs[1]) and xs[1].as_long() > 0:
-            return xs[0] / xs[1] if op == "div" else xs[0] % xs[1]
-        name = {**NUMBERS, **ORDERS}.get(op)
+            return z3.Not(args[0])
+        if op in ("div", "mod") and z3.is_int_value(args[1]) and args[1].as_long() > 0:
+            return args[0] / args[1] if op == "div" else args[0] % args[1]
+        name = METHODS.get(op)
         if name is None:
             raise _NotArithmetic
-        return getattr(xs[0], name)(xs[1])
+        return getattr(args[0], name)(args[1])
 
 
 def _encode_assumptions(model: Model, params: dict[str, Any]) -> list[Any]:
@@ -103,51 +102,61 @@ def _encode_assumptions(model: Model, params: dict[str, Any]) -> list[Any]:
 
 def _members(model: Model, params: dict[str, Any], name: str, size: Any) -> list[Any]:
     """The conditions under which the family contains sets of this size."""
-    q = model.quorums[name]
-    assert q.predicate is not None
+    family = model.quorums[name]
+    assert family.predicate is not None
     return [
         size >= 0,
-        size <= z3.Int(names.size(q.sort)),
-        _SizeTerms(params, q.binder, size).term(q.predicate),
+        size <= z3.Int(names.size(family.sort)),
+        _SizeTerms(params, family.binder, size).term(family.predicate),
     ]
 
 
-def _disjoint_at(
-    model: Model, params: dict[str, Any], one: str, other: str
-) -> dict[str, int] | bool | None:
-    """Sizes and parameters, by name, at which a quorum of `one` and a quorum of `other` can be
-    disjoint. False if that cannot happen at any size; None if unknown.
-    """
-    i = z3.Int("one")
-    j = z3.Int("other")
-    n = z3.Int(names.size(model.quorums[one].sort))
+def _describe_intersection(model: Model, params: dict[str, Any], one: str, other: str) -> str:
+    """Says whether two families intersect at all sizes, or the proof only assumes it."""
+    if one == other:
+        claim = f"every two {one} meet"
+    else:
+        claim = f"every {one} and every {other} have a member in common"
+    assumption = f"assuming the claim that {claim}"
+    if model.quorums[one].majority or model.quorums[other].majority:
+        return assumption
+
+    sort = model.quorums[one].sort
+    one_size = z3.Int("one")
+    other_size = z3.Int("other")
+    sort_size = z3.Int(names.size(sort))
+    try:
+        disjoint = [
+            *_members(model, params, one, one_size),
+            *_members(model, params, other, other_size),
+            one_size + other_size <= sort_size,
+        ]
+    except _NotArithmetic:
+        return assumption
     solver = z3.Optimize()
     solver.set("timeout", TIMEOUT_MS)
-    try:
-        asked = [*_members(model, params, one, i), *_members(model, params, other, j), i + j <= n]
-    except _NotArithmetic:
-        return None
-    solver.add(*_encode_assumptions(model, params), *asked)
-    solver.minimize(n)
+    solver.add(*_encode_assumptions(model, params), *disjoint)
+    solver.minimize(sort_size)
     answer = solver.check()
+    if answer == z3.unsat:
+        return f"{claim}, whatever the sizes"
     if answer != z3.sat:
-        return False if answer == z3.unsat else None
+        return assumption
+
     witness = solver.model()
-    used = {d.name(): witness[d].as_long() for d in witness.decls()}
-    known = {
-        model.quorums[one].sort: names.size(model.quorums[one].sort),
-        **{n: names.param(n) for n in model.params},
-    }
-    return {n: used[name] for n, name in known.items() if name in used}
+    values = {decl.name(): witness[decl].as_long() for decl in witness.decls()}
+    symbols = {sort: names.size(sort), **{name: names.param(name) for name in model.params}}
+    sizes = [f"{name} = {values[symbol]}" for name, symbol in symbols.items() if symbol in values]
+    return f"{assumption} (not at {', '.join(sizes)})" if sizes else assumption
 
 
 def never_empty(model: Model, params: dict[str, Any], name: str) -> bool:
     """Is the family known to have a quorum at every size? Majorities always do."""
     if model.quorums[name].majority:
         return True
-    k = z3.Int("members")
+    size = z3.Int("members")
     try:
-        no_set = z3.ForAll([k], z3.Not(z3.And(_members(model, params, name, k))))
+        no_set = z3.ForAll([size], z3.Not(z3.And(_members(model, params, name, size))))
     except _NotArithmetic:
         return False
     solver = z3.Solver()
@@ -157,23 +166,9 @@ def never_empty(model: Model, params: dict[str, Any], name: str) -> bool:
 
 
 def size_assumptions(model: Model, params: dict[str, Any]) -> list[str]:
-    """The assumptions of a proof about sizes, in words."""
-    lines = [f"assuming {a.text}" for a in model.assumes]
+    """What a proof assumes about the sizes, as lines of the report."""
+    lines = [f"assuming {assumption.text}" for assumption in model.assumes]
     for one, other in intersecting_pairs(model):
-        if model.quorums[one].majority and one == other:
-            continue
-        if one == other:
-            claim = f"every two {one} meet"
-        else:
-            claim = f"every {one} and every {other} have a member in common"
-        disjoint_at = None
-        if not (model.quorums[one].majority or model.quorums[other].majority):
-            disjoint_at = _disjoint_at(model, params, one, other)
-        if disjoint_at is False:
-            lines.append(f"{claim}, whatever the sizes")
-        elif disjoint_at and isinstance(disjoint_at, dict):
-            sizes = ", ".join(f"{name} = {value}" for name, value in disjoint_at.items())
-            lines.append(f"assuming the claim that {claim} (not at {sizes})")
-        else:
-            lines.append(f"assuming the claim that {claim}")
+        if not (one == other and model.quorums[one].majority):
+            lines.append(_describe_intersection(model, params, one, other))
     return lines

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from itertools import combinations
 from typing import Any
 
 import z3
@@ -12,7 +13,7 @@ from spectrace.core.typed.subtyping import join, variants
 from spectrace.engines.smt.unbounded.formula import (
     FALSE,
     TRUE,
-    F,
+    Formula,
     all_of,
     any_of,
     both,
@@ -28,9 +29,9 @@ from spectrace.engines.smt.unbounded.formula import (
 )
 from spectrace.engines.smt.unbounded.shapes import (
     Cut,
-    Lit,
     Members,
-    NeedsNumbers,
+    NeedsIntegers,
+    Numeral,
     Opt,
     Parts,
     Pick,
@@ -39,33 +40,36 @@ from spectrace.engines.smt.unbounded.shapes import (
     SymbolicUnion,
     Term,
     Value,
+    as_option,
     cases_of,
-    lifted,
 )
-from spectrace.engines.smt.unbounded.sorts import Sorts
+from spectrace.engines.smt.unbounded.sorts import Sorts, part_types
 
 
 class Comparisons(Sorts):
     """Formulas about values."""
 
-    def sort_of(self, *vs: Value) -> Any:
-        for v in vs:
-            if isinstance(v, Term):
-                return v.term.sort()
-            if isinstance(v, Cut | Pick):
-                return v.sort
+    def sort_of(self, *values: Value) -> Any:
+        """The sort of the first scalar that has one; None if all are numerals."""
+        for value in values:
+            if isinstance(value, Term):
+                return value.term.sort()
+            if isinstance(value, Cut | Pick):
+                return value.sort
         return None
 
-    def settle(self, v: Value, sort: Any) -> Value:
-        """If v is a literal and a sort is given, v as a term of that sort; else v unchanged."""
-        return Term(self.literal(v.n, sort)) if isinstance(v, Lit) and sort is not None else v
+    def to_sort(self, value: Value, sort: Any) -> Value:
+        """Turns a numeral into a term of `sort`, if one is given. Other values are unchanged."""
+        if isinstance(value, Numeral) and sort is not None:
+            return Term(self.literal(value.n, sort))
+        return value
 
-    def is_(self, v: Value, x: Any) -> F:
-        """Is the scalar v equal to x?"""
+    def equals_term(self, v: Value, x: Any) -> Formula:
+        """Is the scalar v equal to the term x?"""
         match v:
             case Term(t):
                 return TRUE if t.eq(x) else same(t == x)
-            case Lit():
+            case Numeral():
                 return same(self.literal(v.n, x.sort()) == x)
             case Cut():
                 return both(v.ge(x), negation(v.gt(x)))
@@ -73,67 +77,68 @@ class Comparisons(Sorts):
                 return v.at(x)
         raise AssertionError(v)
 
-    def ge(self, v: Value, x: Any) -> F:
-        """x <= v"""
+    def ge(self, v: Value, x: Any) -> Formula:
+        """v >= x, for a scalar v and a term x."""
         return v.ge(x) if isinstance(v, Cut) else self.le(x, v.term)
 
-    def gt(self, v: Value, x: Any) -> F:
-        """x < v"""
+    def gt(self, v: Value, x: Any) -> Formula:
+        """v > x, for a scalar v and a term x."""
         return v.gt(x) if isinstance(v, Cut) else self.lt(x, v.term)
 
-    def equal(self, a: Value, b: Value) -> F:
+    def equal(self, a: Value, b: Value) -> Formula:
+        """a == b"""
         match a, b:
-            case F(), F():
+            case Formula(), Formula():
                 return equivalent(a, b)
-            case Opt(), Opt():
-                return self._same_options(a, b)
             case (Opt(), _) | (_, Opt()):
-                return self.equal(lifted(a), lifted(b))
+                return self._equal_options(as_option(a), as_option(b))
             case Parts(), Parts() if a.name == b.name:
                 return all_of(self.equal(x, y) for x, y in zip(a.values, b.values, strict=True))
             case Parts() | SymbolicUnion(), _:
-                pairs = [
-                    (x, cases_of(b)[name]) for name, x in cases_of(a).items() if name in cases_of(b)
-                ]
-                return any_of(
-                    all_of((x.present, y.present, self.equal(x.value, y.value))) for x, y in pairs
-                )
+                return self._equal_unions(cases_of(a), cases_of(b))
             case Members(), Members():
-                t = join(a.elem, b.elem)
+                elem = join(a.elem, b.elem)
                 return self.for_all(
-                    t, lambda x: equivalent(self.contains(a, x), self.contains(b, x))
+                    elem, lambda x: equivalent(self.contains(a, x), self.contains(b, x))
                 )
             case SymbolicMap(), SymbolicMap():
                 return self.for_all(
                     a.key, lambda x: implies(self.fits(a.key, x), self.equal(a.at(x), b.at(x)))
                 )
             case SymbolicSequence(), SymbolicSequence():
-                return self._same_sequences(a, b)
-            case Lit(), Lit():
+                return self._equal_sequences(a, b)
+            case Numeral(), Numeral():
                 return TRUE if a.n == b.n else FALSE
-        sort = self.sort_of(a, b)
-        a = self.settle(a, sort)
-        b = self.settle(b, sort)
-        self._comparable(a, b)
-        if isinstance(a, Term):
-            return self.is_(b, a.term)
-        if isinstance(b, Term):
-            return self.is_(a, b.term)
-        x = unknown(sort)
-        meet = some([x], both(self.is_(a, x), self.is_(b, x)))
-        if isinstance(a, Cut):
-            alike = both(equivalent(a.ge(x), b.ge(x)), equivalent(a.gt(x), b.gt(x)))
-        else:
-            alike = equivalent(a.at(x), b.at(x))
-        return F(every([x], alike).pos, meet.neg)
+        return self._equal_scalars(a, b)
 
-    def _same_options(self, a: Opt, b: Opt) -> F:
+    def _equal_scalars(self, a: Value, b: Value) -> Formula:
+        sort, a, b = self._unify(a, b)
+        if isinstance(a, Term):
+            return self.equals_term(b, a.term)
+        if isinstance(b, Term):
+            return self.equals_term(a, b.term)
+        # Neither is a term, so a quantifier is needed: one that is universal in either polarity.
+        x = unknown(sort)
+        share_a_value = some([x], both(self.equals_term(a, x), self.equals_term(b, x)))
+        if isinstance(a, Cut):
+            agree = both(equivalent(a.ge(x), b.ge(x)), equivalent(a.gt(x), b.gt(x)))
+        else:
+            agree = equivalent(a.at(x), b.at(x))
+        return Formula(every([x], agree).pos, share_a_value.neg)
+
+    def _equal_unions(self, a: dict[str, Opt], b: dict[str, Opt]) -> Formula:
+        pairs = [(a[name], b[name]) for name in a if name in b]
+        return any_of(
+            all_of((x.present, y.present, self.equal(x.value, y.value))) for x, y in pairs
+        )
+
+    def _equal_options(self, a: Opt, b: Opt) -> Formula:
         neither = both(negation(a.present), negation(b.present))
         if a.value is None or b.value is None:
             return neither
         return either(neither, all_of((a.present, b.present, self.equal(a.value, b.value))))
 
-    def _same_sequences(self, a: SymbolicSequence, b: SymbolicSequence) -> F:
+    def _equal_sequences(self, a: SymbolicSequence, b: SymbolicSequence) -> Formula:
         """Compares lengths and items.
 
         In positive polarity, two terms of the sequence sort are compared directly.
@@ -142,54 +147,60 @@ class Comparisons(Sorts):
         if a.items is None or b.items is None:
             return lengths
         i = unknown(z3.IntSort(), "i")
-        alike = both(lengths, every([i], implies(self.inside(i, a), self.equal(a.at(i), b.at(i)))))
+        same_items = both(
+            lengths, every([i], implies(self.inside(i, a), self.equal(a.at(i), b.at(i))))
+        )
         if a.term is not None and b.term is not None and a.term.sort() == b.term.sort():
-            return F(a.term == b.term, alike.neg)
-        return alike
+            return Formula(a.term == b.term, same_items.neg)
+        return same_items
 
-    def before(self, i: Any, s: SymbolicSequence) -> F:
+    def before(self, i: Any, s: SymbolicSequence) -> Formula:
         """i < len(s)"""
-        return self.gt(self.settle(s.length, z3.IntSort()), i)
+        return self.gt(self.to_sort(s.length, z3.IntSort()), i)
 
-    def inside(self, i: Any, s: SymbolicSequence) -> F:
+    def inside(self, i: Any, s: SymbolicSequence) -> Formula:
         """Is i a position of the sequence?"""
         if isinstance(i, z3.ExprRef) and not z3.is_int(i):
-            raise NeedsNumbers
+            raise NeedsIntegers
         return both(same(i >= 0), self.before(i, s))
 
-    def _comparable(self, a: Value, b: Value) -> None:
+    def _unify(self, a: Value, b: Value) -> tuple[Any, Value, Value]:
+        """The common sort of two scalars, and both in that sort. Raises NeedsIntegers."""
+        sort = self.sort_of(a, b)
+        if sort is None:  # two numerals
+            sort = z3.IntSort()
+        a = self.to_sort(a, sort)
+        b = self.to_sort(b, sort)
         if self.sort_of(a) != self.sort_of(b):
-            raise NeedsNumbers
+            raise NeedsIntegers
+        return sort, a, b
 
-    def less(self, t: types.Type, a: Value, b: Value) -> F:
+    def less(self, t: types.Type, a: Value, b: Value) -> Formula:
         """a < b, both of type t."""
         match a, b:
-            case Lit(), Lit():
+            case Numeral(), Numeral():
                 return TRUE if a.n < b.n else FALSE
             case (Opt(), _) | (_, Opt()):
-                return self._less_options(t, lifted(a), lifted(b))
+                return self._less_options(t, as_option(a), as_option(b))
             case Parts(), Parts():
                 return self._lexicographic(t, a.values, b.values)
-        sort = self.sort_of(a, b)
-        a = self.settle(a, sort)
-        b = self.settle(b, sort)
-        self._comparable(a, b)
+        sort, a, b = self._unify(a, b)
         if isinstance(t, types.Enum):
-            ms = [self.member(t, m) for m in t.members]
+            ascending = combinations([self.member(t, name) for name in t.members], 2)
             return any_of(
-                both(self.is_(a, x), self.is_(b, y)) for i, x in enumerate(ms) for y in ms[i + 1 :]
+                both(self.equals_term(a, x), self.equals_term(b, y)) for x, y in ascending
             )
         if isinstance(a, Term):
             return self.gt(b, a.term)
         if isinstance(b, Term):
             return negation(self.ge(a, b.term))
         x = unknown(sort)
-        return F(
+        return Formula(
             every([x], implies(self.ge(a, x), self.gt(b, x))).pos,
             some([x], both(self.ge(b, x), negation(self.ge(a, x)))).neg,
         )
 
-    def _less_options(self, t: types.Type, a: Opt, b: Opt) -> F:
+    def _less_options(self, t: types.Type, a: Opt, b: Opt) -> Formula:
         if is_false(b.present) or b.value is None:
             return FALSE
         if is_false(a.present) or a.value is None:
@@ -197,76 +208,71 @@ class Comparisons(Sorts):
         inner = t.elem if isinstance(t, types.Option) else t
         return both(b.present, either(negation(a.present), self.less(inner, a.value, b.value)))
 
-    def _lexicographic(self, t: types.Type, a: tuple[Value, ...], b: tuple[Value, ...]) -> F:
-        ts = (
-            [f for _, f in t.fields]
-            if isinstance(t, types.Record)
-            else list(getattr(t, "elems", ()))
-        )
-        out = FALSE
-        for u, x, y in reversed(list(zip(ts, a, b, strict=True))):
-            out = either(self.less(u, x, y), both(self.equal(x, y), out))
-        return out
+    def _lexicographic(self, t: types.Type, a: tuple[Value, ...], b: tuple[Value, ...]) -> Formula:
+        is_less = FALSE
+        for part_type, x, y in reversed(list(zip(part_types(t), a, b, strict=True))):
+            is_less = either(self.less(part_type, x, y), both(self.equal(x, y), is_less))
+        return is_less
 
-    def contains(self, s: Members, x: Value) -> F:
+    def contains(self, members: Members, x: Value) -> Formula:
         """Is x in the set? x may have a wider type than the elements, such as an option."""
-        one, y = self.narrowed(s.elem, x)
-        return both(one, s.has(y)) if not is_false(one) else FALSE
+        possible, element = self.narrow(members.elem, x)
+        return FALSE if is_false(possible) else both(possible, members.has(element))
 
-    def narrowed(self, t: types.Type, x: Value) -> tuple[F, Value]:
-        """Narrows x, whose type may be wider, to type t. Returns the condition that this is
-        possible (ignoring ranges), and the narrowed value.
+    def narrow(self, t: types.Type, x: Value) -> tuple[Formula, Value]:
+        """Narrows x, whose type may be wider, to type t.
+
+        Returns the condition that this is possible (ignoring ranges), and the narrowed value.
         """
         if isinstance(t, types.Unknown):
             return FALSE, x
         if isinstance(t, types.Option):
-            option = lifted(x)
+            option = as_option(x)
             if option.value is None:
                 return TRUE, option
-            one, y = self.narrowed(t.elem, option.value)
-            return implies(option.present, one), Opt(option.present, y)
+            possible, value = self.narrow(t.elem, option.value)
+            return implies(option.present, possible), Opt(option.present, value)
         if isinstance(x, Opt):
             if x.value is None:
                 return FALSE, None
-            one, y = self.narrowed(t, x.value)
-            return both(x.present, one), y
-        if isinstance(x, SymbolicUnion) or (
-            isinstance(x, Parts) and x.name != getattr(t, "name", "")
-        ):
-            kept = {r.name: c for r in variants(t) if (c := cases_of(x).get(r.name))}
-            return any_of(c.present for c in kept.values()), SymbolicUnion(kept) if isinstance(
-                t, types.Union
-            ) else _first(kept)
-        if isinstance(x, Parts):
-            ts = (
-                [f for _, f in t.fields]
-                if isinstance(t, types.Record)
-                else list(getattr(t, "elems", ()))
-            )
-            narrowed_parts = [self.narrowed(u, y) for u, y in zip(ts, x.values, strict=True)]
-            return all_of(one for one, _ in narrowed_parts), Parts(
-                tuple(y for _, y in narrowed_parts), x.name
-            )
-        if isinstance(t, types.Int) and t.lo is not None and isinstance(x, Lit | Term | Cut | Pick):
-            x = self.settle(x, self.sort(t))
+            possible, value = self.narrow(t, x.value)
+            return both(x.present, possible), value
+        if isinstance(x, Parts) and x.name == getattr(t, "name", ""):
+            parts = [self.narrow(u, part) for u, part in zip(part_types(t), x.values, strict=True)]
+            values = tuple(value for _, value in parts)
+            return all_of(possible for possible, _ in parts), Parts(values, x.name)
+        if isinstance(x, Parts | SymbolicUnion):
+            return _narrow_union(t, cases_of(x))
+        is_scalar = isinstance(x, Numeral | Term | Cut | Pick)
+        if is_scalar and isinstance(t, types.Int) and t.lo is not None:
+            x = self.to_sort(x, self.sort(t))
             if self.sort_of(x) != self.sort(t):
-                raise NeedsNumbers
+                raise NeedsIntegers
         return TRUE, x
 
-    def for_all(self, t: types.Type, body: Callable[[Value], F]) -> F:
-        """True for all values of a type. The unknown type has none."""
-        return all_of(every(xs, body(make(xs))) for xs, make in self._bound(t))
+    def for_all(self, t: types.Type, body: Callable[[Value], Formula]) -> Formula:
+        """Does `body` hold for all values of a type?"""
+        return all_of(every(xs, body(value)) for xs, value in self._bound_values(t))
 
-    def exists(self, t: types.Type, body: Callable[[Value], F]) -> F:
-        return any_of(some(xs, body(make(xs))) for xs, make in self._bound(t))
+    def exists(self, t: types.Type, body: Callable[[Value], Formula]) -> Formula:
+        """Does `body` hold for some value of a type?"""
+        return any_of(some(xs, body(value)) for xs, value in self._bound_values(t))
 
-    def _bound(self, t: types.Type) -> list[tuple[list[Any], Callable[[list[Any]], Value]]]:
-        return (
-            []
-            if isinstance(t, types.Unknown)
-            else [([unknown(s) for s in sorts], make) for _, sorts, make in self.alternatives(t)]
-        )
+    def _bound_values(self, t: types.Type) -> list[tuple[list[Any], Value]]:
+        """For each alternative of a type, fresh constants and the value that is built from them."""
+        if isinstance(t, types.Unknown):  # the element type of `{}`, which has no values
+            return []
+        bound = []
+        for alternative in self.alternatives(t):
+            xs = [unknown(sort) for sort in alternative.sorts]
+            bound.append((xs, alternative.make(xs)))
+        return bound
 
 
-def _first(cases: dict[str, Opt]) -> Value:
-    return next((c.value for c in cases.values()), None)
+def _narrow_union(t: types.Type, cases: dict[str, Opt]) -> tuple[Formula, Value]:
+    """Keeps the cases of a union that are records of type t. Returns what `narrow` does."""
+    kept = {record.name: cases[record.name] for record in variants(t) if record.name in cases}
+    possible = any_of(case.present for case in kept.values())
+    if isinstance(t, types.Union):
+        return possible, SymbolicUnion(kept)
+    return possible, next((case.value for case in kept.values()), None)

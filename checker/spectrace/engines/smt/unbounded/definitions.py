@@ -1,5 +1,6 @@
-"""Uninterpreted functions defined by axioms: positions in a filtered or sorted sequence, results of
-recursive definitions.
+"""Uninterpreted functions that are defined by axioms.
+
+They give the positions in a filtered or sorted sequence, and the results of recursive definitions.
 
 Invariant: such functions exist in every state, for all values of the enclosing bound variables. So
 the axioms exclude no state, and a query needs only the axioms of the functions that it mentions.
@@ -19,88 +20,83 @@ from spectrace.engines.smt.unbounded import names
 from spectrace.engines.smt.unbounded.formula import applications
 from spectrace.engines.smt.unbounded.sequences import POSITION
 
-NUMBERED = re.compile(r"!\d+")  # ends the names that `unknown` makes
+NUMBERED = re.compile(r"!\d+")  # the suffix of a fresh constant's name
 
 
 @dataclass
 class AxiomatizedFunction:
-    """Functions and their axioms.
+    """A group of functions, and their axioms."""
 
-    prefix: starts their names. made: the functions of a recursive definition (recursion.py).
-    """
-
-    prefix: str
+    prefix: str  # of their names
     axioms: list[Any] = field(default_factory=list)
-    made: Any = None
+    results: Any = None  # for a recursive definition, its functions (recursion.py)
 
 
 @dataclass(frozen=True)
 class FunctionFamily:
-    """Integer functions whose first arguments are the enclosing bound variables, `around`.
-
-    new: they have no axioms yet.
-    """
+    """Integer functions that take the enclosing bound variables as their first arguments."""
 
     definition: AxiomatizedFunction
-    around: list[Any]
-    new: bool
+    enclosing: list[Any]  # the bound variables
+    is_new: bool  # whether the axioms still have to be added
 
     def function(self, name: str, arity: int = 1) -> Callable[..., Any]:
-        f = z3.Function(
-            self.definition.prefix + name,
-            *(x.sort() for x in self.around),
-            *[POSITION] * arity,
-            POSITION,
-        )
-        return lambda *xs: f(*self.around, *xs)
+        """Declares a function from `arity` positions to a position."""
+        domain = [x.sort() for x in self.enclosing] + [POSITION] * arity
+        function = z3.Function(self.definition.prefix + name, *domain, POSITION)
+        return lambda *xs: function(*self.enclosing, *xs)
 
     def axiom(self, xs: list[Any], premises: Iterable[Any], *conclusions: Any) -> None:
         """If the family is new, adds the axiom: for all xs, `premises` imply `conclusions`."""
-        if self.new:
+        if self.is_new:
             rule = z3.Implies(z3.And(*premises), z3.And(*conclusions))
-            bound = [*self.around, *xs]
+            bound = [*self.enclosing, *xs]
             self.definition.axioms.append(z3.ForAll(bound, rule) if bound else rule)
 
 
 class Definitions:
-    """The definitions of one encoding."""
+    """The axiomatized functions of one encoding."""
 
     def __init__(self) -> None:
-        self.known: dict[Any, AxiomatizedFunction] = {}
+        self._by_key: dict[Any, AxiomatizedFunction] = {}
 
-    def of(self, key: Any) -> AxiomatizedFunction:
-        return self.known.setdefault(key, AxiomatizedFunction(names.definition(len(self.known))))
+    def declare(self, key: Any) -> AxiomatizedFunction:
+        """The group of functions with this key, which is created on first use."""
+        if key not in self._by_key:
+            self._by_key[key] = AxiomatizedFunction(names.definition(len(self._by_key)))
+        return self._by_key[key]
 
     def family(self, kind: str, formula: Any, *xs: Any) -> FunctionFamily:
         """The functions for a formula about xs.
 
         Formulas that differ only in the names of variables share them.
         """
-        free = (
-            c for c in applications([formula], functions=False) if NUMBERED.search(c.decl().name())
-        )
-        around = [c for c in free if not any(c.eq(x) for x in xs)]
-        plain = z3.substitute(
-            formula,
-            *((c, z3.Const(f"argument {i}", c.sort())) for i, c in enumerate([*xs, *around])),
-        )
-        numbers: dict[str, int] = {}
-        text = NUMBERED.sub(
-            lambda n: f"!{numbers.setdefault(n[0], len(numbers))}", " ".join(plain.sexpr().split())
-        )
-        function = self.of((kind, text, *(c.sort().name() for c in around)))
-        return FunctionFamily(function, around, not function.axioms)
+        enclosing = [
+            constant
+            for constant in applications([formula], functions=False)
+            if NUMBERED.search(constant.decl().name()) and not any(constant.eq(x) for x in xs)
+        ]
+        text = _canonical_text(formula, [*xs, *enclosing])
+        definition = self.declare((kind, text, *(x.sort().name() for x in enclosing)))
+        return FunctionFamily(definition, enclosing, is_new=not definition.axioms)
 
     def axioms(self, formulas: list[Any]) -> list[Any]:
-        """The axioms of the functions in these formulas, and of those in the axioms."""
-        unused = list(self.known.values())
+        """The axioms of the functions that these formulas use, directly or through axioms."""
+        unused = {definition.prefix: definition for definition in self._by_key.values()}
         axioms = []
         while unused and formulas:
-            mentioned = {f.decl().name() for f in applications(formulas)}
-            used = {
-                d.prefix: d for d in unused if any(name.startswith(d.prefix) for name in mentioned)
-            }
-            unused = [d for d in unused if d.prefix not in used]
-            formulas = [a for d in used.values() for a in d.axioms]
+            mentioned = {term.decl().name() for term in applications(formulas)}
+            formulas = []
+            for prefix in list(unused):
+                if any(name.startswith(prefix) for name in mentioned):
+                    formulas += unused.pop(prefix).axioms
             axioms += formulas
         return axioms
+
+
+def _canonical_text(formula: Any, free: list[Any]) -> str:
+    """The formula as text, with its free and bound variables numbered from 0."""
+    renaming = [(x, z3.Const(f"argument {i}", x.sort())) for i, x in enumerate(free)]
+    text = " ".join(z3.substitute(formula, *renaming).sexpr().split())
+    numbers: dict[str, int] = {}
+    return NUMBERED.sub(lambda suffix: f"!{numbers.setdefault(suffix[0], len(numbers))}", text)

@@ -1,6 +1,4 @@
-"""`enabled A(x)` over sorts without a size: the conditions of the action, as an expression of the
-model.
-"""
+"""Translates `enabled A(x)` into the guard of the action, as an expression of the model."""
 
 from __future__ import annotations
 
@@ -9,7 +7,7 @@ from dataclasses import replace
 from spectrace.core.instantiate.enabling import EnablingTranslator, actions_named
 from spectrace.core.instantiate.recursion import find_recursive_definitions, inline_call
 from spectrace.core.typed import ir, types
-from spectrace.core.typed.model import Action, Model
+from spectrace.core.typed.model import Action, Model, Receive
 from spectrace.core.typed.operators.table import FALSE, both, either, fresh_name
 from spectrace.core.typed.traversal import assigned_variables, map_parts
 from spectrace.core.typed.uses import walk_with_definitions
@@ -25,51 +23,60 @@ def enabled(model: Model, stopping: frozenset[str | None], e: ir.Enabled) -> ir.
     """
     if e.process in stopping:
         raise NotEncodable(f"`enabled {e.action}`: stopped processes are not encoded", HINT, e)
-    # bind the arguments first: the action has its own `self`
-    given = [ir.Local(a.type, fresh_name("given")) if a else None for a in e.args]
+    # The arguments are bound outside the guard, since the action has a `self` of its own.
+    arguments = [ir.Local(arg.type, fresh_name("given")) if arg else None for arg in e.args]
     condition: ir.Expr = FALSE
-    for a in reversed(actions_named(model, e)):
-        condition = either(Guard(model, a).whole(given), condition)
-    for name, value in zip(given, e.args, strict=True):
-        if name and value:
-            condition = ir.Let(types.BOOL, name.name, value, condition)
+    for action in reversed(actions_named(model, e)):
+        condition = either(Guard(model, action).translate(arguments), condition)
+    for local, value in zip(arguments, e.args, strict=True):
+        if local and value:
+            condition = ir.Let(types.BOOL, local.name, value, condition)
     return condition
 
 
 class Guard(EnablingTranslator):
-    """The condition of one action."""
+    """Translates the body of one action into the condition under which it is enabled."""
 
     def __init__(self, model: Model, action: Action) -> None:
         self.model = model
         self.action = action
 
-    def whole(self, given: list[ir.Local | None]) -> ir.Expr:
-        a = self.action
-        ident = self.model.processes[a.process].ident if a.process else None
-        me = ir.Local(ident, "self") if ident is not None else None
-        names = [*([me] if me else []), *(ir.Local(t, n) for n, t in a.params)]
-        condition = self.block(self.drawn(a.body, [] if a.receive else given[len(names) :]), {})
-        if a.receive:
-            if self.model.network.kind == "fifo":
-                raise NotEncodable(
-                    f"`enabled {a.receive.message}`: message order is not encoded", HINT
-                )
-            m = self.model.messages[a.receive.message]
-            fields = [
-                ir.Local(t, n) for n, (_, t) in zip(a.receive.fields, m.payload.fields, strict=True)
-            ]
-            sender = ir.Local(m.sender, a.receive.sender) if a.receive.sender and m.sender else None
-            condition = both(
-                ir.Sent(types.BOOL, m.name, tuple(fields), me if m.to else None, sender), condition
-            )
-            names += [*fields, *([sender] if sender else [])]
-        for x, value in zip(names, [*given, None], strict=False):
-            domain = ir.Apply(types.Set(x.type), "all", (), x.type)
-            exists = ir.Quant(types.BOOL, "exists", x.name, domain, condition)
-            condition = (
-                ir.Let(types.BOOL, x.name, ir.Fit(x.type, value), condition) if value else exists
-            )
+    def translate(self, arguments: list[ir.Local | None]) -> ir.Expr:
+        """The guard for these arguments. Those that are None or missing are existential."""
+        action = self.action
+        ident = self.model.processes[action.process].ident if action.process else None
+        process = ir.Local(ident, "self") if ident is not None else None
+        params = [process] if process else []
+        params += [ir.Local(t, name) for name, t in action.params]
+        choices = [] if action.receive else arguments[len(params) :]
+        condition = self.block(self.drawn(action.body, choices), {})
+        if action.receive:
+            is_sent, message_params = self._message(action.receive, process)
+            condition = both(is_sent, condition)
+            params += message_params
+        for param, value in zip(params, [*arguments, None], strict=False):
+            if value:
+                condition = ir.Let(types.BOOL, param.name, ir.Fit(param.type, value), condition)
+            else:
+                domain = ir.Apply(types.Set(param.type), "all", (), param.type)
+                condition = ir.Quant(types.BOOL, "exists", param.name, domain, condition)
         return condition
+
+    def _message(
+        self, receive: Receive, process: ir.Local | None
+    ) -> tuple[ir.Expr, list[ir.Local]]:
+        """The condition that a handler's message is in the network, and the names that it binds."""
+        if self.model.network.kind == "fifo":
+            raise NotEncodable(f"`enabled {receive.message}`: message order is not encoded", HINT)
+        message = self.model.messages[receive.message]
+        declared = zip(receive.fields, message.payload.fields, strict=True)
+        fields = [ir.Local(t, name) for name, (_, t) in declared]
+        receiver = process if message.to else None
+        sender = None
+        if receive.sender and message.sender:
+            sender = ir.Local(message.sender, receive.sender)
+        is_sent = ir.Sent(types.BOOL, message.name, tuple(fields), receiver, sender)
+        return is_sent, [*fields, sender] if sender else fields
 
     def same(self, a: ir.Expr, b: ir.Expr) -> ir.Expr:
         return ir.Apply(types.BOOL, "eq", (a, b))
@@ -83,11 +90,8 @@ class Guard(EnablingTranslator):
                 new = self.put(ir.Apply(dict(fields)[name], "field", (old,), name), path[1:], value)
                 return ir.Apply(old.type, "with_field", (old, new), name)
             case ((types.MapOf(_, item) | types.Seq(item, _)), (ir.Expr() as at, *_)):
-                return ir.Apply(
-                    old.type,
-                    "with_index",
-                    (old, at, self.put(ir.Apply(item, "index", (old, at)), path[1:], value)),
-                )
+                new = self.put(ir.Apply(item, "index", (old, at)), path[1:], value)
+                return ir.Apply(old.type, "with_index", (old, at, new))
         return ir.Fit(old.type, value)
 
     def now(self, e: ir.Expr, state: dict[str, ir.Expr]) -> ir.Expr:
@@ -96,11 +100,9 @@ class Guard(EnablingTranslator):
         if not isinstance(e, ir.Call):
             return map_parts(e, lambda x: self.now(x, state))
         args = tuple(self.now(x, state) for x in e.args)
-        d = self.model.defs[e.name]
-        if not any(
-            isinstance(x, ir.Read) and x.var in state
-            for x in walk_with_definitions(self.model, d.body)
-        ):
+        definition = self.model.defs[e.name]
+        nodes = walk_with_definitions(self.model, definition.body)
+        if not any(isinstance(node, ir.Read) and node.var in state for node in nodes):
             return replace(e, args=args)
         if e.name in find_recursive_definitions(self.model.defs):
             raise NotEncodable(
@@ -109,15 +111,15 @@ class Guard(EnablingTranslator):
                 HINT,
                 e,
             )
-        return inline_call(d.params, args, self.now(d.body, state))
+        return inline_call(definition.params, args, self.now(definition.body, state))
 
     def unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
         written = assigned_variables((s,))
         sent = {x.message for x in walk_with_definitions(self.model, s) if isinstance(x, ir.Send)}
         for x in walk_with_definitions(self.model, *rest):
-            if (isinstance(x, ir.Read) and x.var in written) or (
-                isinstance(x, ir.Sent) and x.message in sent
-            ):
+            reads_written = isinstance(x, ir.Read) and x.var in written
+            reads_sent = isinstance(x, ir.Sent) and x.message in sent
+            if reads_written or reads_sent:
                 raise NotEncodable(
                     "`enabled` of an action whose conditions follow a `for` or a `send`", HINT, x
                 )

@@ -19,6 +19,7 @@ from spectrace.core.typed.ir import Node
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.unbounded import names
 from spectrace.engines.smt.unbounded.induction import Unbounded
+from spectrace.engines.smt.unbounded.network import WILDCARD
 
 # The kinds of edges.
 EXISTS = "exists"  # an existential quantifier below a universal one
@@ -66,93 +67,78 @@ def edges(encoded: Unbounded) -> list[Edge]:
     return list(dict.fromkeys(every_edge))
 
 
+def _edges_of(formula: Any, asserted: bool, cause: str, location: str | None) -> Iterator[Edge]:
+    for source, target, kind in _formula_edges(formula, asserted):
+        yield Edge(source, target, kind, cause, location)
+
+
 def _property_edges(encoded: Unbounded) -> Iterator[Edge]:
     """Edges of lemmas and invariants, asserted and negated."""
-    for n, f in encoded.good.items():
-        kind = encoded.props[n].kind
-        for a, b, edge_kind in _formula_edges(f.pos, True):
-            yield Edge(a, b, edge_kind, f"{kind} {n}", _location(encoded, encoded.props[n]))
-        for a, b, edge_kind in _formula_edges(f.neg, False):
-            yield Edge(
-                a, b, edge_kind, f"{kind} {n}, negated", _location(encoded, encoded.props[n])
-            )
+    for name, formula in encoded.good.items():
+        prop = encoded.props[name]
+        location = _location(encoded, prop)
+        yield from _edges_of(formula.pos, True, f"{prop.kind} {name}", location)
+        yield from _edges_of(formula.neg, False, f"{prop.kind} {name}, negated", location)
 
 
 def _step_edges(encoded: Unbounded) -> Iterator[Edge]:
     """Edges of the guards of actions, and of properties after them."""
     for i, step in enumerate(encoded.steps):
+        location = _location(encoded, step)
         for path in (*encoded.paths[i].completed, *encoded.paths[i].failing):
-            for g in path.guards:
-                for a, b, edge_kind in _formula_edges(g.pos, True):
-                    yield Edge(a, b, edge_kind, f"action {step.name}", _location(encoded, step))
-        for q in encoded.plan.rest(frozenset()):
-            if q.action != i or q.kind not in (p.PRESERVED, p.STEP):
+            for guard in path.guards:
+                yield from _edges_of(guard.pos, True, f"action {step.name}", location)
+        for query in encoded.plan.rest(frozenset()):
+            if query.action != i or query.kind not in (p.PRESERVED, p.STEP):
                 continue
-            prop = encoded.props[q.target or ""]
-            for case in encoded.cases(q):
-                for a, b, edge_kind in _formula_edges(case[-1].pos, True):
-                    yield Edge(
-                        a,
-                        b,
-                        edge_kind,
-                        f"{prop.kind} {prop.name}, negated after {step.name}",
-                        _location(encoded, prop),
-                    )
+            prop = encoded.props[query.target or ""]
+            cause = f"{prop.kind} {prop.name}, negated after {step.name}"
+            for case in encoded.cases(query):
+                yield from _edges_of(case[-1].pos, True, cause, _location(encoded, prop))
 
 
 def _quorum_edges(encoded: Unbounded) -> Iterator[Edge]:
-    for f in encoded.w.quorum_axioms():
-        for a, b, _ in _formula_edges(f, True):
-            name = a.removeprefix("quorum ")
-            yield Edge(
-                a,
-                b,
-                MEETS,
-                f"quorums of {name} have members in common",
-                _location(encoded, encoded.model.quorums[name]),
-            )
+    """Edges of the axioms that quorums intersect."""
+    for axiom in encoded.theory.quorum_axioms():
+        for source, target, _ in _formula_edges(axiom, True):
+            family = source.removeprefix("quorum ")
+            cause = f"quorums of {family} have members in common"
+            location = _location(encoded, encoded.model.quorums[family])
+            yield Edge(source, target, MEETS, cause, location)
 
 
 def _value_edges(encoded: Unbounded) -> Iterator[Edge]:
+    """Edges of the axioms that maps are total."""
     for lookup in encoded.symbols.lookups:
+        if not _is_unbounded(lookup.sort):
+            continue
         var = encoded.model.vars.get(re.split(r"[:\[?]", lookup.name)[0])
-        for k in lookup.keys:
-            if _is_unbounded(k) and _is_unbounded(lookup.sort):
-                why = f"`{lookup.name.replace(':', '.')}` has a value for every key"
-                yield Edge(
-                    _name(k),
-                    _name(lookup.sort),
-                    VALUE,
-                    why,
-                    _location(encoded, var) if var else None,
-                )
+        cause = f"`{lookup.name.replace(':', '.')}` has a value for every key"
+        location = _location(encoded, var) if var else None
+        for key in filter(_is_unbounded, lookup.keys):
+            yield Edge(_name(key), _name(lookup.sort), VALUE, cause, location)
 
 
 def _content_edges(encoded: Unbounded) -> Iterator[Edge]:
-    for (message, pattern), _ in list(encoded.w.relations.used.items()):
-        if "_" not in pattern:
+    """Edges from the given fields of a message pattern to those that it leaves open with `_`."""
+    relations = encoded.theory.relations
+    for message, pattern in list(relations.used):
+        if WILDCARD not in pattern:
             continue
-        d = encoded.model.messages[message]
-        known = encoded.w.relations.sorts(message, pattern)
-        fields = [
-            t
-            for (_, t), tag in zip(encoded.w.relations.fields(message), pattern, strict=True)
-            if tag == "_"
-        ]
-        hidden = [s for t in fields for _, sorts, _ in encoded.w.alternatives(t) for s in sorts]
-        arguments = ", ".join(
-            "_" if tag == "_" else n
-            for (n, _), tag in zip(encoded.w.relations.fields(message), pattern, strict=True)
-        )
-        for a in filter(_is_unbounded, known):
-            for b in filter(_is_unbounded, hidden):
-                yield Edge(
-                    _name(a),
-                    _name(b),
-                    CONTENT,
-                    f"`sent {message}({arguments})` stands for a whole message",
-                    _location(encoded, d),
-                )
+        arguments = []
+        open_sorts = []
+        for (name, t), tag in zip(relations.fields(message), pattern, strict=True):
+            if tag == WILDCARD:
+                arguments.append("_")
+                for alternative in encoded.theory.alternatives(t):
+                    open_sorts += alternative.sorts
+            else:
+                arguments.append(name)
+        cause = f"`sent {message}({', '.join(arguments)})` stands for a whole message"
+        location = _location(encoded, encoded.model.messages[message])
+        for source in filter(_is_unbounded, relations.sorts(message, pattern)):
+            for target in filter(_is_unbounded, open_sorts):
+                yield Edge(_name(source), _name(target), CONTENT, cause, location)
 
 
 def _location(encoded: Unbounded, node: Node) -> str | None:
@@ -184,23 +170,20 @@ def _formula_edges(
     if z3.is_quantifier(f):
         sorts = [f.var_sort(i) for i in range(f.num_vars())]
         if f.is_exists() == asserted:
-            needs: Needs = frozenset().union(
-                *(outer[-1 - i] for i in _free_variables(f.body(), len(sorts)))
-            )
-            yield from (
-                (a, _name(s), EXISTS) for a in sorted(needs) for s in sorts if _is_unbounded(s)
-            )
+            free = _free_variables(f.body(), len(sorts))
+            needs: Needs = frozenset().union(*(outer[-1 - i] for i in free))
+            for source in sorted(needs):
+                for sort in filter(_is_unbounded, sorts):
+                    yield source, _name(sort), EXISTS
             yield from _formula_edges(f.body(), asserted, (*outer, *(needs for _ in sorts)))
         else:
             own = (frozenset({_name(s)} if _is_unbounded(s) else ()) for s in sorts)
             yield from _formula_edges(f.body(), asserted, (*outer, *own))
         return
     if z3.is_app(f) and f.decl().kind() == z3.Z3_OP_UNINTERPRETED and _is_unbounded(f.sort()):
-        yield from (
-            (_name(a.sort()), _name(f.sort()), FUNCTION)
-            for a in f.children()
-            if _is_unbounded(a.sort())
-        )
+        for argument in f.children():
+            if _is_unbounded(argument.sort()):
+                yield _name(argument.sort()), _name(f.sort()), FUNCTION
     if z3.is_not(f):
         yield from _formula_edges(f.arg(0), not asserted, outer)
     elif z3.is_implies(f):
@@ -235,25 +218,25 @@ def cycles(graph: list[Edge]) -> list[list[str]]:
     Of cycles through the same sorts only one is kept.
     """
     successors: dict[str, list[str]] = {}
-    for e in graph:
-        successors.setdefault(e.source, []).append(e.target)
+    for edge in graph:
+        successors.setdefault(edge.source, []).append(edge.target)
     seen: dict[frozenset[str], list[str]] = {}
-    for e in graph:
-        back = _shortest_path(successors, e.target, e.source)
+    for edge in graph:
+        back = _shortest_path(successors, edge.target, edge.source)
         if back is not None:
-            seen.setdefault(frozenset(back), [e.source, *back])
+            seen.setdefault(frozenset(back), [edge.source, *back])
     return list(seen.values())
 
 
 def _shortest_path(successors: dict[str, list[str]], start: str, end: str) -> list[str] | None:
     """A shortest path, both ends included."""
     paths = [[start]]
-    known = {start}
+    visited = {start}
     for path in paths:
         if path[-1] == end:
             return path
-        for n in dict.fromkeys(successors.get(path[-1], [])):
-            if n not in known:
-                known.add(n)
-                paths.append([*path, n])
+        for sort in dict.fromkeys(successors.get(path[-1], [])):
+            if sort not in visited:
+                visited.add(sort)
+                paths.append([*path, sort])
     return None

@@ -1,11 +1,13 @@
-"""The values of expressions over sorts without a size.
+"""Evaluates expressions symbolically, for any size.
 
-Definitions are inlined; quorums are a sort of their own.
+Definitions are inlined, and each family of quorums is a sort of its own.
 """
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 from typing import Any, Self
 
 import z3
@@ -19,7 +21,7 @@ from spectrace.engines.smt.unbounded.enabling import enabled
 from spectrace.engines.smt.unbounded.formula import (
     FALSE,
     TRUE,
-    F,
+    Formula,
     all_of,
     any_of,
     both,
@@ -30,21 +32,22 @@ from spectrace.engines.smt.unbounded.formula import (
     some,
     unknown,
 )
-from spectrace.engines.smt.unbounded.operators import UnboundedOperators
-from spectrace.engines.smt.unbounded.recursion import called
+from spectrace.engines.smt.unbounded.network import WILDCARD, Net, Pattern
+from spectrace.engines.smt.unbounded.operators import UnboundedOperators, element_type
+from spectrace.engines.smt.unbounded.recursion import encode_call
 from spectrace.engines.smt.unbounded.shapes import (
     Cut,
-    Lit,
     Members,
-    NeedsNumbers,
+    NeedsIntegers,
     NotEncodable,
+    Numeral,
     Opt,
     SymbolicMap,
     SymbolicSequence,
     Term,
     Value,
+    is_numeral,
 )
-from spectrace.engines.smt.unbounded.state import Net
 
 Env = dict[str, Value]
 COUNTING_HINT = (
@@ -55,31 +58,31 @@ ARITHMETIC = {"mul": "*", "div": "//"}
 
 @dataclass(frozen=True)
 class Evaluator(UnboundedOperators):
-    """Values in one state, or over a step."""
+    """Evaluates expressions in one state, or over a step."""
 
     state: dict[str, Value]
     net: Net
-    after: tuple[dict[str, Value], Net] | None = None
+    after: tuple[dict[str, Value], Net] | None = None  # what primed expressions read
 
-    def when(self, e: ir.Expr) -> Self:
-        """The evaluator for an expression: if it is primed, that of the state after the step."""
-        return (
-            replace(self, state=self.after[0], net=self.after[1])
-            if self.after and getattr(e, "primed", False)
-            else self
-        )
+    def evaluator_for(self, e: ir.Expr) -> Self:
+        """The evaluator of the state after the step if `e` is primed; otherwise this one."""
+        if self.after and getattr(e, "primed", False):
+            state, net = self.after
+            return replace(self, state=state, net=net)
+        return self
 
     def value(self, e: ir.Expr, env: Env) -> Value:
         """The value of an expression. Raises NotEncodable."""
         try:
-            return self.when(e)._value(e, env)
-        except NotEncodable as why:
-            why.node = why.node or (e if e.span else None)
+            return self.evaluator_for(e)._value(e, env)
+        except NotEncodable as error:
+            error.node = error.node or (e if e.span else None)
             raise
 
-    def formula(self, e: ir.Expr, env: Env) -> F:
+    def formula(self, e: ir.Expr, env: Env) -> Formula:
+        """The value of a Boolean expression."""
         value = self.value(e, env)
-        assert isinstance(value, F)
+        assert isinstance(value, Formula)
         return value
 
     def _value(self, e: ir.Expr, env: Env) -> Value:
@@ -93,10 +96,12 @@ class Evaluator(UnboundedOperators):
             case ir.Read():
                 return self.state[e.var]
             case ir.If():
-                c = self.formula(e.cond, env)
-                if is_true(c):
+                condition = self.formula(e.cond, env)
+                if is_true(condition):
                     return self.value(e.then, env)
-                return self.w.merge(c, self.value(e.then, env), self.value(e.orelse, env))
+                return self.theory.merge(
+                    condition, self.value(e.then, env), self.value(e.orelse, env)
+                )
             case ir.Let():
                 return self.value(e.body, {**env, e.name: self.value(e.value, env)})
             case ir.Call():
@@ -104,7 +109,7 @@ class Evaluator(UnboundedOperators):
             case ir.Fit():
                 return self.fit(e.type, self.value(e.value, env))
             case ir.Quant():
-                return self._quantified(e, env, lambda inner: self.formula(e.body, inner))
+                return self._quantify(e, env, partial(self.formula, e.body), e.kind)
             case ir.SetOf():
                 return self._set_of(e, env)
             case ir.Fold():
@@ -118,14 +123,14 @@ class Evaluator(UnboundedOperators):
                 return self._apply(e, env)
             # Byzantine faults are refused (paths.py), so no process is Byzantine
             case ir.Byzantine():
-                ident = self.w.model.processes[e.process].ident
+                ident = self.theory.model.processes[e.process].ident
                 return FALSE if ident is None else Members(ident, lambda _: FALSE)
             case ir.Size():
                 raise NotEncodable(
                     f"len({e.sort}): cardinalities are not encoded", COUNTING_HINT, e
                 )
             case ir.Enabled():
-                return self.value(enabled(self.w.model, self.w.stopping, e), env)
+                return self.value(enabled(self.theory.model, self.theory.stopping, e), env)
             case ir.InFlight():
                 raise NotEncodable(
                     "in_flight: message counts are not encoded",
@@ -134,233 +139,239 @@ class Evaluator(UnboundedOperators):
         raise NotEncodable(f"`{type(e).__name__.lower()}` has no encoding for any size")
 
     def constant(self, t: types.Type, v: Any) -> Value:
+        """A concrete value as a symbolic one."""
         if isinstance(v, bool):
             return TRUE if v else FALSE
         if isinstance(v, int):
-            return Lit(v)
+            return Numeral(v)
         if v is None:
             return Opt(FALSE, None)
         if isinstance(v, str) and isinstance(t, types.Enum):
-            return Term(self.w.member(t, v))
+            return Term(self.theory.member(t, v))
         if isinstance(v, frozenset) and isinstance(t, types.Set):
             items = [self.constant(t.elem, x) for x in v]
-            return Members(t.elem, lambda x: any_of(self.w.equal(x, y) for y in items))
+            return Members(t.elem, lambda x: any_of(self.theory.equal(x, y) for y in items))
         if isinstance(v, tuple) and isinstance(t, types.Seq):
-            return sequences.literal(self.w, t.elem, tuple(self.constant(t.elem, x) for x in v))
+            return sequences.literal(
+                self.theory, t.elem, tuple(self.constant(t.elem, x) for x in v)
+            )
         if isinstance(t, types.Option):
             return Opt(TRUE, self.constant(t.elem, v))
         raise NotEncodable(f"the value {v} of type {types.show(t)}")
 
     def _param(self, e: ir.Param) -> Value:
-        if e.name in self.w.params:
-            return self.constant(e.type, self.w.params[e.name])
-        if self.w.numbers:
+        if e.name in self.theory.params:
+            return self.constant(e.type, self.theory.params[e.name])
+        if self.theory.numbers:
             return Term(z3.Int(names.param(e.name)))
-        for t, sort in self.w.ordered.values():
+        for t, sort in self.theory.ordered.values():
             if isinstance(t.hi, ir.Param) and t.hi.name == e.name:
-                return Term(self.w.top(sort))
-        raise NeedsNumbers
+                return Term(self.theory.top(sort))
+        raise NeedsIntegers
 
     def _call(self, e: ir.Call, env: Env) -> Value:
-        if e.name in self.w.model.quorums:
+        if e.name in self.theory.model.quorums:
             raise NotEncodable(
                 f"the family {e.name} as a value", f"quantify over it: `exists q: {e.name}. …`"
             )
-        d = self.w.model.defs[e.name]
+        definition = self.theory.model.defs[e.name]
         args = self.arguments(e, env)
-        return (
-            called(self, d, [*args.values()])[1]
-            if e.name in find_recursive_definitions(self.w.model.defs)
-            else self.value(d.body, args)
-        )
+        if e.name in find_recursive_definitions(self.theory.model.defs):
+            _, result = encode_call(self, definition, [*args.values()])
+            return result
+        return self.value(definition.body, args)
 
     def arguments(self, e: ir.Call, env: Env) -> Env:
-        return {
-            n: self.fit(t, self.value(a, env))
-            for a, (n, t) in zip(e.args, self.w.model.defs[e.name].params, strict=True)
-        }
+        """The environment for the body of a call."""
+        pairs = zip(self.theory.model.defs[e.name].params, e.args, strict=True)
+        return {name: self.fit(t, self.value(arg, env)) for (name, t), arg in pairs}
 
-    def _quantified(
-        self, e: ir.Quant | ir.Fold | ir.SetOf, env: Env, body: Any, kind: str | None = None
-    ) -> F:
-        """The formula that `body(env)` holds for all elements of the domain (kind "forall"), or for
-        some ("exists").
-        """
-        kind = kind or getattr(e, "kind", "exists")
-        d = e.domain
-        if isinstance(d, ir.Call) and d.name in self.w.model.quorums:
-            q = unknown(self.w.quorum(d.name)[0], d.name)
-            said = body({**env, e.name: self.w.members(d.name, q)})
-            there = self.w.some_quorum(d.name)
-            return (
-                implies(there, every([q], said))
-                if kind == "forall"
-                else both(there, some([q], said))
-            )
-        if isinstance(d, ir.Apply) and d.op == "set":
-            found = [body({**env, e.name: self.value(a, env)}) for a in d.args]
-            return all_of(found) if kind == "forall" else any_of(found)
-        t = getattr(d.type, "elem", types.Unknown())
-        if isinstance(t, types.Unknown):
-            return TRUE if kind == "forall" else FALSE
-        if isinstance(t, types.Set) and isinstance(d, ir.Apply) and (expand := TABLE[d.op].expand):
-            d = expand(d)
-        # quantify over the elements from which the sets are built
-        if isinstance(t, types.Set) and isinstance(d, ir.SetOf):
-            join_ = implies if kind == "forall" else both
-            where = d.where
-            made = d.body
+    def quorum_family(self, e: ir.Expr) -> str | None:
+        """The name of the family of quorums that the expression refers to, if it does."""
+        if isinstance(e, ir.Call) and e.name in self.theory.model.quorums:
+            return e.name
+        return None
 
-            def of_made(i: Env) -> F:
-                return join_(self.formula(where, i), body({**i, e.name: self.value(made, i)}))
+    def _quantify(
+        self, e: ir.Quant | ir.Fold | ir.SetOf, env: Env, body: Callable[[Env], Formula], kind: str
+    ) -> Formula:
+        """Quantifies `body` over the domain of `e`. kind: "forall" or "exists"."""
+        is_universal = kind == "forall"
+        restrict = implies if is_universal else both
+        combine = all_of if is_universal else any_of
+        domain = e.domain
 
-            return self._quantified(d, env, of_made, kind)
-        inside = self._inside(d, env)
-        if kind == "forall":
-            return self.w.for_all(t, lambda x: implies(inside(x), body({**env, e.name: x})))
-        return self.w.exists(t, lambda x: both(inside(x), body({**env, e.name: x})))
+        if family := self.quorum_family(domain):
+            quorum = unknown(self.theory.quorum_sort(family), family)
+            condition = body({**env, e.name: self.theory.members(family, quorum)})
+            quantifier = every if is_universal else some
+            return restrict(self.theory.some_quorum(family), quantifier([quorum], condition))
+        if isinstance(domain, ir.Apply) and domain.op == "set":
+            return combine([body({**env, e.name: self.value(arg, env)}) for arg in domain.args])
+        elem = element_type(domain)
+        if isinstance(elem, types.Unknown):  # the domain is empty
+            return combine([])
 
-    def _inside(self, d: ir.Expr, env: Env) -> Any:
-        if isinstance(d, ir.Apply) and d.op == "all":
-            return lambda x: self.w.is_one(d.attr, x)
-        v = self.value(d, env)
-        return (
-            (lambda x: sequences.has(self.w, v, x))
-            if isinstance(v, SymbolicSequence)
-            else lambda x: self.w.contains(v, x)
-        )
+        # A quantifier cannot range over sets, so it ranges over what they are built from.
+        if isinstance(elem, types.Set):
+            if isinstance(domain, ir.Apply) and (expand := TABLE[domain.op].expand):
+                domain = expand(domain)
+            if isinstance(domain, ir.SetOf):
+                comprehension = domain
+
+                def holds_for_set(inner: Env) -> Formula:
+                    selected = self.formula(comprehension.where, inner)
+                    element = self.value(comprehension.body, inner)
+                    return restrict(selected, body({**inner, e.name: element}))
+
+                return self._quantify(comprehension, env, holds_for_set, kind)
+
+        in_domain = self.membership(domain, env)
+        over_type = self.theory.for_all if is_universal else self.theory.exists
+        return over_type(elem, lambda x: restrict(in_domain(x), body({**env, e.name: x})))
+
+    def membership(self, collection: ir.Expr, env: Env) -> Callable[[Value], Formula]:
+        """The predicate that a value is an element of a set or sequence."""
+        if isinstance(collection, ir.Apply) and collection.op == "all":
+            return partial(self.theory.has_type, collection.attr)
+        value = self.value(collection, env)
+        if isinstance(value, SymbolicSequence):
+            return partial(sequences.has, self.theory, value)
+        return partial(self.theory.contains, value)
 
     def _set_of(self, e: ir.SetOf, env: Env) -> Value:
-        t = getattr(e.type, "elem", types.Unknown())
-        if (
-            isinstance(e.body, ir.Local)
-            and e.body.name == e.name
-            and not isinstance(e.domain, ir.Call)
-        ):
-            inside = self._inside(e.domain, env)
-            return Members(t, lambda x: both(inside(x), self.formula(e.where, {**env, e.name: x})))
+        is_filter = isinstance(e.body, ir.Local) and e.body.name == e.name
+        if is_filter and not isinstance(e.domain, ir.Call):  # no quantifier is needed
+            in_domain = self.membership(e.domain, env)
 
-        def has(x: Value) -> F:
-            return self._quantified(
-                e,
-                env,
-                lambda i: both(self.formula(e.where, i), self.w.equal(x, self.value(e.body, i))),
-                "exists",
-            )
+            def is_selected(x: Value) -> Formula:
+                return both(in_domain(x), self.formula(e.where, {**env, e.name: x}))
 
-        return Members(t, has)
+            return Members(element_type(e), is_selected)
+
+        def has(x: Value) -> Formula:
+            return self._for_selected(e, env, "exists", partial(self.theory.equal, x))
+
+        return Members(element_type(e), has)
+
+    def _for_selected(
+        self, e: ir.SetOf | ir.Fold, env: Env, kind: str, test: Callable[[Value], Formula]
+    ) -> Formula:
+        """Quantifies `test` over the values of `e.body` for the elements that satisfy `e.where`."""
+        restrict = implies if kind == "forall" else both
+
+        def body(inner: Env) -> Formula:
+            return restrict(self.formula(e.where, inner), test(self.value(e.body, inner)))
+
+        return self._quantify(e, env, body, kind)
 
     def _fold(self, e: ir.Fold, env: Env) -> Value:
-        """A union as a set, a concatenation as a sequence, a minimum or maximum as a cut.
-
-        Other folds are refused.
-        """
+        """Encodes a union, a concatenation, a minimum or a maximum. Other folds are refused."""
         if e.kind == "union":
-            of = getattr(e.type, "elem", types.Unknown())
 
-            def gathered(x: Value) -> F:
-                def inside(inner: Env) -> F:
-                    selected = self.formula(e.where, inner)
-                    return both(selected, self.w.contains(self.value(e.body, inner), x))
-
-                return self._quantified(e, env, inside, "exists")
-
-            return Members(of, gathered)
-        if e.kind == "concat":
-            return self._listed(e, env)
-        if e.kind == "sum" or not isinstance(e.type, types.Int):
-            raise NotEncodable(f"a {e.kind} over a set", COUNTING_HINT if e.kind == "sum" else "")
-        sort = self.w.sort(e.type)
-        kind, join_ = ("exists", both) if e.kind == "max" else ("forall", implies)
-
-        def cut(op: Any) -> Any:
-            def said(x: Any) -> F:
-                return self._quantified(
-                    e,
-                    env,
-                    lambda i: join_(
-                        self.formula(e.where, i), op(self.w.settle(self.value(e.body, i), sort), x)
-                    ),
-                    kind,
+            def has(x: Value) -> Formula:
+                return self._for_selected(
+                    e, env, "exists", lambda part: self.theory.contains(part, x)
                 )
 
-            return said
+            return Members(element_type(e), has)
+        if e.kind == "concat":
+            return self._comprehension(e, env)
+        if e.kind == "sum" or not isinstance(e.type, types.Int):
+            raise NotEncodable(f"a {e.kind} over a set", COUNTING_HINT if e.kind == "sum" else "")
 
-        return Cut(sort, cut(self.w.ge), cut(self.w.gt))
+        # A maximum exceeds x if some element does, and a minimum if all do.
+        kind = "exists" if e.kind == "max" else "forall"
+        sort = self.theory.sort(e.type)
 
-    def _listed(self, e: ir.Fold, env: Env) -> SymbolicSequence:
-        """[item for i in a range if a condition]"""
+        def exceeds(compare: Callable[[Value, Any], Formula], x: Any) -> Formula:
+            return self._for_selected(
+                e, env, kind, lambda v: compare(self.theory.to_sort(v, sort), x)
+            )
+
+        return Cut(sort, partial(exceeds, self.theory.ge), partial(exceeds, self.theory.gt))
+
+    def _comprehension(self, e: ir.Fold, env: Env) -> SymbolicSequence:
+        """Encodes `[item for i in range if condition]`."""
         if not (isinstance(e.body, ir.Apply) and e.body.op == "seq"):
             raise NotEncodable(
                 "a sequence with several `for`", "quantify over elements or positions instead"
             )
         (item,) = e.body.args
-        (first, length) = self._range(e.domain, env)
-        w = self.w
-
-        def at(i: Any) -> Env:
-            return {
-                **env,
-                e.name: Term(i)
-                if isinstance(first, Lit) and first.n == 0
-                else w.plus(first, Term(i), 1),
-            }
-
-        if isinstance(length, Lit) and length.n == 0:
+        first, length = self._range(e.domain, env)
+        if is_numeral(length, 0):
             return SymbolicSequence(item.type, length, None)
-        whole = SymbolicSequence(
-            item.type, length, lambda i: w.settle(self.value(item, at(i)), sequences.POSITION)
+
+        def env_at(i: Any) -> Env:
+            number = Term(i) if is_numeral(first, 0) else self.theory.plus(first, Term(i))
+            return {**env, e.name: number}
+
+        def item_at(i: Any) -> Value:
+            return self.theory.to_sort(self.value(item, env_at(i)), sequences.POSITION)
+
+        unfiltered = SymbolicSequence(item.type, length, item_at)
+        return arranging.filter_sequence(
+            self.theory, unfiltered, lambda i: self.formula(e.where, env_at(i))
         )
-        return arranging.filtered(w, whole, lambda i: self.formula(e.where, at(i)))
 
-    def _range(self, d: ir.Expr, env: Env) -> tuple[Value, Value]:
+    def _range(self, domain: ir.Expr, env: Env) -> tuple[Value, Value]:
         """The first number of a range, and its length."""
-        assert isinstance(d, ir.Apply)
-        if not self.w.numbers:
-            raise NeedsNumbers
-        args = [self.value(a, env) for a in d.args] or [
-            Lit(n) if type(n) is int else Term(n) for n in self.w.bounds(d.attr)
-        ]
-        if d.op == "indices":
-            return Lit(0), args[0].length
-        n = self.w.plus(self.w.plus(args[1], args[0], -1), Lit(int(d.op != "range")), 1)
-        return args[0], self.w.merge(self.w.less(sequences.NUMBER, n, Lit(0)), Lit(0), n)
+        assert isinstance(domain, ir.Apply)
+        theory = self.theory
+        if not theory.numbers:
+            raise NeedsIntegers
+        if domain.op == "indices":
+            return Numeral(0), self.value(domain.args[0], env).length
+        if domain.args:
+            low, high = (self.value(arg, env) for arg in domain.args)
+        else:  # all values of a type
+            low, high = (
+                Numeral(n) if type(n) is int else Term(n) for n in theory.bounds(domain.attr)
+            )
+        includes_high = domain.op != "range"
+        length = theory.plus(theory.minus(high, low), Numeral(int(includes_high)))
+        is_negative = theory.less(sequences.NUMBER, length, Numeral(0))
+        return low, theory.merge(is_negative, Numeral(0), length)
 
-    def _sent(self, e: ir.Sent, env: Env) -> F:
-        fields = self.w.relations.fields(e.message)
-        d = self.w.model.messages[e.message]
-        wanted = [*e.args, *([e.to] if d.to else []), *([e.sender] if d.sender else [])]
-        cases: list[tuple[F, tuple[str, ...], list[Value]]] = [(TRUE, (), [])]
-        for a, (_, t) in zip(wanted, fields, strict=True):
-            if a is None:
-                cases = [(c, (*p, "_"), vs) for c, p, vs in cases]
+    def _sent(self, e: ir.Sent, env: Env) -> Formula:
+        """Encodes `sent M(…)`: a disjunction over the alternatives that the arguments can take."""
+        message = self.theory.model.messages[e.message]
+        args = list(e.args)
+        if message.to:
+            args.append(e.to)
+        if message.sender:
+            args.append(e.sender)
+
+        # Each case has a condition, a pattern, and the scalars of the fields so far.
+        cases: list[tuple[Formula, Pattern, list[Value]]] = [(TRUE, (), [])]
+        for arg, (_, t) in zip(args, self.theory.relations.fields(e.message), strict=True):
+            if arg is None:
+                cases = [
+                    (guard, (*pattern, WILDCARD), scalars) for guard, pattern, scalars in cases
+                ]
                 continue
-            one, v = self.w.narrowed(t, self.value(a, env))
-            mine = [] if is_false(one) else self.w.scalars(t, v)
+            possible, value = self.theory.narrow(t, self.value(arg, env))
+            forms = [] if is_false(possible) else self.theory.decompose(t, value)
             cases = [
-                (all_of((c, one, g)), (*p, tag), [*vs, *xs])
-                for c, p, vs in cases
-                for g, tag, xs in mine
+                (
+                    all_of((guard, possible, form.condition)),
+                    (*pattern, form.tag),
+                    scalars + form.scalars,
+                )
+                for guard, pattern, scalars in cases
+                for form in forms
             ]
         return any_of(
-            both(c, self.w.within_all(vs, lambda xs, p=p: self.net(e.message, p, xs)))  # type: ignore[misc]
-            for c, p, vs in cases
+            both(guard, self.theory.with_terms(scalars, partial(self.net, e.message, pattern)))
+            for guard, pattern, scalars in cases
         )
 
     def _apply(self, e: ir.Apply, env: Env) -> Value:
         match e.op:
-            case "member" | "in_set" if (
-                isinstance(e.args[1], ir.Call) and e.args[1].name in self.w.model.quorums
-            ):
-                return self._is_quorum(self.value(e.args[0], env), e.args[1].name)
             case "member" | "in_set":
-                x = self.value(e.args[0], env)
-                d = e.args[1]
-                if isinstance(d, ir.Apply) and d.op == "set":
-                    return any_of(self.w.equal(x, self.value(a, env)) for a in d.args)
-                return self._inside(d, env)(x)
+                return self._is_member(self.value(e.args[0], env), e.args[1], env)
             case "all":
-                return Members(e.attr, lambda x: self.w.is_one(e.attr, x))
+                return Members(e.attr, lambda x: self.theory.has_type(e.attr, x))
             case "len" if not isinstance(e.args[0].type, types.Seq):
                 raise NotEncodable("len(…): cardinalities are not encoded", COUNTING_HINT, e)
         rule = getattr(self, f"_op_{e.op}", None)
@@ -374,11 +385,16 @@ class Evaluator(UnboundedOperators):
         if rule is None and expand is not None:
             return self.value(expand(e), env)
         if rule is None:
-            raise NotEncodable(
-                f"{TABLE[e.op].reference.partition(':')[0]} has no encoding for any size", "", e
-            )
+            syntax = TABLE[e.op].reference.partition(":")[0]
+            raise NotEncodable(f"{syntax} has no encoding for any size", node=e)
         return rule(e, *(self.value(a, env) for a in e.args))
 
-    def _is_quorum(self, s: Value, name: str) -> F:
-        q = unknown(self.w.quorum(name)[0], name)
-        return both(self.w.some_quorum(name), some([q], self.w.equal(s, self.w.members(name, q))))
+    def _is_member(self, x: Value, collection: ir.Expr, env: Env) -> Formula:
+        theory = self.theory
+        if family := self.quorum_family(collection):
+            quorum = unknown(theory.quorum_sort(family), family)
+            is_quorum = some([quorum], theory.equal(x, theory.members(family, quorum)))
+            return both(theory.some_quorum(family), is_quorum)
+        if isinstance(collection, ir.Apply) and collection.op == "set":
+            return any_of(theory.equal(x, self.value(arg, env)) for arg in collection.args)
+        return self.membership(collection, env)(x)

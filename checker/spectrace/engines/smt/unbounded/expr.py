@@ -1,7 +1,6 @@
-"""Expressions of a model over sorts without a size: `value` gives an expression its value,
-`defined` says where it has one.
+"""The conditions under which expressions are defined, that is, free of evaluation errors.
 
-Expressions that need known sizes raise NotEncodable, with their node.
+An expression that has no encoding for any size raises NotEncodable.
 """
 
 from __future__ import annotations
@@ -14,7 +13,7 @@ from spectrace.engines.smt.unbounded.enabling import enabled
 from spectrace.engines.smt.unbounded.evaluate import Env, Evaluator
 from spectrace.engines.smt.unbounded.formula import (
     TRUE,
-    F,
+    Formula,
     all_of,
     both,
     choose,
@@ -22,15 +21,15 @@ from spectrace.engines.smt.unbounded.formula import (
     is_true,
     negation,
 )
-from spectrace.engines.smt.unbounded.recursion import called
-from spectrace.engines.smt.unbounded.shapes import Lit, Opt, SymbolicSequence, Value, lifted
+from spectrace.engines.smt.unbounded.recursion import encode_call
+from spectrace.engines.smt.unbounded.shapes import Numeral, Opt, SymbolicSequence, Value, as_option
 from spectrace.engines.smt.unbounded.theory import Theory
 
 
 class UnboundedExpressions(Evaluator):
-    """Expressions in one state, or over a step."""
+    """Adds definedness conditions to the values that `Evaluator` computes."""
 
-    def defined(self, e: ir.Expr, env: Env) -> F:
+    def defined(self, e: ir.Expr, env: Env) -> Formula:
         """The condition under which the expression is defined."""
         match e:
             case ir.Const() | ir.Local() | ir.Read() | ir.Param():
@@ -41,25 +40,27 @@ class UnboundedExpressions(Evaluator):
                 inner = {**env, e.name: self.value(e.value, env)}
                 return both(self.defined(e.value, env), self.defined(e.body, inner))
             case ir.Call():
-                return self.when(e)._defined_call(e, env)
+                return self.evaluator_for(e)._defined_call(e, env)
             case ir.Enabled():
-                return self.when(e).defined(enabled(self.w.model, self.w.stopping, e), env)
+                return self.evaluator_for(e).defined(
+                    enabled(self.theory.model, self.theory.stopping, e), env
+                )
             case ir.Fit():
-                return both(self.defined(e.value, env), self._fits(e, env))
+                return both(self.defined(e.value, env), self.expression_fits(e.type, e.value, env))
             case ir.Quant():
                 return both(
-                    self._defined(e.domain, env),
-                    self._quantified(e, env, lambda i: self.defined(e.body, i), "forall"),
+                    self._defined_operand(e.domain, env),
+                    self._quantify(e, env, lambda i: self.defined(e.body, i), "forall"),
                 )
             case ir.SetOf() | ir.Fold():
                 return self._defined_fold(e, env)
             case ir.Mapping():
                 assert isinstance(e.type, types.MapOf)
                 key = e.type.key
-                return self.w.for_all(
+                return self.theory.for_all(
                     key,
                     lambda k: implies(
-                        self.w.fits(key, k), self.defined(e.body, {**env, e.name: k})
+                        self.theory.fits(key, k), self.defined(e.body, {**env, e.name: k})
                     ),
                 )
             case ir.Sent():
@@ -67,114 +68,115 @@ class UnboundedExpressions(Evaluator):
                     self.defined(a, env) for a in (*e.args, e.to, e.sender) if a is not None
                 )
             case ir.Apply():
-                here = self._defined_op(e, env)
-                return all_of([*(self._defined(a, env) for a in e.args), here])
+                operator_defined = self._defined_op(e, env)
+                return all_of([*(self._defined_operand(a, env) for a in e.args), operator_defined])
         return TRUE
 
-    def _defined_branch(self, e: ir.If, env: Env) -> F:
+    def _defined_branch(self, e: ir.If, env: Env) -> Formula:
         then = self.defined(e.then, env)
         orelse = self.defined(e.orelse, env)
-        # then the condition may be one that cannot be encoded
+        # This avoids encoding the condition, which may be impossible.
         if is_true(then) and is_true(orelse):
             return TRUE
         return choose(self.formula(e.cond, env), then, orelse)
 
-    def _defined(self, e: ir.Expr, env: Env) -> F:
-        return (
-            TRUE
-            if isinstance(e, ir.Call) and e.name in self.w.model.quorums
-            else self.defined(e, env)
-        )
+    def _defined_operand(self, e: ir.Expr, env: Env) -> Formula:
+        """Like `defined`, but also for a family of quorums, which has no value of its own."""
+        return TRUE if self.quorum_family(e) else self.defined(e, env)
 
-    def _defined_call(self, e: ir.Call, env: Env) -> F:
-        d = self.w.model.defs[e.name]
+    def _defined_call(self, e: ir.Call, env: Env) -> Formula:
+        definition = self.theory.model.defs[e.name]
         args = self.arguments(e, env)
-        fine = all_of(
-            both(self.defined(a, env), self.given(t, a, env))
-            for a, (_, t) in zip(e.args, d.params, strict=True)
+        args_defined = all_of(
+            both(self.defined(arg, env), self.expression_fits(t, arg, env))
+            for arg, (_, t) in zip(e.args, definition.params, strict=True)
         )
-        is_recursive = e.name in find_recursive_definitions(self.w.model.defs)
-        return both(
-            fine,
-            called(self, d, [*args.values()])[0] if is_recursive else self.defined(d.body, args),
-        )
+        if e.name in find_recursive_definitions(self.theory.model.defs):
+            body_defined, _ = encode_call(self, definition, [*args.values()])
+        else:
+            body_defined = self.defined(definition.body, args)
+        return both(args_defined, body_defined)
 
-    def _fits(self, e: ir.Fit, env: Env) -> F:
-        return self.given(e.type, e.value, env)
-
-    def given(self, t: types.Type, e: ir.Expr, env: Env) -> F:
+    def expression_fits(self, t: types.Type, e: ir.Expr, env: Env) -> Formula:
         """Does the value of an expression fit type t?"""
-        return self.stored(t, self.value(e, env))
+        return self.value_fits(t, self.value(e, env))
 
-    def stored(self, t: types.Type, v: Value) -> F:
+    def value_fits(self, t: types.Type, value: Value) -> Formula:
         """Does the value fit type t?
 
-        The expression's type is no evidence: inference assigns the expected type.
+        The type of its expression does not answer this, as inference assigns the expected type.
         """
-        there = (
-            lifted(v).present if isinstance(v, Opt) and not isinstance(t, types.Option) else TRUE
-        )
-        return both(there, self.w.fits(t, v))
+        present = TRUE
+        if isinstance(value, Opt) and not isinstance(t, types.Option):
+            present = value.present
+        return both(present, self.theory.fits(t, value))
 
-    def _defined_fold(self, e: ir.SetOf | ir.Fold, env: Env) -> F:
-        def inner(i: Env) -> F:
-            return both(
-                self.defined(e.where, i), implies(self.formula(e.where, i), self.defined(e.body, i))
-            )
+    def _defined_fold(self, e: ir.SetOf | ir.Fold, env: Env) -> Formula:
+        def is_selected(inner: Env) -> Formula:
+            return self.formula(e.where, inner)
 
-        out = both(self._defined(e.domain, env), self._quantified(e, env, inner, "forall"))
+        def element_defined(inner: Env) -> Formula:
+            filter_defined = self.defined(e.where, inner)
+            return both(filter_defined, implies(is_selected(inner), self.defined(e.body, inner)))
+
+        domain_defined = self._defined_operand(e.domain, env)
+        defined = both(domain_defined, self._quantify(e, env, element_defined, "forall"))
         if isinstance(e, ir.Fold) and e.kind in ("min", "max"):
-            out = both(out, self._quantified(e, env, lambda i: self.formula(e.where, i), "exists"))
-        return out
+            return both(defined, self._quantify(e, env, is_selected, "exists"))
+        return defined
 
-    def _defined_op(self, e: ir.Apply, env: Env) -> F:
+    def _defined_op(self, e: ir.Apply, env: Env) -> Formula:
+        """The condition that the operator itself imposes, given that its operands are defined."""
         if e.op == "the":
-            return lifted(self.value(e.args[0], env)).present
+            return as_option(self.value(e.args[0], env)).present
         if e.op in ("index", "with_index") and isinstance(e.args[0].type, types.MapOf):
             key = e.args[0].type.key
-            return self.given(key, e.args[1], env)
+            return self.expression_fits(key, e.args[1], env)
         if e.op in ("index", "with_index", "last", "slice"):
             return self._defined_part(e, env)
         if e.op == "record":
             return all_of(
-                self.given(t, a, env) for a, (_, t) in zip(e.args, e.attr.fields, strict=True)
+                self.expression_fits(t, a, env)
+                for a, (_, t) in zip(e.args, e.attr.fields, strict=True)
             )
         if e.op == "mod":
-            return negation(self.w.equal(self.value(e.args[1], env), Lit(0)))
+            return negation(self.theory.equal(self.value(e.args[1], env), Numeral(0)))
         if e.op == "only":
-            s = self.value(e.args[0], env)
-            t = e.type
-            nonempty = self.w.exists(t, lambda x: self.w.contains(s, x))
-            return both(
-                nonempty,
-                self.w.for_all(
-                    t, lambda x: self.w.for_all(t, lambda y: self._same_element(s, x, y))
-                ),
-            )
+            return self._is_singleton(e.type, self.value(e.args[0], env))
         if e.op in ("minset", "maxset"):
             expand = TABLE[e.op].expand
             assert expand
             return self.defined(expand(e), env)
         if e.op in ("div", "bag_remove"):
-            self.value(e, env)  # refused
+            self.value(e, env)  # raises NotEncodable
         defined = TABLE[e.op].defined
         return TRUE if defined is None else self.formula(defined(e), env)
 
-    def _same_element(self, s: Value, x: Value, y: Value) -> F:
-        return implies(both(self.w.contains(s, x), self.w.contains(s, y)), self.w.equal(x, y))
+    def _is_singleton(self, elem: types.Type, members: Value) -> Formula:
+        theory = self.theory
 
-    def _defined_part(self, e: ir.Apply, env: Env) -> F:
+        def equal_if_members(x: Value, y: Value) -> Formula:
+            are_members = both(theory.contains(members, x), theory.contains(members, y))
+            return implies(are_members, theory.equal(x, y))
+
+        nonempty = theory.exists(elem, lambda x: theory.contains(members, x))
+        unique = theory.for_all(
+            elem, lambda x: theory.for_all(elem, lambda y: equal_if_members(x, y))
+        )
+        return both(nonempty, unique)
+
+    def _defined_part(self, e: ir.Apply, env: Env) -> Formula:
         """Is the position inside the sequence? Assumes that the sequence itself is defined."""
-        s, *at = (self.value(a, env) for a in e.args)
+        sequence, *positions = (self.value(a, env) for a in e.args)
         if e.op == "slice":
-            return sequences.sliceable(self.w, s, *at)
+            return sequences.sliceable(self.theory, sequence, *positions)
         if e.op == "last":
-            return self.w.less(sequences.NUMBER, Lit(0), s.length)
-        return self.within_sequence(s, at[0])
+            return self.theory.less(sequences.NUMBER, Numeral(0), sequence.length)
+        return self.within_sequence(sequence, positions[0])
 
-    def within_sequence(self, s: SymbolicSequence, i: Value) -> F:
-        in_bounds: F = self.w.within(sequences.position(self.w, i), lambda x: self.w.inside(x, s))
-        return in_bounds
+    def within_sequence(self, sequence: SymbolicSequence, index: Value) -> Formula:
+        """0 <= index < len(sequence)"""
+        return sequences.has_index(self.theory, sequence, index)
 
 
 __all__ = ["Env", "Theory", "UnboundedExpressions"]

@@ -20,7 +20,7 @@ from spectrace.engines.smt.direct import CONTEXT_ADDRESS
 
 
 @dataclass(frozen=True, eq=False)
-class F:
+class Formula:
     """A formula, as two equivalent Z3 terms."""
 
     pos: Any  # for positive positions
@@ -28,13 +28,16 @@ class F:
 
     @property
     def plain(self) -> bool:
+        """Whether both polarities have the same encoding."""
         return self.pos is self.neg
 
 
-def same(f: Any) -> F:
+def same(f: Any) -> Formula:
     """A formula with the same encoding for both polarities."""
-    return F(f, f)
+    return Formula(f, f)
 
+
+F = Formula  # the former name
 
 TRUE = same(z3.BoolVal(True))
 FALSE = same(z3.BoolVal(False))
@@ -45,11 +48,11 @@ _TRUE = TRUE.pos.ast.value
 _FALSE = FALSE.pos.ast.value
 
 
-def is_true(f: F) -> bool:
+def is_true(f: Formula) -> bool:
     return bool(f.pos.ast.value == _TRUE and f.neg.ast.value == _TRUE)
 
 
-def is_false(f: F) -> bool:
+def is_false(f: Formula) -> bool:
     return bool(f.pos.ast.value == _FALSE and f.neg.ast.value == _FALSE)
 
 
@@ -86,20 +89,20 @@ def _operands(f: Any) -> list[Any]:
 JUNCTORS: dict[int | None, Callable[..., Any]] = {z3.Z3_OP_AND: _and, z3.Z3_OP_OR: _or}
 
 
-def _map(f: Callable[..., Any], *fs: F) -> F:
+def _map(f: Callable[..., Any], *fs: Formula) -> Formula:
     pos = f(*(x.pos for x in fs))
-    return same(pos) if all(x.plain for x in fs) else F(pos, f(*(x.neg for x in fs)))
+    return same(pos) if all(x.plain for x in fs) else Formula(pos, f(*(x.neg for x in fs)))
 
 
-def negation(f: F) -> F:
+def negation(f: Formula) -> Formula:
     if is_true(f):
         return FALSE
     if is_false(f):
         return TRUE
-    return same(_not(f.pos)) if f.plain else F(_not(f.neg), _not(f.pos))
+    return same(_not(f.pos)) if f.plain else Formula(_not(f.neg), _not(f.pos))
 
 
-def all_of(fs: Iterable[F]) -> F:
+def all_of(fs: Iterable[Formula]) -> Formula:
     kept = [f for f in fs if not is_true(f)]
     if any(is_false(f) for f in kept):
         return FALSE
@@ -108,7 +111,7 @@ def all_of(fs: Iterable[F]) -> F:
     return kept[0] if len(kept) == 1 else _map(_and, *kept)
 
 
-def any_of(fs: Iterable[F]) -> F:
+def any_of(fs: Iterable[Formula]) -> Formula:
     kept = [f for f in fs if not is_false(f)]
     if any(is_true(f) for f in kept):
         return TRUE
@@ -117,19 +120,19 @@ def any_of(fs: Iterable[F]) -> F:
     return kept[0] if len(kept) == 1 else _map(_or, *kept)
 
 
-def both(a: F, b: F) -> F:
+def both(a: Formula, b: Formula) -> Formula:
     return all_of((a, b))
 
 
-def either(a: F, b: F) -> F:
+def either(a: Formula, b: Formula) -> Formula:
     return any_of((a, b))
 
 
-def implies(a: F, b: F) -> F:
+def implies(a: Formula, b: Formula) -> Formula:
     return either(negation(a), b)
 
 
-def choose(c: F, a: F, b: F) -> F:
+def choose(c: Formula, a: Formula, b: Formula) -> Formula:
     """a if c else b.
 
     For `and`, `or` and `implies` the condition is not repeated, so chains of them stay short.
@@ -149,7 +152,7 @@ def choose(c: F, a: F, b: F) -> F:
     return both(implies(c, a), implies(negation(c), b))
 
 
-def equivalent(a: F, b: F) -> F:
+def equivalent(a: Formula, b: Formula) -> Formula:
     if a.plain and b.plain and not any(f(x) for f in (is_true, is_false) for x in (a, b)):
         return same(a.pos == b.pos)
     return both(implies(a, b), implies(b, a))
@@ -159,21 +162,23 @@ _names = count()
 
 
 def unknown(sort: Any, base: str = "x") -> Any:
-    """A new constant."""
+    """A fresh constant."""
     return z3.Const(f"{base}!{next(_names)}", sort)
 
 
-def _quantify(over: Any, xs: list[Any], f: F) -> F:
+def _quantify(quantifier: Any, xs: list[Any], f: Formula) -> Formula:
     if not xs or is_true(f) or is_false(f):
         return f
-    return _map(lambda x: x if x.ast.value in (_TRUE, _FALSE) else over(xs, x), f)
+    return _map(lambda x: x if x.ast.value in (_TRUE, _FALSE) else quantifier(xs, x), f)
 
 
-def every(xs: list[Any], f: F) -> F:
+def every(xs: list[Any], f: Formula) -> Formula:
+    """The universal quantification of f over the constants xs."""
     return _quantify(z3.ForAll, xs, f)
 
 
-def some(xs: list[Any], f: F) -> F:
+def some(xs: list[Any], f: Formula) -> Formula:
+    """The existential quantification of f over the constants xs."""
     return _quantify(z3.Exists, xs, f)
 
 
@@ -181,7 +186,7 @@ def some(xs: list[Any], f: F) -> F:
 
 
 def skolem(f: Any, asserted: bool = True) -> Any:
-    """The formula with new constants for outer existential variables."""
+    """Skolemises the existential quantifiers that are not below a universal one."""
     if (kind := _kind(f)) in JUNCTORS:
         return JUNCTORS[kind](*(skolem(c, asserted) for c in _operands(f)))
     if kind == z3.Z3_OP_NOT:
@@ -194,18 +199,20 @@ def skolem(f: Any, asserted: bool = True) -> Any:
     return f
 
 
-# `deepen` instantiates a quantifier only if there are at most so many combinations of constants
+# A quantifier with more combinations of constants than this is not instantiated.
 MAX_INSTANCES = 40
 
 
-def deepen(f: Any, known: dict[str, list[Any]], asserted: bool = True) -> Any:
-    """The formula, with instances added to each outer `forall x. exists y`: x is a known constant,
-    and y a new one. known: the constants, by the name of their sort.
+def instantiate_alternations(f: Any, known: dict[str, list[Any]], asserted: bool = True) -> Any:
+    """Adds ground instances to each outer `forall x. exists y`.
+
+    In an instance, x is one of the `known` constants (given by the name of their sort), and y is a
+    fresh one.
     """
     if (kind := _kind(f)) in JUNCTORS:
-        return JUNCTORS[kind](*(deepen(c, known, asserted) for c in _operands(f)))
+        return JUNCTORS[kind](*(instantiate_alternations(c, known, asserted) for c in _operands(f)))
     if kind == z3.Z3_OP_NOT:
-        return _not(deepen(f.arg(0), known, not asserted))
+        return _not(instantiate_alternations(f.arg(0), known, not asserted))
     if z3.is_quantifier(f) and f.is_exists() != asserted and alternates(f.body(), asserted):
         choices = [known.get(f.var_sort(i).name(), []) for i in range(f.num_vars())]
         if 0 < prod(map(len, choices)) <= MAX_INSTANCES:
@@ -224,9 +231,7 @@ def alternates(f: Any, asserted: bool = True) -> bool:
 
 
 def _walk_applications(fs: Iterable[Any]) -> Iterator[tuple[int, int]]:
-    """The addresses of the applications in formulas, each once, with the number of their
-    arguments.
-    """
+    """Yields the address and the arity of each distinct application in the formulas."""
     seen: set[int] = set()
     kept = list(fs)  # the formulas keep their parts alive
     todo = [f.ast.value for f in kept]
@@ -244,9 +249,7 @@ def _walk_applications(fs: Iterable[Any]) -> Iterator[tuple[int, int]]:
 
 
 def applications(fs: Iterable[Any], functions: bool = True) -> list[Any]:
-    """The uninterpreted constants in formulas, and if `functions` is true also the applications of
-    uninterpreted functions.
-    """
+    """The applications of uninterpreted symbols; only constants unless `functions` is true."""
     addresses = (address for address, n in _walk_applications(fs) if functions or not n)
     return [
         direct.wrap(z3.ExprRef, address)

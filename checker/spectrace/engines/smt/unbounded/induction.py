@@ -9,10 +9,10 @@ every size, so "proved" is sound; a model may be infinite, or violate an axiom t
 from __future__ import annotations
 
 import time
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from functools import cached_property
+from functools import cached_property, partial
 from itertools import product
 from math import prod
 from typing import Any
@@ -30,27 +30,28 @@ from spectrace.engines.smt.plan import STEP_BOUND, Answered, ProofPlan, Query
 from spectrace.engines.smt.timeouts import check, status_of
 from spectrace.engines.smt.unbounded import names
 from spectrace.engines.smt.unbounded.claims import size_assumptions
-from spectrace.engines.smt.unbounded.expr import Theory, UnboundedExpressions
+from spectrace.engines.smt.unbounded.expr import Env, Theory, UnboundedExpressions
 from spectrace.engines.smt.unbounded.formula import (
     TRUE,
-    F,
+    Formula,
     all_of,
     alternates,
     both,
     constants,
-    deepen,
     implies,
+    instantiate_alternations,
     is_true,
     negation,
     skolem,
     unknown,
 )
 from spectrace.engines.smt.unbounded.initial import has_initial_value
-from spectrace.engines.smt.unbounded.paths import ActionPath, StepPaths, SymbolicStep, add, steps
+from spectrace.engines.smt.unbounded.network import empty_network, symbolic_network
+from spectrace.engines.smt.unbounded.paths import ActionPath, StepPaths, SymbolicStep, steps
 from spectrace.engines.smt.unbounded.ranges import ordered_pairs
-from spectrace.engines.smt.unbounded.shapes import NeedsNumbers, NotEncodable, SymbolicMap, Value
+from spectrace.engines.smt.unbounded.shapes import NeedsIntegers, NotEncodable, SymbolicMap, Value
 from spectrace.engines.smt.unbounded.small import Small
-from spectrace.engines.smt.unbounded.state import Symbols, empty, of
+from spectrace.engines.smt.unbounded.state import Symbols
 from spectrace.engines.smt.unbounded.steps import SymbolicExecutor
 
 FIRST_TIMEOUT = 0.3  # seconds for the first attempt at a case
@@ -66,7 +67,7 @@ class Unbounded:
     model: Model
     decl: InstanceDecl
     params: dict[str, Any]
-    numbers: bool = False  # encode ordered types as whole numbers
+    numbers: bool = False  # encode ordered types as integers
     small: Small | None = None  # a small instance that is asked first
     end: float | None = None  # the deadline (time.perf_counter)
     plan: ProofPlan = field(init=False)
@@ -74,59 +75,69 @@ class Unbounded:
 
     def __post_init__(self) -> None:
         self.model = add_receiver_fields(self.model)
-        self.w = Theory(self.model, self.params, self.numbers)
-        self.symbols = Symbols(self.w, names.VARIABLE)
-        self.state = self._symbolic_state()
-        self.net = of(self.w.relations)
+        self.theory = Theory(self.model, self.params, self.numbers)
+        self.symbols = Symbols(self.theory, names.VARIABLE)
         self.steps = steps(self.model, self.decl)
-        self.w.stopping = frozenset(s.process for s in self.steps if s.kind == "stop")
+        self.theory.stopping = frozenset(step.process for step in self.steps if step.kind == "stop")
+        self.props = {prop.name: prop for prop in self.model.properties}
 
-        def named(kind: str) -> tuple[str, ...]:
-            return tuple(x.name for x in self.model.properties if x.kind == kind)
+        # An arbitrary state, from which the induction step starts.
+        self.state = self._symbolic_state()
+        self.net = symbolic_network(self.theory.relations)
+        self.here = UnboundedExpressions(self.theory, self.state, self.net)
 
-        numbered = tuple(range(len(self.steps)))
-        self.here = UnboundedExpressions(self.w, self.state, self.net)
-        self.props = {x.name: x for x in self.model.properties}
-        self.defined, self.unread = self._partial()
-        self.start_faults: list[list[F]] = []  # the cases of the query START
+        # By name, the conditions that other expressions than invariants and lemmas are defined, and
+        # the names of the expressions for which that cannot be encoded.
+        self.defined, self.unencoded = self._definedness_conditions()
+        self.start_faults: list[list[Formula]] = []  # the cases of the query START
         self.initially = self._initially()
         self.plan = ProofPlan(
-            named("lemma"),
-            named("invariant"),
-            named("step"),
+            self._property_names("lemma"),
+            self._property_names("invariant"),
+            self._property_names("step"),
             tuple(self.defined),
-            numbered,
+            tuple(range(len(self.steps))),
             deadlock=False,
             start=bool(self.start_faults),
         )
-        self.paths = [self._execute(s) for s in self.steps]
-        self._afterwards_cache: dict[tuple[str, int], F] = {}
+        self.paths = [self._execute(step) for step in self.steps]
+        self._afterwards_cache: dict[tuple[str, int], Formula] = {}
+        # The induction hypothesis: for each lemma and invariant, that it is defined and true.
         self.good = {
-            n: self._good(self.props[n], self.here)
-            for n in (*self.plan.lemmas, *self.plan.invariants)
+            name: self._holds(self.props[name], self.here)
+            for name in (*self.plan.lemmas, *self.plan.invariants)
         }
-        self.still = self._unwritten_conditions()
+        self.constant_conditions = self._unwritten_conditions()
         self.assumed = list(self._assumptions()) if self.numbers else []
-        for q in (
-            *(self.plan.implied(n, frozenset()) for n in self.plan.invariants),
-            *self.plan.rest(frozenset()),
-        ):
-            for _ in self.cases(q):  # raises NotEncodable now, not in the middle of the proof
-                pass
+
+        # Encode every query now, so that NotEncodable is not raised in the middle of the proof.
+        implied = [self.plan.implied(name, frozenset()) for name in self.plan.invariants]
+        for query in (*implied, *self.plan.rest(frozenset())):
+            list(self.cases(query))
+
+    # Former names.
+    w = property(lambda self: self.theory)
+    unread = property(lambda self: self.unencoded)
+
+    def _property_names(self, kind: str) -> tuple[str, ...]:
+        return tuple(prop.name for prop in self.model.properties if prop.kind == kind)
+
+    def _has_cell_per_process(self, var: VarDecl) -> bool:
+        return var.process is not None and self.model.processes[var.process].ident is not None
 
     def _symbolic_state(self) -> dict[str, Value]:
         state = {}
-        for v in self.model.vars.values():
+        for var in self.model.vars.values():
             try:
-                state[v.name] = self.symbols.value(v.name, v.type)([])
+                state[var.name] = self.symbols.value(var.name, var.type)([])
             except NotEncodable as error:
-                error.node = error.node or v
+                error.node = error.node or var
                 raise
         return state
 
     def _execute(self, step: SymbolicStep) -> StepPaths:
         try:
-            executor = SymbolicExecutor(self.w, self.model, self.decl, self.state, self.net)
+            executor = SymbolicExecutor(self.theory, self.model, self.decl, self.state, self.net)
             completed, failing = executor.execute(step)
         except NotEncodable as error:
             error.node = error.node or step
@@ -139,260 +150,261 @@ class Unbounded:
             return []
         faults = []
         for path in ends:
-            step = UnboundedExpressions(self.w, self.state, self.net, (path.state, path.net))
+            step = UnboundedExpressions(self.theory, self.state, self.net, (path.state, path.net))
             try:
                 defined = step.defined(self.decl.steps, {})
-            except (NotEncodable, NeedsNumbers):
-                if STEP_BOUND not in self.unread:
-                    self.unread.append(STEP_BOUND)
+            except (NotEncodable, NeedsIntegers):
+                if STEP_BOUND not in self.unencoded:
+                    self.unencoded.append(STEP_BOUND)
                 continue
             if not is_true(defined):
-                faults.append(replace(path, guards=add(path.guards, negation(defined))))
+                faults.append(path.assume(negation(defined)))
         return faults
 
-    def _good(self, prop: Property, where: UnboundedExpressions) -> F:
-        """The property has a value, and is true."""
+    def _holds(self, prop: Property, state: UnboundedExpressions) -> Formula:
+        """The condition that the property is defined and true."""
         try:
-            return both(where.defined(prop.expr, {}), where.formula(prop.expr, {}))
+            return both(state.defined(prop.expr, {}), state.formula(prop.expr, {}))
         except NotEncodable as error:
             error.node = error.node or prop
             raise
 
-    def _partial(self) -> tuple[dict[str, F], list[str]]:
+    def _definedness_conditions(self) -> tuple[dict[str, Formula], list[str]]:
         """The definedness conditions of `_evaluated_in_states`, by name.
 
         Also returns the names of those that cannot be encoded.
         """
-        conditions: dict[str, F] = {}
-        unread: list[str] = []
+        conditions: dict[str, Formula] = {}
+        unencoded: list[str] = []
         for name, exprs in _evaluated_in_states(self.model, self.decl):
             try:
                 condition = all_of(self.here.defined(expr, {}) for expr in exprs)
-            except (NotEncodable, NeedsNumbers):
-                unread.append(name)
+            except (NotEncodable, NeedsIntegers):
+                unencoded.append(name)
                 continue
             if not is_true(condition):
                 conditions[name] = condition
-        return conditions, unread
+        return conditions, unencoded
 
-    def _initially(self) -> tuple[UnboundedExpressions, list[F]]:
+    def _initially(self) -> tuple[UnboundedExpressions, list[Formula]]:
         """The initial state, and the conditions on its choices. Also fills `start_faults`."""
         state: dict[str, Value] = {}
-        rules: list[F] = []
-        # an initial value sees only the earlier variables
-        earlier = UnboundedExpressions(self.w, state, empty)
-        for v in self.model.beginning:
-            keyed = v.process is not None and self.model.processes[v.process].ident is not None
-            defined = self._has_value_at_start(v, keyed, earlier)
+        conditions: list[Formula] = []
+        # `state` grows below, so each initial value sees only the earlier variables.
+        earlier = UnboundedExpressions(self.theory, state, empty_network)
+
+        def initial_cell(var: VarDecl, process: Value) -> Value:
+            return earlier.fit(var.cell, earlier.value(var.init, {"self": process}))
+
+        for var in self.model.beginning:
+            defined = self._initial_value_defined(var, earlier)
             if not is_true(defined):
-                self.start_faults.append([*rules, negation(defined)])
-            if v.choice:
-                state[v.name] = self.state[v.name]
-                rules.append(self._choice_condition(v.name, keyed, earlier))
-            elif keyed:
-                assert isinstance(v.type, MapOf)
-                cell = lambda k, v=v: earlier.fit(v.cell, earlier.value(v.init, {"self": k}))  # noqa: E731
-                state[v.name] = SymbolicMap(v.type.key, cell)
+                self.start_faults.append([*conditions, negation(defined)])
+            if var.choice:
+                state[var.name] = self.state[var.name]
+                conditions.append(self._choice_condition(var, earlier))
+            elif self._has_cell_per_process(var):
+                assert isinstance(var.type, MapOf)
+                state[var.name] = SymbolicMap(var.type.key, partial(initial_cell, var))
             else:
-                state[v.name] = earlier.fit(v.cell, earlier.value(v.init, {}))
-        return UnboundedExpressions(self.w, state, empty), rules
+                state[var.name] = earlier.fit(var.cell, earlier.value(var.init, {}))
+        return earlier, conditions
 
-    def _has_value_at_start(self, v: VarDecl, keyed: bool, earlier: UnboundedExpressions) -> F:
-        """The initial value of a variable has no error, given the values of the earlier ones."""
-        arbitrary = self.state[v.name]
+    def _for_all_cells(self, var: VarDecl, body: Callable[[Env, Value], Formula]) -> Formula:
+        """Does `body` hold for each cell of a variable, with `self` bound to its process?"""
+        value = self.state[var.name]
+        if not self._has_cell_per_process(var):
+            return body({}, value)
+        assert isinstance(var.type, MapOf)
+        ident = var.type.key
+
+        def holds_for(process: Value) -> Formula:
+            condition = body({"self": process}, value.at(process))
+            return implies(self.theory.fits(ident, process), condition)
+
+        return self.theory.for_all(ident, holds_for)
+
+    def _initial_value_defined(self, var: VarDecl, earlier: UnboundedExpressions) -> Formula:
+        """The condition that an initial value has no error, given the earlier variables."""
         try:
-            if not keyed:
-                return has_initial_value(earlier, v, {}, arbitrary)
-            assert isinstance(v.type, MapOf)
-            key = v.type.key
-
-            def has_value(k: Value) -> F:
-                defined = has_initial_value(earlier, v, {"self": k}, arbitrary.at(k))
-                return implies(self.w.fits(key, k), defined)
-
-            return self.w.for_all(key, has_value)
+            return self._for_all_cells(var, partial(has_initial_value, earlier, var))
         except NotEncodable:
-            self.unread.append(initial_value_name(v.name))
+            self.unencoded.append(initial_value_name(var.name))
             return TRUE
 
-    def _choice_condition(self, name: str, keyed: bool, earlier: UnboundedExpressions) -> F:
-        v = self.model.vars[name]
-        if not keyed:
-            return earlier._inside(v.init, {})(self.state[name])  # type: ignore[no-any-return]
-        assert isinstance(v.type, MapOf)
-
-        key = v.type.key
-
-        def starts(k: Value) -> F:
-            return implies(
-                self.w.fits(key, k), earlier._inside(v.init, {"self": k})(self.state[name].at(k))
-            )
-
-        return self.w.for_all(key, starts)
+    def _choice_condition(self, var: VarDecl, earlier: UnboundedExpressions) -> Formula:
+        """The condition that the variable has one of the values from which it is chosen."""
+        return self._for_all_cells(var, lambda env, cell: earlier.membership(var.init, env)(cell))
 
     def _assumptions(self) -> Iterator[Any]:
         """The assumptions about parameters.
 
         Those that cannot be encoded are left out, which is sound.
         """
-        ranges = (self.w.at_most(low, high) for low, high in ordered_pairs(self.model))
-        yield from (known.pos for known in ranges if not is_true(known))
-        for a in self.model.assumes:
+        ranges = (self.theory.at_most(low, high) for low, high in ordered_pairs(self.model))
+        yield from (inequality.pos for inequality in ranges if not is_true(inequality))
+        for assumption in self.model.assumes:
             with suppress(NotEncodable):
-                yield implies(self.here.defined(a.expr, {}), self.here.formula(a.expr, {})).pos
+                yield implies(
+                    self.here.defined(assumption.expr, {}), self.here.formula(assumption.expr, {})
+                ).pos
 
     def _unwritten_conditions(self) -> list[Any]:
-        """The initial conditions of variables that no action writes, without those with alternating
-        quantifiers.
+        """The initial conditions of the variables that never change, which hold in every state.
+
+        Conditions with alternating quantifiers are left out.
         """
-        runner = SymbolicExecutor(self.w, self.model, self.decl, self.state, self.net)
-        crashing = {s.process for s in self.steps if s.kind == "crash"}
-        bodies = [
-            *(a.body for a in self.model.actions),
-            *(p.on_restart for p in self.model.processes.values()),
-        ]
+        executor = SymbolicExecutor(self.theory, self.model, self.decl, self.state, self.net)
+        crashing = {step.process for step in self.steps if step.kind == "crash"}
+        bodies = [action.body for action in self.model.actions]
+        bodies += [process.on_restart for process in self.model.processes.values()]
         written = {s.var for body in bodies for s in statements(body) if isinstance(s, Assign)}
         start, _ = self.initially
         conditions = []
-        changed = set[str]()
-        for v in self.model.beginning:
-            if (
-                v.name in written
-                or (v.process in crashing and not runner.durable(v))
-                or changed & set(v.after)
-            ):
-                changed.add(v.name)
+        changing: set[str] = set()
+        for var in self.model.beginning:
+            is_reset = var.process in crashing and not executor.durable(var)
+            if var.name in written or is_reset or changing & set(var.after):
+                changing.add(var.name)
                 continue
             try:
-                rule = skolem(self._has_initial_value(v, start).pos)
-            except (NotEncodable, NeedsNumbers):
+                condition = skolem(self._has_initial_value(var, start).pos)
+            except (NotEncodable, NeedsIntegers):
                 continue
-            if not alternates(rule):
-                conditions.append(rule)
+            if not alternates(condition):
+                conditions.append(condition)
         return conditions
 
-    def _has_initial_value(self, v: VarDecl, start: UnboundedExpressions) -> F:
+    def _has_initial_value(self, var: VarDecl, start: UnboundedExpressions) -> Formula:
         """The condition that the variable has one of its initial values."""
-        if not v.choice:
-            return self.w.equal(self.state[v.name], start.state[v.name])
-        keyed = v.process is not None and self.model.processes[v.process].ident is not None
+        if not var.choice:
+            return self.theory.equal(self.state[var.name], start.state[var.name])
         return self._choice_condition(
-            v.name, keyed, UnboundedExpressions(self.w, self.state, empty)
+            var, UnboundedExpressions(self.theory, self.state, empty_network)
         )
 
     # formulas of queries
 
-    def cases(self, q: Query) -> Iterator[list[F]]:
-        """The query is proved if the formulas of each case are unsatisfiable."""
-        good = [self.good[n] for n in q.given] if q.given else list(self.good.values())
-        match q.kind:
+    def cases(self, query: Query) -> Iterator[list[Formula]]:
+        """The cases of a query. It is proved if the formulas of each case are unsatisfiable."""
+        hypothesis = (
+            [self.good[n] for n in query.given] if query.given else list(self.good.values())
+        )
+        match query.kind:
             case p.START:
                 yield from self.start_faults
             case p.INITIALLY:
-                where, rules = self.initially
-                yield [*rules, negation(self._good(self._target(q), where))]
+                start, conditions = self.initially
+                yield [*conditions, negation(self._holds(self._target(query), start))]
             case p.IMPLIED:
                 yield [
-                    *(self.good[n] for n in q.given if n != q.target),
-                    negation(self.good[q.target or ""]),
+                    *(self.good[n] for n in query.given if n != query.target),
+                    negation(self.good[query.target or ""]),
                 ]
             case p.PRESERVED | p.STEP:
-                for path in self.paths[q.action or 0].completed:
-                    yield [*good, *path.guards, negation(self._afterwards(q.target or "", path))]
+                for path in self.paths[query.action or 0].completed:
+                    yield [
+                        *hypothesis,
+                        *path.guards,
+                        negation(self._afterwards(query.target or "", path)),
+                    ]
             case p.FAULT:
-                for path in self.paths[q.action or 0].failing:
-                    yield [*good, *path.guards]
+                for path in self.paths[query.action or 0].failing:
+                    yield [*hypothesis, *path.guards]
             case p.DEFINED:
-                yield [*good, negation(self.defined[q.target or ""])]
+                yield [*hypothesis, negation(self.defined[query.target or ""])]
             case p.POSSIBLE:
-                for path in self.paths[q.action or 0].completed:
-                    yield [*good, *path.guards]
+                for path in self.paths[query.action or 0].completed:
+                    yield [*hypothesis, *path.guards]
 
-    def _afterwards(self, name: str, path: ActionPath) -> F:
+    def _afterwards(self, name: str, path: ActionPath) -> Formula:
         """A property in the state after a step, or a step property of that step. Memoised."""
         key = (name, id(path))
         if key not in self._afterwards_cache:
             prop = self.props[name]
             if prop.kind == "step":
-                after = UnboundedExpressions(self.w, self.state, self.net, (path.state, path.net))
+                after = UnboundedExpressions(
+                    self.theory, self.state, self.net, (path.state, path.net)
+                )
             else:
-                after = UnboundedExpressions(self.w, path.state, path.net)
-            self._afterwards_cache[key] = self._good(prop, after)
+                after = UnboundedExpressions(self.theory, path.state, path.net)
+            self._afterwards_cache[key] = self._holds(prop, after)
         return self._afterwards_cache[key]
 
-    def _target(self, q: Query) -> Property:
-        return self.props[q.target or ""]
+    def _target(self, query: Query) -> Property:
+        return self.props[query.target or ""]
 
     # answers
 
     def may_start(self, timeout: float) -> bool:
         """False if the solver proves that there is no initial state at any size."""
-        _, rules = self.initially
-        return not rules or bool(
-            self._check([*self.formulas(rules), *self.everywhere], timeout, 0) != z3.unsat
-        )
+        _, conditions = self.initially
+        if not conditions:
+            return True
+        answer = self._check([*self.formulas(conditions), *self.everywhere], timeout, 0)
+        return bool(answer != z3.unsat)
 
-    def ask(self, q: Query, timeout: float | None = None) -> Answered:
+    def ask(self, query: Query, timeout: float | None = None) -> Answered:
         """Answers one query, within a few times `timeout` seconds for each of its cases."""
         started = time.perf_counter()
-        status = self._status(q, timeout)
-        return Answered(q, status, time.perf_counter() - started)
+        status = self._status(query, timeout)
+        return Answered(query, status, time.perf_counter() - started)
 
-    def _status(self, q: Query, timeout: float | None) -> str:
+    def _status(self, query: Query, timeout: float | None) -> str:
         """One refuted case settles the query, so the later ones are not tried."""
-        undecided: list[list[F]] = []
-        for case in self.cases(q):
+        undecided: list[list[Formula]] = []
+        for case in self.cases(query):
             answer = self._check(self.formulas(case), FIRST_TIMEOUT, 0)
             if answer == z3.unsat:
                 continue
-            if q.kind == p.POSSIBLE and answer == z3.sat:
+            if query.kind == p.POSSIBLE and answer == z3.sat:
                 return "refuted"
-            if not undecided and self.small is not None and self.small.refutes(q):
+            if not undecided and self.small is not None and self.small.refutes(query):
                 return "refuted"
             undecided.append(case)
-        needed = self.small.needed(q) if undecided and self.small is not None else None
+        needed = self.small.needed(query) if undecided and self.small is not None else None
         status = "proved"
         for case in undecided:
-            case_status = self._decide(case, needed, timeout, q.kind)
+            case_status = self._decide(case, needed, timeout, query.kind)
             if case_status == "refuted":
                 return "refuted"
             if case_status == "unknown":
                 status = "unknown"
         return status
 
-    def formulas(self, case: list[F]) -> list[Any]:
+    def formulas(self, case: list[Formula]) -> list[Any]:
         """The formulas of the first attempt: with Skolem constants, and totality only at these."""
         start = any(f is fault[-1] for f in case for fault in self.start_faults)
         asserted = [skolem(f.pos) for f in case]
-        asserted[-1:] = [deepen(f, constants(asserted)) for f in asserted[-1:]]
-        return [*asserted, *self.local(asserted), *self.background(asserted, start)]
+        asserted[-1:] = [instantiate_alternations(f, constants(asserted)) for f in asserted[-1:]]
+        return [*asserted, *self.local_totality(asserted), *self.background(asserted, start)]
 
     def _decide(
-        self, case: list[F], needed: tuple[str, ...] | None, timeout: float | None, kind: str
+        self, case: list[Formula], needed: tuple[str, ...] | None, timeout: float | None, kind: str
     ) -> str:
         """Decides one case, trying several encodings and random seeds.
 
         needed: the lemmas that sufficed in the small instance, which are tried alone first.
         timeout: the seconds of a long attempt.
         """
-        short = None if timeout is None else timeout / 5
+        short_timeout = None if timeout is None else timeout / 5
         local_totality = self.formulas(case)
         if kind == p.POSSIBLE:
             return status_of(self._check(local_totality, timeout, 0))
         if needed is not None:
-            few = self.formulas(self._only(case, needed))
+            needed_only = self.formulas(self._without_other_lemmas(case, needed))
             for seed in range(SEEDS):
-                if self._check(few, short, seed) == z3.unsat:
+                if self._check(needed_only, short_timeout, seed) == z3.unsat:
                     return "proved"
         everything = [*local_totality, *self.everywhere]
-        tries = [
-            (local_totality, short, 0),
-            (everything, short, 0),
+        attempts = [
+            (local_totality, short_timeout, 0),
+            (everything, short_timeout, 0),
             (local_totality, timeout, 1),
             (everything, timeout, 1),
         ]
         has_local_model = False
-        for formulas, limit, seed in tries[:2] if kind == p.IMPLIED else tries:
+        for formulas, limit, seed in attempts[:2] if kind == p.IMPLIED else attempts:
             if formulas is local_totality and has_local_model:
                 continue
             answer = self._check(formulas, limit, seed)
@@ -402,20 +414,24 @@ class Unbounded:
                 has_local_model = True
         return "refuted" if has_local_model else "unknown"
 
-    def _only(self, case: list[F], needed: tuple[str, ...]) -> list[F]:
-        """The case without the lemmas that are not needed."""
-        return [f for f in case if not any(f is g for n, g in self.good.items() if n not in needed)]
+    def _without_other_lemmas(self, case: list[Formula], needed: tuple[str, ...]) -> list[Formula]:
+        """The case without the lemmas and invariants that are not needed."""
+        unneeded = [formula for name, formula in self.good.items() if name not in needed]
+        return [formula for formula in case if formula not in unneeded]
 
-    def written(self, q: Query) -> Iterator[tuple[list[Any], str]]:
-        """The formulas of each case of a query for export, with Z3's answer. They have only the
-        lemmas and totality axioms that are needed.
+    def written(self, query: Query) -> Iterator[tuple[list[Any], str]]:
+        """For export: the formulas of each case of a query, with Z3's answer.
+
+        They include only the lemmas and totality axioms that are needed.
         """
-        late = self.end is not None and time.perf_counter() > self.end
-        needed = None if late or self.small is None else self.small.needed(q)
-        for case in self.cases(q):
-            few = self.formulas(case if needed is None else self._only(case, needed))
-            everything = [*few, *self.everywhere]
-            for formulas in (few, everything):
+        is_past_deadline = self.end is not None and time.perf_counter() > self.end
+        needed = None if is_past_deadline or self.small is None else self.small.needed(query)
+        for case in self.cases(query):
+            needed_only = self.formulas(
+                case if needed is None else self._without_other_lemmas(case, needed)
+            )
+            everything = [*needed_only, *self.everywhere]
+            for formulas in (needed_only, everything):
                 if self._is_unsat(formulas):
                     yield formulas, "unsat"
                     break
@@ -436,15 +452,15 @@ class Unbounded:
         assume(solver, formulas)
         return check(solver, timeout or None, end=self.end)
 
-    def local(self, asserted: list[Any]) -> list[Any]:
+    def local_totality(self, asserted: list[Any]) -> list[Any]:
         """The axioms of `everywhere`, instantiated only at the constants of a query."""
         by_sort = constants(asserted)
         axioms = []
         for lookup in self.symbols.lookups:
-            for ks in self._tuples(lookup.keys, by_sort):
+            for keys in self._tuples(lookup.keys, by_sort):
                 x = unknown(lookup.sort, "v")
-                axioms.append(lookup.at(ks, x))
-        for sorts, axiom in list(self.w.relations.lookups()):
+                axioms.append(lookup.at(keys, x))
+        for sorts, axiom in list(self.theory.relations.lookups()):
             axioms += [skolem(axiom(xs)) for xs in self._tuples(sorts, by_sort)]
         return axioms
 
@@ -455,38 +471,35 @@ class Unbounded:
         return [list(xs) for xs in product(*choices)]
 
     def _values(self, sort: Any, by_sort: dict[str, list[Any]]) -> list[Any]:
-        if sort == z3.BoolSort():
-            return [z3.BoolVal(False), z3.BoolVal(True)]
-        enum = next((list(ms.values()) for s, ms in self.w.enums.values() if s == sort), None)
-        return enum if enum is not None else by_sort.get(sort.name(), [])
+        """All values of a finite sort; otherwise the query's constants of the sort."""
+        values = self.theory.finite_values(sort)
+        return by_sort.get(sort.name(), []) if values is None else values
 
     def background(self, asserted: Iterable[Any] = (), start: bool = False) -> list[Any]:
         """The axioms that hold in every state, and those of the functions in what is asserted.
 
         `start`: for the query START, which must not assume that variables have initial values."""
-        still = [] if start else self.still
+        unchanged = [] if start else self.constant_conditions
         return [
-            *self.w.definitions.axioms([*asserted, *self.assumed, *still]),
-            *self.w.orders(),
-            *self.w.quorum_axioms(),
+            *self.theory.definitions.axioms([*asserted, *self.assumed, *unchanged]),
+            *self.theory.orders(),
+            *self.theory.quorum_axioms(),
             *self.symbols.axioms,
-            *self.w.sequence_axioms(),
-            *self.w.relations.axioms(),
+            *self.theory.sequence_axioms(),
+            *self.theory.relations.axioms(),
             *self.assumed,
-            *still,
+            *unchanged,
         ]
 
     @cached_property
     def everywhere(self) -> list[Any]:
-        """The totality axioms for all keys, and the axioms that every match of a pattern extends to
-        a whole message.
-        """
+        """The totality axioms: each key has a value, and each pattern match is a whole message."""
         axioms = []
         for lookup in self.symbols.lookups:
-            ks = [unknown(k) for k in lookup.keys]
+            keys = [unknown(k) for k in lookup.keys]
             x = unknown(lookup.sort)
-            axioms.append(z3.ForAll(ks, z3.Exists([x], lookup.at(ks, x))))
-        for sorts, axiom in list(self.w.relations.lookups()):
+            axioms.append(z3.ForAll(keys, z3.Exists([x], lookup.at(keys, x))))
+        for sorts, axiom in list(self.theory.relations.lookups()):
             xs = [unknown(s) for s in sorts]
             axioms.append(z3.ForAll(xs, axiom(xs)) if xs else axiom(xs))
         return axioms
@@ -501,8 +514,10 @@ class Unbounded:
         free_params = [name for name in self.model.params if name not in self.params]
         if free_params:
             lines.append(f"any {', '.join(free_params)}")
-        if self.w.ordered:
-            lines.append(f"{', '.join(map(names.shown, self.w.ordered))} taken as any total order")
+        if self.theory.ordered:
+            lines.append(
+                f"{', '.join(map(names.shown, self.theory.ordered))} taken as any total order"
+            )
         if self.numbers:
             lines.append(
                 "numbers encoded as integers within their bounds, "
@@ -520,23 +535,21 @@ class Unbounded:
             lines.append(
                 "any number of messages in the network: its capacity is not proved to suffice"
             )
-        if self.unread:
+        if self.unencoded:
             lines.append(
-                f"not proved free of evaluation errors: {', '.join(self.unread)} "
+                f"not proved free of evaluation errors: {', '.join(self.unencoded)} "
                 "(no encoding for any size)"
             )
         return lines + size_assumptions(self.model, self.params)
 
 
 def initial_value_name(variable: str) -> str:
-    """The name of an initial value in `Unbounded.unread`."""
+    """The name of an initial value in `Unbounded.unencoded`."""
     return f"the initial value of {variable}"
 
 
 def _evaluated_in_states(model: Model, decl: InstanceDecl) -> Iterator[tuple[str, list[Expr]]]:
-    """By name, the expressions that `check` evaluates in every state, beside invariants and
-    lemmas.
-    """
+    """Yields by name what `check` evaluates in every state, besides invariants and lemmas."""
     yield from ((x.name, [x.expr]) for x in model.properties if x.kind == "reachable")
     if decl.bound is not None:
         yield "bound", [decl.bound]
@@ -561,13 +574,13 @@ def _conditions(temporal: Temporal) -> Expr:
 
 
 def encode(model: Model, decl: InstanceDecl, params: dict[str, Any]) -> Unbounded:
-    """The encoding: with ordered sorts if possible, else with whole numbers.
+    """The encoding: with ordered sorts if possible, else with integers.
 
     Raises NotEncodable.
     """
     try:
         return Unbounded(model, decl, params)
-    except NeedsNumbers:
+    except NeedsIntegers:
         return Unbounded(model, decl, params, numbers=True)
 
 
@@ -580,6 +593,8 @@ def add_receiver_fields(model: Model) -> Model:
         return model
     handlers = {a.receive.message: a.process for a in model.actions if a.receive}
     idents = {m: model.processes[p].ident for m, p in handlers.items() if p}
-    return replace(
-        model, messages={n: replace(d, to=d.to or idents.get(n)) for n, d in model.messages.items()}
-    )
+    messages = {
+        name: replace(message, to=message.to or idents.get(name))
+        for name, message in model.messages.items()
+    }
+    return replace(model, messages=messages)

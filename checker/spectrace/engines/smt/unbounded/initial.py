@@ -5,13 +5,13 @@ from __future__ import annotations
 from spectrace.core.typed import ir, types
 from spectrace.core.typed.model import VarDecl
 from spectrace.engines.smt.unbounded.expr import Env, UnboundedExpressions
-from spectrace.engines.smt.unbounded.formula import F, all_of, both, implies
+from spectrace.engines.smt.unbounded.formula import Formula, all_of, both, implies
 from spectrace.engines.smt.unbounded.shapes import Value
 
 
 def has_initial_value(
     here: UnboundedExpressions, var: VarDecl, env: Env, candidate: Value = None
-) -> F:
+) -> Formula:
     """The formula for one cell of the variable. Its negation is satisfiable if there is an error.
 
     `candidate` is an arbitrary value of the cell, needed if the initial value is chosen. It takes
@@ -23,10 +23,10 @@ def has_initial_value(
 
 def _choices_defined(
     here: UnboundedExpressions, choices: ir.Expr, cell: types.Type, env: Env, candidate: Value
-) -> F:
+) -> Formula:
     match choices:
         case ir.SetOf(body=ir.Local(name=name)) if name == choices.name:
-            is_offered = here._inside(choices.domain, env)(candidate)
+            is_offered = here.membership(choices.domain, env)(candidate)
             condition = here.defined(choices.where, {**env, name: candidate})
             domain = _choices_defined(here, choices.domain, cell, env, candidate)
             return both(domain, implies(is_offered, condition))
@@ -34,7 +34,9 @@ def _choices_defined(
             return _choices_defined(here, offered, cell, env, candidate)
         case ir.Fit(value=ir.Apply(op="set" | "subsets", args=args)):
             # All subsets of a set fit if the set itself does.
-            return all_of(both(here.defined(a, env), here.given(cell, a, env)) for a in args)
+            return all_of(
+                both(here.defined(a, env), here.expression_fits(cell, a, env)) for a in args
+            )
     return here.defined(choices, env)
 
 

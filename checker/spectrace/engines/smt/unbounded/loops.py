@@ -1,7 +1,7 @@
-"""`for` over a set without a size: each statement of the body runs once, for all elements at the
-same time.
+"""Symbolic execution of `for` over a set of any size.
 
-This equals one iteration for each element, since the iterations commute.
+Each statement of the body runs once, for all elements at the same time. This is equivalent to one
+iteration per element, since the iterations commute.
 """
 
 from __future__ import annotations
@@ -16,7 +16,9 @@ from spectrace.core.typed.traversal import reads, statements
 from spectrace.core.typed.types import MapOf, Seq, Set, Type
 from spectrace.core.typed.uses import walk_with_definitions
 from spectrace.engines.smt.unbounded.expr import Env
-from spectrace.engines.smt.unbounded.formula import F, all_of, both, either, implies, negation
+from spectrace.engines.smt.unbounded.formula import Formula, all_of, both, either, implies, negation
+from spectrace.engines.smt.unbounded.network import Pattern, empty_network
+from spectrace.engines.smt.unbounded.operators import element_type
 from spectrace.engines.smt.unbounded.paths import ActionPath
 from spectrace.engines.smt.unbounded.shapes import (
     Members,
@@ -26,24 +28,21 @@ from spectrace.engines.smt.unbounded.shapes import (
     Term,
     Value,
 )
-from spectrace.engines.smt.unbounded.state import Pattern, empty
 from spectrace.engines.smt.unbounded.writing import Writer, type_at
 
 
 @dataclass(frozen=True)
-class Each:
-    """The elements of a `for`.
+class Iterations:
+    """The iterations of a `for` that reach a statement."""
 
-    when(k): the condition under which a statement runs for element k. env(k): its bindings.
-    """
+    name: str  # of the loop variable
+    type: Type  # of the elements
+    when: Callable[[Value], Formula]  # whether the statement runs for an element
+    env: Callable[[Value], Env]  # the local names in the iteration for an element
 
-    name: str
-    type: Type
-    when: Callable[[Value], F]
-    env: Callable[[Value], Env]
-
-    def where(self, also: Callable[[Value], F]) -> Each:
-        return replace(self, when=lambda k: both(self.when(k), also(k)))
+    def where(self, condition: Callable[[Value], Formula]) -> Iterations:
+        """Only the iterations whose element also satisfies `condition`."""
+        return replace(self, when=lambda element: both(self.when(element), condition(element)))
 
 
 class SymbolicLoops(Writer):
@@ -51,12 +50,15 @@ class SymbolicLoops(Writer):
 
     def _for_all(self, s: ir.ForAll, path: ActionPath) -> ActionPath:
         """Runs the statements of the body in order, each for all elements at once."""
-        path = self._safe(path, s.domain)
+        path = self._require_defined(path, s.domain)
         self._refuse_reading_sent(s)
-        inside = self._here(path)._inside(s.domain, path.env)
-        t = getattr(s.domain.type, "elem", None)
-        assert t is not None
-        return self._each(s.body, Each(s.name, t, inside, lambda k: {**path.env, s.name: k}), path)
+        loop = Iterations(
+            s.name,
+            element_type(s.domain),
+            when=self._here(path).membership(s.domain, path.env),
+            env=lambda element: {**path.env, s.name: element},
+        )
+        return self._run_loop_body(s.body, loop, path)
 
     def _refuse_reading_sent(self, s: ir.ForAll) -> None:
         """Refuses bodies in which one element could see what another sends."""
@@ -69,138 +71,148 @@ class SymbolicLoops(Writer):
                     x,
                 )
 
-    def _each(self, body: tuple[ir.Stmt, ...], each: Each, path: ActionPath) -> ActionPath:
-        for b in body:
+    def _run_loop_body(
+        self, body: tuple[ir.Stmt, ...], loop: Iterations, path: ActionPath
+    ) -> ActionPath:
+        for s in body:
             try:
-                path, each = self._for_each(b, each, path)
-            except NotEncodable as why:
-                why.node = why.node or b
+                path, loop = self._run_in_loop(s, loop, path)
+            except NotEncodable as error:
+                error.node = error.node or s
                 raise
         return path
 
-    def _for_each(self, b: ir.Stmt, each: Each, path: ActionPath) -> tuple[ActionPath, Each]:
+    def _run_in_loop(
+        self, s: ir.Stmt, loop: Iterations, path: ActionPath
+    ) -> tuple[ActionPath, Iterations]:
         """Runs one statement for all elements.
 
-        Returns the new path, and `each` with the name that a `let` adds.
+        Returns the new path, and `loop` with the name that a `let` adds.
         """
         here = self._here(path)
-        env = each.env
-        match b:
-            case ir.Assign(path=(ir.Local(name=name), *_)) if name == each.name:
-                return self._assign_all(each, b, path), each
-            case ir.Assign(
-                path=(), value=ir.Apply(op="union" | "diff", args=(ir.Read(var=var), part))
-            ) if var == b.var and var not in reads(part):
-                return self._gather(each, b, path), each
+        env = loop.env
+        match s:
+            case ir.Assign(path=(ir.Local(name=name), *_)) if name == loop.name:
+                return self._assign_all(loop, s, path), loop
+            case ir.Assign() if _accumulates(s):
+                return self._accumulate(loop, s, path), loop
             case ir.Send():
-                return self._send_all(each, b, path), each
+                return self._send_all(loop, s, path), loop
             case ir.IfStmt():
-                path = self._safe_all(each, path, lambda k: here.defined(b.cond, env(k)))
-                path = self._each(b.then, each.where(lambda k: here.formula(b.cond, env(k))), path)
-                return self._each(
-                    b.orelse, each.where(lambda k: negation(here.formula(b.cond, env(k)))), path
-                ), each
+                path = self._require_for_all(loop, path, lambda x: here.defined(s.cond, env(x)))
+                then = loop.where(lambda x: here.formula(s.cond, env(x)))
+                orelse = loop.where(lambda x: negation(here.formula(s.cond, env(x))))
+                path = self._run_loop_body(s.then, then, path)
+                return self._run_loop_body(s.orelse, orelse, path), loop
             case ir.LetStmt():
-                path = self._safe_all(each, path, lambda k: here.defined(b.value, env(k)))
-                return path, replace(
-                    each, env=lambda k: {**env(k), b.name: here.value(b.value, env(k))}
-                )
+                path = self._require_for_all(loop, path, lambda x: here.defined(s.value, env(x)))
+                loop = replace(loop, env=lambda x: {**env(x), s.name: here.value(s.value, env(x))})
+                return path, loop
         raise NotEncodable(
             "this statement in a `for`",
             "a `for` may send, add to sets, and assign to the cell of its element",
-            b,
+            s,
         )
 
-    def _safe_all(self, each: Each, path: ActionPath, fine: Callable[[Value], F]) -> ActionPath:
-        return self._unless_fault(
-            path, self.w.for_all(each.type, lambda k: implies(each.when(k), fine(k)))
-        )
+    def _require_for_all(
+        self, loop: Iterations, path: ActionPath, condition: Callable[[Value], Formula]
+    ) -> ActionPath:
+        """Like `_require`, for a condition that must hold in every iteration."""
+        always = self.theory.for_all(loop.type, lambda x: implies(loop.when(x), condition(x)))
+        return self._require(path, always)
 
-    def _assign_all(self, each: Each, b: ir.Assign, path: ActionPath) -> ActionPath:
+    def _assign_all(self, loop: Iterations, s: ir.Assign, path: ActionPath) -> ActionPath:
+        """Runs `var[x]… := value`, where x is the loop variable."""
         here = self._here(path)
-        old = path.state[b.var]
-        t = self.model.vars[b.var].type
+        old = path.state[s.var]
+        t = self.model.vars[s.var].type
         assert isinstance(t, MapOf | Seq)
-        at = type_at(t, b.path)
-        cell_type = type_at(t, b.path[:1])
+        target_type = type_at(t, s.path)
+        cell_type = type_at(t, s.path[:1])
 
-        def fine(k: Value) -> F:
-            e = each.env(k)
-            places = (here.defined(p, e) for p in b.path[1:] if isinstance(p, ir.Expr))
-            reached = self._indices_valid(old, t, b.path, here, e)
-            return all_of(
-                [
-                    *places,
-                    reached,
-                    here.defined(b.value, e),
-                    here.stored(at, here.value(b.value, e)),
-                ]
-            )
+        def is_defined(element: Value) -> Formula:
+            env = loop.env(element)
+            in_bounds = self._indices_valid(old, t, s.path, here, env)
+            conditions = [here.defined(key, env) for key in s.path[1:] if isinstance(key, ir.Expr)]
+            conditions.append(in_bounds)
+            conditions.append(here.defined(s.value, env))
+            conditions.append(here.expression_fits(target_type, s.value, env))
+            return all_of(conditions)
 
-        path = self._safe_all(each, path, fine)
+        def new_cell(element: Value, old_cell: Value) -> Value:
+            env = loop.env(element)
+            value = here.fit(target_type, here.value(s.value, env))
+            assigned = self._put(old_cell, cell_type, s.path[1:], value, here, env)
+            return self.theory.merge(loop.when(element), assigned, old_cell)
 
-        def cell(k: Value, before: Value) -> Value:
-            e = each.env(k)
-            new = self._put(
-                before, cell_type, b.path[1:], here.fit(at, here.value(b.value, e)), here, e
-            )
-            return self.w.merge(each.when(k), new, before)
-
-        after: Value
+        path = self._require_for_all(loop, path, is_defined)
+        new: Value
         if isinstance(t, MapOf):
-            after = SymbolicMap(t.key, lambda k: cell(k, old.at(k)))
+            new = SymbolicMap(t.key, lambda key: new_cell(key, old.at(key)))
         elif old.items is None:  # the sequence is empty
-            after = old
+            new = old
         else:
-            after = SymbolicSequence(t.elem, old.length, lambda i: cell(Term(i), old.at(i)))
-        return replace(path, state={**path.state, b.var: after})
+            new = SymbolicSequence(t.elem, old.length, lambda i: new_cell(Term(i), old.at(i)))
+        return path.assign(s.var, new)
 
-    def _gather(self, each: Each, b: ir.Assign, path: ActionPath) -> ActionPath:
-        """Adds to a set, or removes from it, the elements of all iterations at once."""
+    def _accumulate(self, loop: Iterations, s: ir.Assign, path: ActionPath) -> ActionPath:
+        """Runs `var += elements` or `var -= elements` for all iterations at once."""
         here = self._here(path)
-        old = path.state[b.var]
-        t = self.model.vars[b.var].type
-        assert isinstance(b.value, ir.Apply) and isinstance(t, Set) and isinstance(old, Members)
-        part = b.value.args[1]
-        adds = b.value.op == "union"
-        path = self._safe_all(each, path, lambda k: here.defined(part, each.env(k)))
+        old = path.state[s.var]
+        t = self.model.vars[s.var].type
+        assert isinstance(s.value, ir.Apply) and isinstance(t, Set) and isinstance(old, Members)
+        operand = s.value.args[1]
+        adds = s.value.op == "union"
+        path = self._require_for_all(loop, path, lambda x: here.defined(operand, loop.env(x)))
 
-        def has(x: Value) -> F:
-            return self.w.exists(
-                each.type,
-                lambda k: both(each.when(k), self.w.contains(here.value(part, each.env(k)), x)),
-            )
+        def in_some_operand(member: Value) -> Formula:
+            def in_operand(element: Value) -> Formula:
+                runs = loop.when(element)
+                return both(
+                    runs, self.theory.contains(here.value(operand, loop.env(element)), member)
+                )
 
-        def now(x: Value) -> F:
-            return either(old.has(x), has(x)) if adds else both(old.has(x), negation(has(x)))
+            return self.theory.exists(loop.type, in_operand)
 
-        path = self._unless_fault(path, here.stored(t, Members(t.elem, now)))
-        return replace(path, state={**path.state, b.var: Members(t.elem, now)})
+        def has(member: Value) -> Formula:
+            if adds:
+                return either(old.has(member), in_some_operand(member))
+            return both(old.has(member), negation(in_some_operand(member)))
 
-    def _send_all(self, each: Each, b: ir.Send, path: ActionPath) -> ActionPath:
+        new = Members(t.elem, has)
+        return self._require(path, here.value_fits(t, new)).assign(s.var, new)
+
+    def _send_all(self, loop: Iterations, s: ir.Send, path: ActionPath) -> ActionPath:
+        """Runs a `send` for all iterations at once."""
         here = self._here(path)
+        operands = (*s.args, s.to) if s.to else s.args
 
-        def fine(k: Value) -> F:
-            e = each.env(k)
-            return all_of(
-                [
-                    *(here.defined(a, e) for a in (*b.args, *([b.to] if b.to else []))),
-                    self._sendable(b, path, e),
-                ]
-            )
+        def is_defined(element: Value) -> Formula:
+            env = loop.env(element)
+            conditions = [here.defined(operand, env) for operand in operands]
+            return all_of([*conditions, self._sendable(s, path, env)])
 
-        path = self._safe_all(each, path, fine)
+        path = self._require_for_all(loop, path, is_defined)
         old = path.net
 
-        def net(m: str, pattern: Pattern, xs: list[Any]) -> F:
-            if m != b.message:
-                return old(m, pattern, xs)
-            new = self.w.exists(
-                each.type,
-                lambda k: both(
-                    each.when(k), self._sent(b, path, each.env(k), empty)(m, pattern, xs)
-                ),
-            )
-            return either(old(m, pattern, xs), new)
+        def net(message: str, pattern: Pattern, terms: list[Any]) -> Formula:
+            if message != s.message:
+                return old(message, pattern, terms)
+
+            def is_sent_for(element: Value) -> Formula:
+                runs = loop.when(element)
+                only_this = self._sent(s, path, loop.env(element), empty_network)
+                return both(runs, only_this(message, pattern, terms))
+
+            is_new = self.theory.exists(loop.type, is_sent_for)
+            return either(old(message, pattern, terms), is_new)
 
         return replace(path, net=net)
+
+
+def _accumulates(s: ir.Assign) -> bool:
+    """Is it `var += x` or `var -= x` on a set, where x does not read `var`?"""
+    match s.value:
+        case ir.Apply(op="union" | "diff", args=(ir.Read(var=var), operand)):
+            return not s.path and var == s.var and var not in reads(operand)
+    return False

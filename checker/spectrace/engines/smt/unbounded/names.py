@@ -63,6 +63,7 @@ def inside(family: str) -> str:
 
 
 def some(family: str) -> str:
+    """The proposition that a family has a quorum."""
     return f"there is a {family}"
 
 

@@ -1,7 +1,9 @@
-"""Operators over sorts without a size: `_op_…` is the rule of the operator of that name."""
+"""The encodings of operators for any size. The method `_op_NAME` encodes the operator NAME."""
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
@@ -10,7 +12,7 @@ from spectrace.core.typed.subtyping import join, variants
 from spectrace.engines.smt.unbounded import arranging, sequences
 from spectrace.engines.smt.unbounded.arithmetic import remainder
 from spectrace.engines.smt.unbounded.formula import (
-    F,
+    Formula,
     any_of,
     both,
     either,
@@ -20,10 +22,10 @@ from spectrace.engines.smt.unbounded.formula import (
 )
 from spectrace.engines.smt.unbounded.shapes import (
     Cut,
-    Lit,
     Members,
-    NeedsNumbers,
+    NeedsIntegers,
     NotEncodable,
+    Numeral,
     Opt,
     Parts,
     Pick,
@@ -32,157 +34,171 @@ from spectrace.engines.smt.unbounded.shapes import (
     SymbolicUnion,
     Term,
     Value,
+    as_option,
     case_of,
     cases_of,
-    lifted,
 )
 from spectrace.engines.smt.unbounded.theory import Theory
 
 
+def element_type(collection: ir.Expr) -> types.Type:
+    """The type of the elements of a set or sequence."""
+    return getattr(collection.type, "elem", types.Unknown())
+
+
 @dataclass(frozen=True)
 class UnboundedOperators:
-    """Rules of operators, their arguments given as values."""
+    """Each `_op_NAME` takes the expression, and the values of its arguments."""
 
-    w: Theory
+    theory: Theory
 
-    def fit(self, t: types.Type, v: Value) -> Value:
-        """The value converted to type t."""
+    def fit(self, t: types.Type, value: Value) -> Value:
+        """Converts a value to type t. The result is arbitrary if it does not fit."""
         if isinstance(t, types.Option):
-            option = lifted(v)
-            return (
-                option
-                if option.value is None
-                else Opt(option.present, self.fit(t.elem, option.value))
-            )
-        if isinstance(v, Opt):
-            v = self.junk(t) if v.value is None else v.value
-        if isinstance(v, Lit) and isinstance(t, types.Int):
-            return Term(self.w.literal(v.n, self.w.sort(t)))
-        if (
-            isinstance(v, Term | Cut)
-            and isinstance(t, types.Int)
-            and t.lo is not None
-            and self.w.sort_of(v) != self.w.sort(t)
-        ):
-            raise NeedsNumbers
-        if isinstance(v, Parts | SymbolicUnion) and isinstance(t, types.Record):
-            r = case_of(v, t.name).value or self.junk(t)
-            return Parts(
-                tuple(self.fit(f, x) for (_, f), x in zip(t.fields, r.values, strict=True)), t.name
-            )
-        if isinstance(v, Parts | SymbolicUnion) and isinstance(t, types.Union):
-            kept = {r.name: c for r in t.variants if (c := cases_of(v).get(r.name))}
-            return SymbolicUnion(kept) if kept else self.junk(t)
-        if isinstance(v, Parts) and isinstance(t, types.Tuple):
-            return Parts(
-                tuple(
-                    x if types.is_scalar(e) else self.fit(e, x)
-                    for e, x in zip(t.elems, v.values, strict=True)
-                )
-            )
-        if isinstance(v, SymbolicMap) and isinstance(t, types.MapOf):
-            return SymbolicMap(t.key, lambda k: self.fit(t.val, v.at(k)))
-        if isinstance(v, Members) and isinstance(t, types.Set):
-            return Members(t.elem, lambda x: self.w.contains(v, x))
-        if isinstance(v, SymbolicSequence) and isinstance(t, types.Seq):
-            return SymbolicSequence(
-                t.elem, v.length, v.items and (lambda i: self.fit(t.elem, v.at(i))), v.term
-            )
-        return v
+            option = as_option(value)
+            if option.value is None:
+                return option
+            return Opt(option.present, self.fit(t.elem, option.value))
+        if isinstance(value, Opt):
+            value = self.arbitrary(t) if value.value is None else value.value
+        match value, t:
+            case Numeral(), types.Int():
+                return Term(self.theory.literal(value.n, self.theory.sort(t)))
+            case Term() | Cut(), types.Int() if t.lo is not None:
+                if self.theory.sort_of(value) != self.theory.sort(t):
+                    raise NeedsIntegers
+            case Parts() | SymbolicUnion(), types.Record():
+                record = case_of(value, t.name).value or self.arbitrary(t)
+                return self._record(t, record.values)
+            case Parts() | SymbolicUnion(), types.Union():
+                cases = cases_of(value)
+                kept = {
+                    record.name: cases[record.name] for record in t.variants if record.name in cases
+                }
+                return SymbolicUnion(kept) if kept else self.arbitrary(t)
+            case Parts(), types.Tuple():
+                pairs = zip(t.elems, value.values, strict=True)
+                return Parts(tuple(x if types.is_scalar(u) else self.fit(u, x) for u, x in pairs))
+            case SymbolicMap(), types.MapOf():
+                return SymbolicMap(t.key, lambda key: self.fit(t.val, value.at(key)))
+            case Members(), types.Set():
+                return Members(t.elem, lambda x: self.theory.contains(value, x))
+            case SymbolicSequence(), types.Seq():
+                items = value.items and (lambda i: self.fit(t.elem, value.at(i)))
+                return SymbolicSequence(t.elem, value.length, items, value.term)
+        return value
 
-    def junk(self, t: types.Type) -> Value:
+    def _record(self, t: types.Record, values: tuple[Value, ...]) -> Parts:
+        fields = zip(t.fields, values, strict=True)
+        return Parts(
+            tuple(self.fit(field_type, value) for (_, field_type), value in fields), t.name
+        )
+
+    def arbitrary(self, t: types.Type) -> Value:
         """An arbitrary value."""
-        _, sorts, make = self.w.alternatives(t)[-1]
+        _, sorts, make = self.theory.alternatives(t)[-1]
         return make([unknown(s, "junk") for s in sorts])
 
     def _item(self, e: ir.Apply, s: SymbolicSequence, i: Value) -> Value:
-        return self.junk(e.type) if s.items is None else sequences.at(self.w, s, i)
+        return self.arbitrary(e.type) if s.items is None else sequences.at(self.theory, s, i)
 
-    def _less(self, e: ir.Apply, a: Value, b: Value) -> F:
-        return self.w.less(join(e.args[0].type, e.args[1].type), a, b)
+    def _less(self, e: ir.Apply, a: Value, b: Value) -> Formula:
+        return self.theory.less(join(e.args[0].type, e.args[1].type), a, b)
 
-    def _op_not(self, _: ir.Apply, a: F) -> F:
+    def _op_not(self, _: ir.Apply, a: Formula) -> Formula:
         return negation(a)
 
-    def _op_eq(self, _: ir.Apply, a: Value, b: Value) -> F:
-        return self.w.equal(a, b)
+    def _op_eq(self, _: ir.Apply, a: Value, b: Value) -> Formula:
+        return self.theory.equal(a, b)
 
-    def _op_ne(self, _: ir.Apply, a: Value, b: Value) -> F:
-        return negation(self.w.equal(a, b))
+    def _op_ne(self, _: ir.Apply, a: Value, b: Value) -> Formula:
+        return negation(self.theory.equal(a, b))
 
-    def _op_lt(self, e: ir.Apply, a: Value, b: Value) -> F:
+    def _op_lt(self, e: ir.Apply, a: Value, b: Value) -> Formula:
         return self._less(e, a, b)
 
-    def _op_gt(self, e: ir.Apply, a: Value, b: Value) -> F:
+    def _op_gt(self, e: ir.Apply, a: Value, b: Value) -> Formula:
         return self._less(e, b, a)
 
-    def _op_le(self, e: ir.Apply, a: Value, b: Value) -> F:
+    def _op_le(self, e: ir.Apply, a: Value, b: Value) -> Formula:
         return negation(self._less(e, b, a))
 
-    def _op_ge(self, e: ir.Apply, a: Value, b: Value) -> F:
+    def _op_ge(self, e: ir.Apply, a: Value, b: Value) -> Formula:
         return negation(self._less(e, a, b))
 
     def _op_min2(self, e: ir.Apply, a: Value, b: Value) -> Value:
-        return self.w.merge(self._less(e, a, b), a, b)
+        return self.theory.merge(self._less(e, a, b), a, b)
 
     def _op_max2(self, e: ir.Apply, a: Value, b: Value) -> Value:
-        return self.w.merge(self._less(e, a, b), b, a)
+        return self.theory.merge(self._less(e, a, b), b, a)
 
     def _op_add(self, _: ir.Apply, a: Value, b: Value) -> Value:
-        return self.w.plus(a, b, 1)
+        return self.theory.plus(a, b)
 
     def _op_sub(self, _: ir.Apply, a: Value, b: Value) -> Value:
-        return self.w.plus(a, b, -1)
+        return self.theory.minus(a, b)
 
     def _op_mod(self, _: ir.Apply, a: Value, b: Value) -> Value:
-        return remainder(self.w, a, b)
+        return remainder(self.theory, a, b)
 
     def _op_neg(self, _: ir.Apply, a: Value) -> Value:
-        return self.w.plus(Lit(0), a, -1)
+        return self.theory.minus(Numeral(0), a)
 
     def _op_range(self, e: ir.Apply, a: Value, b: Value) -> Value:
-        t: Any = getattr(e.type, "elem", types.Unknown())
-        return Members(t, lambda x: both(negation(self.w.less(t, x, a)), self.w.less(t, x, b)))
+        t = element_type(e)
+        return Members(
+            t, lambda x: both(negation(self.theory.less(t, x, a)), self.theory.less(t, x, b))
+        )
 
     def _op_span(self, e: ir.Apply, a: Value, b: Value) -> Value:
-        t: Any = getattr(e.type, "elem", types.Unknown())
+        t = element_type(e)
         return Members(
-            t, lambda x: both(negation(self.w.less(t, x, a)), negation(self.w.less(t, b, x)))
+            t,
+            lambda x: both(
+                negation(self.theory.less(t, x, a)), negation(self.theory.less(t, b, x))
+            ),
         )
 
     def _op_only(self, e: ir.Apply, s: Members) -> Value:
         """The only element of a set, as a pick or cut."""
         if not types.is_scalar(e.type) or isinstance(e.type, types.Bool):
             raise NotEncodable(f"the only element of a set of {types.show(e.type)}")
-        sort = self.w.sort(e.type)
+        sort = self.theory.sort(e.type)
         if not isinstance(e.type, types.Int):
-            return Pick(sort, lambda x: self.w.contains(s, Term(x)))
+            return Pick(sort, lambda x: self.theory.contains(s, Term(x)))
 
-        def beyond(than: Any) -> Any:
-            return lambda x: self.w.exists(
-                e.type, lambda y: both(self.w.contains(s, y), than(y, x))
+        def exceeds(compare: Callable[[Value, Any], Formula], x: Any) -> Formula:
+            return self.theory.exists(
+                e.type, lambda y: both(self.theory.contains(s, y), compare(y, x))
             )
 
-        return Cut(sort, beyond(self.w.ge), beyond(self.w.gt))
+        return Cut(sort, partial(exceeds, self.theory.ge), partial(exceeds, self.theory.gt))
 
     def _op_set(self, e: ir.Apply, *xs: Value) -> Value:
-        return Members(e.type.elem, lambda x: any_of(self.w.equal(x, y) for y in xs))  # type: ignore[attr-defined]
+        return Members(element_type(e), lambda x: any_of(self.theory.equal(x, y) for y in xs))
 
     def _op_union(self, e: ir.Apply, a: Members, b: Members) -> Value:
-        return Members(e.type.elem, lambda x: either(self.w.contains(a, x), self.w.contains(b, x)))  # type: ignore[attr-defined]
+        return Members(
+            element_type(e),
+            lambda x: either(self.theory.contains(a, x), self.theory.contains(b, x)),
+        )
 
     def _op_inter(self, e: ir.Apply, a: Members, b: Members) -> Value:
-        return Members(e.type.elem, lambda x: both(self.w.contains(a, x), self.w.contains(b, x)))  # type: ignore[attr-defined]
+        return Members(
+            element_type(e), lambda x: both(self.theory.contains(a, x), self.theory.contains(b, x))
+        )
 
     def _op_diff(self, e: ir.Apply, a: Members, b: Members) -> Value:
-        elem = e.type.elem  # type: ignore[attr-defined]
-        return Members(elem, lambda x: both(self.w.contains(a, x), negation(self.w.contains(b, x))))
+        elem = element_type(e)
+        return Members(
+            elem, lambda x: both(self.theory.contains(a, x), negation(self.theory.contains(b, x)))
+        )
 
-    def _op_subset(self, e: ir.Apply, a: Members, b: Members) -> F:
-        return self.w.for_all(a.elem, lambda x: implies(a.has(x), self.w.contains(b, x)))
+    def _op_subset(self, e: ir.Apply, a: Members, b: Members) -> Formula:
+        return self.theory.for_all(a.elem, lambda x: implies(a.has(x), self.theory.contains(b, x)))
 
     def _op_subsets(self, e: ir.Apply, s: Members) -> Value:
-        return Members(e.type.elem, lambda x: self._op_subset(e, x, s))  # type: ignore[attr-defined]
+        return Members(element_type(e), lambda x: self._op_subset(e, x, s))
 
     def _op_index(self, e: ir.Apply, m: Value, k: Value) -> Value:
         if isinstance(m, SymbolicSequence):
@@ -191,62 +207,63 @@ class UnboundedOperators:
 
     def _op_with_index(self, _: ir.Apply, m: Value, k: Value, v: Value) -> Value:
         if isinstance(m, SymbolicSequence):
-            return m if m.items is None else sequences.with_item(self.w, m, k, self.fit(m.elem, v))
-        key = self.fit(m.key, k)
-        return SymbolicMap(m.key, lambda x: self.w.merge(self.w.equal(x, key), v, m.at(x)))
+            return (
+                m
+                if m.items is None
+                else sequences.with_item(self.theory, m, k, self.fit(m.elem, v))
+            )
+        return self.theory.with_entry(m, self.fit(m.key, k), v)
 
     def _op_len(self, _: ir.Apply, s: SymbolicSequence) -> Value:
         return s.length
 
     def _op_last(self, e: ir.Apply, s: SymbolicSequence) -> Value:
-        return self._item(e, s, self.w.plus(s.length, Lit(1), -1))
+        return self._item(e, s, self.theory.minus(s.length, Numeral(1)))
 
     def _op_seq(self, e: ir.Apply, *xs: Value) -> Value:
-        t = e.type.elem  # type: ignore[attr-defined]
-        return sequences.literal(self.w, t, tuple(self.fit(t, x) for x in xs))
+        t = element_type(e)
+        return sequences.literal(self.theory, t, tuple(self.fit(t, x) for x in xs))
 
     def _op_concat(self, e: ir.Apply, a: SymbolicSequence, b: SymbolicSequence) -> Value:
-        t = types.Seq(e.type.elem)  # type: ignore[attr-defined]
-        return sequences.concat(self.w, t.elem, self.fit(t, a), self.fit(t, b))
+        t = types.Seq(element_type(e))
+        return sequences.concat(self.theory, t.elem, self.fit(t, a), self.fit(t, b))
 
     def _op_slice(self, e: ir.Apply, s: SymbolicSequence, a: Value, b: Value) -> Value:
-        return sequences.part(self.w, e.type.elem, s, a, b)  # type: ignore[attr-defined]
+        return sequences.part(self.theory, element_type(e), s, a, b)
 
-    def _op_sorted(self, _: ir.Apply, c: SymbolicSequence | Members) -> Value:
-        if not self.w.numbers:
-            raise NeedsNumbers
-        return (
-            arranging.sorted_items(self.w, c)
-            if isinstance(c, SymbolicSequence)
-            else arranging.sorted_numbers(self.w, c)
-        )
+    def _op_sorted(self, _: ir.Apply, collection: SymbolicSequence | Members) -> Value:
+        if not self.theory.numbers:
+            raise NeedsIntegers
+        if isinstance(collection, SymbolicSequence):
+            return arranging.sort_sequence(self.theory, collection)
+        return arranging.sort_set(self.theory, collection)
 
     def _op_elems(self, e: ir.Apply, s: SymbolicSequence) -> Value:
-        return Members(e.type.elem, lambda x: sequences.has(self.w, s, x))  # type: ignore[attr-defined]
+        return Members(element_type(e), lambda x: sequences.has(self.theory, s, x))
 
     def _op_indices(self, _: ir.Apply, s: SymbolicSequence) -> Value:
-        return sequences.indices(self.w, s)
+        return sequences.indices(self.theory, s)
 
-    def _op_record(self, e: ir.Apply, *xs: Value) -> Value:
-        return Parts(
-            tuple(self.fit(t, x) for (_, t), x in zip(e.attr.fields, xs, strict=True)), e.attr.name
-        )
+    def _op_record(self, e: ir.Apply, *values: Value) -> Value:
+        return self._record(e.attr, values)
 
     def _op_field(self, e: ir.Apply, r: Parts) -> Value:
         t = e.args[0].type
         assert isinstance(t, types.Record)
         return r.values[t.index(e.attr)]
 
-    def _op_is(self, e: ir.Apply, r: Parts | SymbolicUnion) -> F:
+    def _op_is(self, e: ir.Apply, r: Parts | SymbolicUnion) -> Formula:
         return case_of(r, e.attr).present
 
-    def _op_shape_field(self, e: ir.Apply, v: Parts | SymbolicUnion) -> Value:
+    def _op_shape_field(self, e: ir.Apply, union: Parts | SymbolicUnion) -> Value:
+        """A field that several records of a union may have."""
         merged = None
-        for r in variants(e.args[0].type):
-            if e.attr in dict(r.fields) and (c := cases_of(v).get(r.name)):
-                value = c.value.values[r.index(e.attr)]
-                merged = value if merged is None else self.w.merge(c.present, value, merged)
-        return self.junk(e.type) if merged is None else merged
+        for record in variants(e.args[0].type):
+            case = cases_of(union).get(record.name)
+            if case and e.attr in dict(record.fields):
+                value = case.value.values[record.index(e.attr)]
+                merged = value if merged is None else self.theory.merge(case.present, value, merged)
+        return self.arbitrary(e.type) if merged is None else merged
 
     def _op_with_field(self, e: ir.Apply, r: Parts, v: Value) -> Value:
         t = e.args[0].type
@@ -264,5 +281,5 @@ class UnboundedOperators:
         return Parts((*r.values[: e.attr], v, *r.values[e.attr + 1 :]))
 
     def _op_the(self, e: ir.Apply, x: Value) -> Value:
-        option = lifted(x)
-        return self.junk(e.type) if option.value is None else option.value
+        option = as_option(x)
+        return self.arbitrary(e.type) if option.value is None else option.value

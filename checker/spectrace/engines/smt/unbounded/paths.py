@@ -2,26 +2,42 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from dataclasses import replace
 from typing import Any, NamedTuple
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.typed import ir
 from spectrace.core.typed.model import Action, InstanceDecl, Model
 from spectrace.engines.smt.unbounded.expr import Env
-from spectrace.engines.smt.unbounded.formula import F, is_true
+from spectrace.engines.smt.unbounded.formula import Formula, is_true
+from spectrace.engines.smt.unbounded.network import Net
 from spectrace.engines.smt.unbounded.shapes import NotEncodable, Value
-from spectrace.engines.smt.unbounded.state import Net
 
 
 @dataclass(frozen=True)
 class ActionPath:
     """One path through an action."""
 
-    guards: tuple[F, ...]  # the path condition
+    guards: tuple[Formula, ...]  # the path condition
     state: dict[str, Value]  # the variables at its end
     net: Net  # the network at its end
     env: Env  # the local names
     chosen: tuple[Any, ...] = ()  # the constants for its parameters and choices
+
+    def assume(self, condition: Formula) -> ActionPath:
+        """The path with a further condition."""
+        if is_true(condition):
+            return self
+        return replace(self, guards=(*self.guards, condition))
+
+    def assign(self, var: str, value: Value) -> ActionPath:
+        """The path with a new value for a variable."""
+        return replace(self, state={**self.state, var: value})
+
+    def bind(self, name: str, value: Value, constants: Sequence[Any] = ()) -> ActionPath:
+        """The path with a further local name, whose value may be built from fresh constants."""
+        return replace(self, env={**self.env, name: value}, chosen=(*self.chosen, *constants))
 
 
 class StepPaths(NamedTuple):
@@ -50,18 +66,23 @@ def steps(model: Model, decl: InstanceDecl) -> list[SymbolicStep]:
 
     A process that stops changes no variable, but `step` properties are checked there, too.
     """
-    result = [SymbolicStep(a.name, "action", a, a.process, span=a.span) for a in model.actions]
-    for f in decl.faults:
-        if f.kind in ("crash", "stop"):
-            result.append(SymbolicStep(f"{f.kind} {f.target}", f.kind, None, f.target, span=f.span))
-        elif f.kind in ("loss", "duplication"):
-            name = f"{f.kind} of {f.target}" if f.target else f.kind
-            messages = (f.target,) if f.target else tuple(model.messages)
-            result.append(SymbolicStep(name, f.kind, None, None, messages, span=f.span))
+    result = [
+        SymbolicStep(action.name, "action", action, action.process, span=action.span)
+        for action in model.actions
+    ]
+    for fault in decl.faults:
+        if fault.kind in ("crash", "stop"):
+            result.append(
+                SymbolicStep(
+                    f"{fault.kind} {fault.target}", fault.kind, None, fault.target, span=fault.span
+                )
+            )
+        elif fault.kind in ("loss", "duplication"):
+            name = f"{fault.kind} of {fault.target}" if fault.target else fault.kind
+            messages = (fault.target,) if fault.target else tuple(model.messages)
+            result.append(SymbolicStep(name, fault.kind, None, None, messages, span=fault.span))
         else:
-            raise NotEncodable(f"the fault {f.kind}", "it can only be checked in an instance", f)
+            raise NotEncodable(
+                f"the fault {fault.kind}", "it can only be checked in an instance", fault
+            )
     return result
-
-
-def add(guards: tuple[F, ...], g: F) -> tuple[F, ...]:
-    return guards if is_true(g) else (*guards, g)

@@ -1,4 +1,4 @@
-"""What is known about parameters because binding refuses all instances in which it is false."""
+"""Inequalities between parameters that hold in every instance, because binding enforces them."""
 
 from __future__ import annotations
 

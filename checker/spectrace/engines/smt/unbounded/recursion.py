@@ -1,5 +1,4 @@
-"""Recursive definitions over sorts without a size: a function for the result, and a relation for
-"the call is defined".
+"""Encodes a recursive definition as a function for the result, and a relation "is defined".
 
 Axioms unfold both by one level. Termination follows by induction over an integer parameter: if
 some call is undefined, there is an undefined call with the least value of it, and one with the
@@ -10,13 +9,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from itertools import product
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from spectrace.core.typed import ir, types
 from spectrace.core.typed.model import Def
 from spectrace.core.typed.uses import walk_with_definitions
 from spectrace.engines.smt.unbounded.formula import (
-    F,
+    Formula,
     all_of,
     both,
     equivalent,
@@ -26,98 +25,117 @@ from spectrace.engines.smt.unbounded.formula import (
     unknown,
 )
 from spectrace.engines.smt.unbounded.shapes import NotEncodable, Parts, Value
-from spectrace.engines.smt.unbounded.sorts import Case
+from spectrace.engines.smt.unbounded.sorts import Alternative
 from spectrace.engines.smt.unbounded.state import Symbols
+
+if TYPE_CHECKING:
+    from spectrace.engines.smt.unbounded.theory import Theory
 
 Result = Callable[[list[Any]], Parts]  # argument terms → (is the call defined?, its result)
 
 
-def called(here: Any, d: Def, args: list[Value]) -> tuple[F, Value]:
-    """Whether a call is defined, and its result.
+def encode_call(here: Any, definition: Def, args: list[Value]) -> tuple[Formula, Value]:
+    """The condition that a call is defined, and its result.
 
-    `here`: the `Expressions` of the current state.
+    here: the `UnboundedExpressions` of the current state.
     """
-    w = here.w
-    results = _results(here, d)
+    theory: Theory = here.theory
+    functions = _declare_functions(here, definition)
+    params = zip(definition.params, args, strict=True)
     merged = None
-    for case in product(*(w.scalars(t, a) for a, (_, t) in zip(args, d.params, strict=True))):
-        result = w.within_all(
-            [x for _, _, xs in case for x in xs], results[tuple(tag for _, tag, _ in case)]
-        )
-        merged = (
-            result if merged is None else w.merge(all_of(c for c, _, _ in case), result, merged)
-        )
+    for forms in product(*(theory.decompose(t, arg) for (_, t), arg in params)):
+        function = functions[tuple(form.tag for form in forms)]
+        result = theory.with_terms([x for form in forms for x in form.scalars], function)
+        if merged is None:
+            merged = result
+        else:
+            merged = theory.merge(all_of(form.condition for form in forms), result, merged)
     assert merged is not None
-    return merged.values[0], merged.values[1]
+    is_defined, value = merged.values
+    return is_defined, value
 
 
-def _results(here: Any, d: Def) -> dict[tuple[str, ...], Result]:
-    """A function for each case of the arguments.
+def _inputs(here: Any, definition: Def) -> tuple[Any, ...]:
+    """The parts of the state that a definition reads: the network or None, then variables."""
+    nodes = list(walk_with_definitions(here.theory.model, definition.body))
+    if any(isinstance(node, ir.Enabled) for node in nodes):
+        variables = set(here.state)
+    else:
+        variables = {node.var for node in nodes if isinstance(node, ir.Read)}
+    reads_network = any(isinstance(node, ir.Enabled | ir.Sent) for node in nodes)
+    return (here.net if reads_network else None, *(here.state[var] for var in sorted(variables)))
 
-    States share these functions if they agree on all that the definition reads.
+
+def _declare_functions(here: Any, definition: Def) -> dict[tuple[str, ...], Result]:
+    """A function for each combination of alternatives of the parameters, by their tags.
+
+    States share these functions if they agree on everything that the definition reads.
     """
-    w = here.w
-    inside = list(walk_with_definitions(here.w.model, d.body))
-    reads_all = any(isinstance(x, ir.Enabled) for x in inside)
-    read = sorted(here.state if reads_all else {x.var for x in inside if isinstance(x, ir.Read)})
-    net = here.net if reads_all or any(isinstance(x, ir.Sent) for x in inside) else None
-    definition = w.definitions.of((d.name, net, *(here.state[v] for v in read)))
-    if definition.made is None:
-        try:
-            cases = {
-                tuple(tag for tag, _, _ in c): c
-                for c in product(*(w.alternatives(t) for _, t in d.params))
-            }
-        except NotEncodable as why:
-            raise NotEncodable(
-                f"`{ir.base_name(d.name)}` calls itself, and {why.text}",
-                "keep the result in a ghost",
-            ) from None
-        symbols = Symbols(w, definition.prefix, definition.axioms)
-        pair = types.Tuple((types.BOOL, d.body.type))
-        sorts = {
-            tags: tuple(s for _, some, _ in case for s in some) for tags, case in cases.items()
-        }
-        definition.made = {
-            tags: symbols.value(" ".join((d.name, *tags)), pair, sorts[tags]) for tags in cases
-        }
-        for tags, case in cases.items():
-            definition.axioms += [f.pos for f in _axioms(here, d, case, definition.made[tags])]
-    return dict(definition.made)
+    theory: Theory = here.theory
+    declared = theory.definitions.declare((definition.name, *_inputs(here, definition)))
+    if declared.results is not None:
+        return dict(declared.results)
+    try:
+        alternatives = [theory.alternatives(t) for _, t in definition.params]
+    except NotEncodable as error:
+        raise NotEncodable(
+            f"`{ir.base_name(definition.name)}` calls itself, and {error.text}",
+            "keep the result in a ghost variable",
+        ) from None
+    cases = {
+        tuple(alternative.tag for alternative in case): case for case in product(*alternatives)
+    }
+
+    # All functions must exist before the axioms are built, as those contain the recursive calls.
+    symbols = Symbols(theory, declared.prefix, declared.axioms)
+    result_type = types.Tuple((types.BOOL, definition.body.type))
+    functions = {}
+    for tags, case in cases.items():
+        sorts = tuple(sort for alternative in case for sort in alternative.sorts)
+        functions[tags] = symbols.value(" ".join((definition.name, *tags)), result_type, sorts)
+    declared.results = functions
+    for tags, case in cases.items():
+        declared.axioms += [axiom.pos for axiom in _axioms(here, definition, case, functions[tags])]
+    return dict(functions)
 
 
-def _axioms(here: Any, d: Def, case: tuple[Case, ...], result: Result) -> Iterator[F]:
-    w = here.w
+def _arbitrary_arguments(
+    theory: Theory, definition: Def, case: tuple[Alternative, ...]
+) -> tuple[list[Any], dict[str, Value], Formula]:
+    """Fresh constants, the arguments built from them, and the condition that these fit."""
+    constants = []
+    args = {}
+    for (name, _), alternative in zip(definition.params, case, strict=True):
+        xs = [unknown(sort) for sort in alternative.sorts]
+        constants += xs
+        args[name] = alternative.make(xs)
+    return constants, args, all_of(theory.fits(t, args[name]) for name, t in definition.params)
 
-    def call() -> tuple[list[Any], dict[str, Value], F]:
-        """Fresh constants, the arguments built from them, and the condition that the arguments fit
-        their types.
-        """
-        terms = [[unknown(s) for s in sorts] for _, sorts, _ in case]
-        env = {
-            name: make(xs)
-            for (name, _), (_, _, make), xs in zip(d.params, case, terms, strict=True)
-        }
-        return (
-            [x for xs in terms for x in xs],
-            env,
-            all_of(w.fits(t, env[name]) for name, t in d.params),
-        )
 
-    xs, env, typed = call()
-    is_defined, value = result(xs).values
-    yield every(xs, implies(typed, equivalent(is_defined, here.defined(d.body, env))))
-    yield every(xs, implies(both(typed, is_defined), w.equal(value, here.value(d.body, env))))
-    for name, t in d.params:
-        for end, least in (
-            zip(w.bounds(t), (True, False), strict=True) if isinstance(t, types.Int) else ()
-        ):
-            if end is not None:
-                ys, other, fits = call()
-                beyond = (
-                    w.less(t, env[name], other[name])
-                    if least
-                    else w.less(t, other[name], env[name])
-                )
-                extreme = all_of((fits, negation(result(ys).values[0]), negation(beyond)))
-                yield every(xs, implies(both(typed, negation(is_defined)), extreme))
+def _axioms(
+    here: Any, definition: Def, case: tuple[Alternative, ...], function: Result
+) -> Iterator[Formula]:
+    """The axioms of the function for one combination of alternatives."""
+    theory: Theory = here.theory
+    xs, args, args_fit = _arbitrary_arguments(theory, definition, case)
+    is_defined, value = function(xs).values
+    yield every(xs, implies(args_fit, equivalent(is_defined, here.defined(definition.body, args))))
+    unfolds = theory.equal(value, here.value(definition.body, args))
+    yield every(xs, implies(both(args_fit, is_defined), unfolds))
+
+    # If a call is undefined, so is one that is extreme in a bounded parameter.
+    is_undefined = both(args_fit, negation(is_defined))
+    for name, t in definition.params:
+        if not isinstance(t, types.Int):
+            continue
+        for bound, is_lower in zip(theory.bounds(t), (True, False), strict=True):
+            if bound is None:
+                continue
+            ys, extreme, extreme_fits = _arbitrary_arguments(theory, definition, case)
+            if is_lower:
+                beyond = theory.less(t, args[name], extreme[name])
+            else:
+                beyond = theory.less(t, extreme[name], args[name])
+            extreme_defined, _ = function(ys).values
+            conclusion = all_of((extreme_fits, negation(extreme_defined), negation(beyond)))
+            yield every(xs, implies(is_undefined, conclusion))

@@ -1,10 +1,10 @@
-"""Messages that leave the network: those that are received or lost, and those that a handler's
-`discard` declares useless.
+"""Removes messages from the network when they are received, lost or discarded.
 
 The network is modelled as a set: the number and order of copies matter only to `in_flight`. So a
 receive from a bag or channel may or may not remove the last copy. After a step, a message remains
-if it was there or was sent, and some possible receiver does not discard it. Invariant: a step
-removes the same messages as in an instance (core/instantiate/discard.py).
+if it was there or was sent, and some possible receiver does not discard it.
+
+Invariant: a step removes the same messages as in an instance (core/instantiate/discard.py).
 """
 
 from __future__ import annotations
@@ -16,9 +16,9 @@ from spectrace.core.typed.ir import Assign, Read, Send, Sent
 from spectrace.core.typed.model import Action, Model
 from spectrace.core.typed.traversal import statements
 from spectrace.core.typed.uses import walk_with_definitions
-from spectrace.engines.smt.unbounded.expr import Theory, UnboundedExpressions
+from spectrace.engines.smt.unbounded.expr import Env, Theory, UnboundedExpressions
 from spectrace.engines.smt.unbounded.formula import (
-    F,
+    Formula,
     all_of,
     any_of,
     both,
@@ -27,160 +27,155 @@ from spectrace.engines.smt.unbounded.formula import (
     some,
     unknown,
 )
+from spectrace.engines.smt.unbounded.network import WILDCARD, Net, Pattern, is_finer
 from spectrace.engines.smt.unbounded.paths import SymbolicStep
 from spectrace.engines.smt.unbounded.shapes import NotEncodable, Value
-from spectrace.engines.smt.unbounded.state import Net, Pattern
 
 
 class MessageKind:
     """The messages of one kind."""
 
-    def __init__(self, w: Theory, message: str) -> None:
-        self.w = w
+    def __init__(self, theory: Theory, message: str) -> None:
+        self.theory = theory
         self.message = message
-        self.fields = w.relations.fields(message)
+        self.fields = theory.relations.fields(message)
 
-    def without(self, old: Net, gone: Callable[[list[Value]], F]) -> Net:
-        """The network without the messages whose fields satisfy `gone`."""
+    def without(self, old: Net, is_removed: Callable[[list[Value]], Formula]) -> Net:
+        """The network without the messages whose fields satisfy `is_removed`."""
 
-        def net(m: str, pattern: Pattern, xs: list[Any]) -> F:
-            if m != self.message:
-                return old(m, pattern, xs)
-            stay = (
-                (p, new, ys, negation(gone(self.values(p, ys))))
-                for p, new, ys in self.whole(pattern, xs)
-            )
-            return any_of(some(new, both(old(m, p, ys), stays)) for p, new, ys, stays in stay)
+        def net(message: str, pattern: Pattern, terms: list[Any]) -> Formula:
+            if message != self.message:
+                return old(message, pattern, terms)
+            cases = []
+            for full_pattern, fresh, all_terms in self._completions(pattern, terms):
+                stays = negation(is_removed(self._field_values(full_pattern, all_terms)))
+                cases.append(some(fresh, both(old(message, full_pattern, all_terms), stays)))
+            return any_of(cases)
 
         return net
 
-    def exists(self, net: Net, condition: Callable[[list[Value]], F]) -> F:
+    def exists(self, net: Net, condition: Callable[[list[Value]], Formula]) -> Formula:
         """Is there a message whose fields satisfy `condition`?"""
-        every_kind = self.whole(tuple("_" for _ in self.fields), [])
-        return any_of(
-            some(new, both(net(self.message, p, ys), condition(self.values(p, ys))))
-            for p, new, ys in every_kind
-        )
+        cases = []
+        for pattern, fresh, terms in self._completions((WILDCARD,) * len(self.fields), []):
+            present = net(self.message, pattern, terms)
+            cases.append(some(fresh, both(present, condition(self._field_values(pattern, terms)))))
+        return any_of(cases)
 
-    def whole(
-        self, pattern: Pattern, xs: list[Any]
+    def _completions(
+        self, pattern: Pattern, terms: list[Any]
     ) -> Iterator[tuple[Pattern, list[Any], list[Any]]]:
-        """The ways to fill in the "_" fields of a pattern whose terms are xs. Yields the pattern
-        without "_", the fresh constants for the fields that were filled in, and the terms of all
-        fields.
+        """Yields each way to fill in the wildcards of a pattern that has these terms.
+
+        Each is a pattern without wildcards, the fresh constants for the fields that were filled in,
+        and the terms of all fields.
         """
-        for p in self.w.relations.whole(self.message):
-            if p != pattern and not self.w.relations.finer(self.message, p, pattern):
+        for full_pattern in self.theory.relations.whole(self.message):
+            if full_pattern != pattern and not is_finer(full_pattern, pattern):
                 continue
-            given = iter(xs)
-            new = []
-            ys = []
-            for (_, t), tag, coarse in zip(self.fields, p, pattern, strict=True):
-                sorts = next(s for name, s, _ in self.w.alternatives(t) if name == tag)
-                mine = [unknown(s) if coarse == "_" else next(given) for s in sorts]
-                new += mine if coarse == "_" else []
-                ys += mine
-            yield p, new, ys
+            remaining = iter(terms)
+            fresh = []
+            all_terms = []
+            for (_, t), tag, old_tag in zip(self.fields, full_pattern, pattern, strict=True):
+                sorts = self.theory.alternative(t, tag).sorts
+                if old_tag == WILDCARD:
+                    constants = [unknown(sort) for sort in sorts]
+                    fresh += constants
+                    all_terms += constants
+                else:
+                    all_terms += [next(remaining) for _ in sorts]
+            yield full_pattern, fresh, all_terms
 
-    def values(self, pattern: Pattern, ys: list[Any]) -> list[Value]:
-        """The fields of a message."""
-        values = []
-        given = iter(ys)
-        for (_, t), tag in zip(self.fields, pattern, strict=True):
-            sorts, make = next((s, f) for name, s, f in self.w.alternatives(t) if name == tag)
-            values.append(make([next(given) for _ in sorts]))
-        return values
+    def _field_values(self, pattern: Pattern, terms: list[Any]) -> list[Value]:
+        """The fields of the message that a pattern without wildcards and its terms stand for."""
+        by_field = self.theory.relations.split(self.message, pattern, terms)
+        return [
+            self.theory.alternative(t, tag).make(field_terms)
+            for (_, t), tag, field_terms in zip(self.fields, pattern, by_field, strict=True)
+        ]
 
-    def is_one(self, vs: list[Value]) -> Callable[[list[Value]], F]:
-        """A predicate: do a message's fields equal `vs`?"""
-        return lambda xs: all_of(self.w.equal(x, v) for x, v in zip(xs, vs, strict=True))
+    def matcher(self, values: list[Value]) -> Callable[[list[Value]], Formula]:
+        """The predicate that the fields of a message equal `values`."""
+        return lambda fields: all_of(
+            self.theory.equal(x, y) for x, y in zip(fields, values, strict=True)
+        )
 
 
 class Discarded:
-    """The messages that handlers discard. Only for messages with one handler."""
+    """The `discard` conditions of a model. They apply only to messages with a single handler."""
 
     def __init__(self, model: Model) -> None:
         self.model = model
-        handled = [a.receive.message for a in model.actions if a.receive]
-        self.handlers = {
-            a.receive.message: a
-            for a in model.actions
-            if a.receive
-            and a.process
-            and a.receive.discard is not None
-            and handled.count(a.receive.message) == 1
-        }
-        for a in self.handlers.values():
-            assert a.receive and a.receive.discard
-            if any(
-                isinstance(x, Sent) for x in walk_with_definitions(self.model, a.receive.discard)
-            ):
+        self.handlers: dict[str, Action] = {}  # by message
+        self.variables_read: dict[str, set[str]] = {}  # by the condition of each message
+        handled = [action.receive.message for action in model.actions if action.receive]
+        for action in model.actions:
+            receive = action.receive
+            if not (action.process and receive and receive.discard is not None):
+                continue
+            if handled.count(receive.message) != 1:
+                continue
+            nodes = list(walk_with_definitions(model, receive.discard))
+            if any(isinstance(node, Sent) for node in nodes):
                 raise NotEncodable(
                     "`discard` that depends on what was sent",
                     "use a variable of the process instead",
-                    a,
+                    action,
                 )
+            self.handlers[receive.message] = action
+            self.variables_read[receive.message] = {
+                node.var for node in nodes if isinstance(node, Read)
+            }
 
-    def useless(self, here: UnboundedExpressions, step: SymbolicStep) -> Iterator[Useless]:
-        """For each kind of message that a step can make useless, the useless ones in the state
-        after it.
-        """
-        return (Useless(here, self.handlers[message], message) for message in self._concerned(step))
-
-    def _concerned(self, step: SymbolicStep) -> list[str]:
-        """The messages that a step may send, or make useless."""
+    def affected_by(self, step: SymbolicStep) -> list[str]:
+        """The messages that a step may send, or whose `discard` condition it may change."""
         if not self.handlers:
             return []
-        restart = (
-            self.model.processes[step.process].on_restart
-            if step.kind == "crash" and step.process
-            else ()
-        )
-        body = list(statements(step.action.body if step.action else restart))
-        sent = {s.message for s in body if isinstance(s, Send)}
-        written = {s.var for s in body if isinstance(s, Assign)}
-        if step.kind == "crash":
-            written |= {v.name for v in self.model.vars.values() if v.process == step.process}
-        return [m for m, a in self.handlers.items() if m in sent or self._reads(a) & written]
-
-    def _reads(self, a: Action) -> set[str]:
-        assert a.receive and a.receive.discard
-        return {
-            x.var
-            for x in walk_with_definitions(self.model, a.receive.discard)
-            if isinstance(x, Read)
-        }
+        body = step.action.body if step.action else ()
+        written: set[str] = set()
+        if step.kind == "crash" and step.process:
+            body = self.model.processes[step.process].on_restart
+            written = {var.name for var in self.model.vars.values() if var.process == step.process}
+        written |= {s.var for s in statements(body) if isinstance(s, Assign)}
+        sent = {s.message for s in statements(body) if isinstance(s, Send)}
+        return [
+            name for name, read in self.variables_read.items() if name in sent or read & written
+        ]
 
 
-class Useless(MessageKind):
-    """The messages of one kind that all possible receivers discard in a state."""
+class DiscardCondition(MessageKind):
+    """The `discard` condition of one kind of message, in one state."""
 
-    def __init__(self, here: UnboundedExpressions, handler: Action, message: str) -> None:
-        super().__init__(here.w, message)
+    def __init__(self, here: UnboundedExpressions, handler: Action) -> None:
         assert handler.receive and handler.receive.discard and handler.process
+        super().__init__(here.theory, handler.receive.message)
         self.here = here
-        self.what = handler.receive.discard
-        self.names = handler.receive
-        self.ident = self.w.model.processes[handler.process].ident
-        self.addressed = self.w.model.messages[message].to is not None
+        self.condition = handler.receive.discard
+        self.receive = handler.receive
+        self.ident = self.theory.model.processes[handler.process].ident
+        self.is_addressed = self.theory.model.messages[self.message].to is not None
 
-    def is_discarded(self, vs: list[Value]) -> F:
-        return self._receivers(vs, lambda env: self.here.formula(self.what, env))
+    def is_discarded(self, fields: list[Value]) -> Formula:
+        """Do all possible receivers discard the message?"""
+        return self._for_all_receivers(fields, lambda env: self.here.formula(self.condition, env))
 
-    def is_undefined(self, vs: list[Value]) -> F:
-        """The `discard` condition is undefined for some receiver."""
-        return negation(self._receivers(vs, lambda env: self.here.defined(self.what, env)))
+    def is_undefined(self, fields: list[Value]) -> Formula:
+        """Is the condition undefined for some receiver?"""
+        defined = self._for_all_receivers(
+            fields, lambda env: self.here.defined(self.condition, env)
+        )
+        return negation(defined)
 
-    def _receivers(self, vs: list[Value], condition: Callable[[dict[str, Value]], F]) -> F:
-        """`condition` holds for every process that can receive the message."""
-        env: dict[str, Value] = dict(zip(self.names.fields, vs, strict=False))
-        if self.names.sender:
-            env[self.names.sender] = vs[-1]
-        if self.ident is None:
-            return condition(env)
-        if self.addressed:
-            return condition({**env, "self": vs[len(self.names.fields)]})
+    def _for_all_receivers(self, fields: list[Value], body: Callable[[Env], Formula]) -> Formula:
+        """Does `body` hold for every process that can receive the message?"""
+        env: Env = dict(zip(self.receive.fields, fields, strict=False))
+        if self.receive.sender:
+            env[self.receive.sender] = fields[-1]
         ident = self.ident
-        return self.w.for_all(
-            ident, lambda me: implies(self.w.fits(ident, me), condition({**env, "self": me}))
+        if ident is None:
+            return body(env)
+        if self.is_addressed:
+            return body({**env, "self": fields[len(self.receive.fields)]})
+        return self.theory.for_all(
+            ident, lambda x: implies(self.theory.fits(ident, x), body({**env, "self": x}))
         )

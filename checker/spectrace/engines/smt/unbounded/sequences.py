@@ -1,4 +1,4 @@
-"""Sequences of any length: a length, and a function from positions (whole numbers) to items.
+"""Sequences of any length: a length, and a function from integer positions to items.
 
 Items at positions outside a sequence are arbitrary. Sequences in messages, in sets and under
 quantifiers are elements of a sort, with functions for the length and the items. No axiom says that
@@ -18,7 +18,7 @@ from spectrace.core.typed.types import Int, Type
 from spectrace.engines.smt.unbounded.formula import (
     FALSE,
     TRUE,
-    F,
+    Formula,
     all_of,
     both,
     every,
@@ -29,89 +29,118 @@ from spectrace.engines.smt.unbounded.formula import (
     some,
     unknown,
 )
-from spectrace.engines.smt.unbounded.shapes import Lit, Members, SymbolicSequence, Value
-from spectrace.engines.smt.unbounded.values import World
+from spectrace.engines.smt.unbounded.shapes import (
+    Members,
+    Numeral,
+    SymbolicSequence,
+    Value,
+    is_numeral,
+)
+from spectrace.engines.smt.unbounded.values import ValueOperations
 
 POSITION = z3.IntSort()
 NUMBER = Int(0, None)
 
 
-def position(w: World, v: Value) -> Value:
-    """A number as a term or cut of whole numbers."""
-    return w.settle(v, POSITION)
+def position(theory: ValueOperations, v: Value) -> Value:
+    """A number as a term or cut of the integer sort."""
+    return theory.to_sort(v, POSITION)
 
 
-def at(w: World, s: SymbolicSequence, i: Value) -> Value:
-    return w.within(position(w, i), s.at)
+def at(theory: ValueOperations, s: SymbolicSequence, i: Value) -> Value:
+    """s[i]"""
+    return theory.with_term(position(theory, i), s.at)
 
 
-def with_item(w: World, s: SymbolicSequence, i: Value, v: Value) -> SymbolicSequence:
-    k = position(w, i)
-    return SymbolicSequence(s.elem, s.length, lambda x: w.merge(w.is_(k, x), v, s.at(x)))
-
-
-def literal(w: World, elem: Type, xs: tuple[Value, ...]) -> SymbolicSequence:
-    def item(i: Any) -> Value:
-        out = xs[-1]
-        for n in reversed(range(len(xs) - 1)):
-            out = w.merge(same(i == n), xs[n], out)
-        return out
-
-    return SymbolicSequence(elem, Lit(len(xs)), item if xs else None)
-
-
-def concat(w: World, elem: Type, a: SymbolicSequence, b: SymbolicSequence) -> SymbolicSequence:
-    if a.items is None or b.items is None:
-        return b if a.items is None else a
-    if isinstance(b.length, Lit) and b.length.n == 1:
-        one = b.at(z3.IntVal(0))
-        return SymbolicSequence(
-            elem, w.plus(a.length, b.length, 1), lambda i: w.merge(w.before(i, a), a.at(i), one)
-        )
-
-    def item(i: Any) -> Value:
-        return w.merge(
-            w.before(i, a), a.at(i), w.within(position(w, a.length), lambda n: b.at(i - n))
-        )
-
-    return SymbolicSequence(elem, w.plus(a.length, b.length, 1), item)
-
-
-def part(w: World, elem: Type, s: SymbolicSequence, a: Value, b: Value) -> SymbolicSequence:
-    """s[a:b]"""
-    if isinstance(a, Lit) and a.n == 0:
-        return SymbolicSequence(elem, b, s.items)
+def with_item(theory: ValueOperations, s: SymbolicSequence, i: Value, v: Value) -> SymbolicSequence:
+    """The sequence with the item at position i replaced by v."""
+    k = position(theory, i)
     return SymbolicSequence(
-        elem,
-        w.plus(b, a, -1),
-        s.items and (lambda i: w.within(position(w, a), lambda n: s.at(i + n))),
+        s.elem, s.length, lambda x: theory.merge(theory.equals_term(k, x), v, s.at(x))
     )
 
 
-def sliceable(w: World, s: SymbolicSequence, a: Value, b: Value) -> F:
+def literal(theory: ValueOperations, elem: Type, items: tuple[Value, ...]) -> SymbolicSequence:
+    """The sequence of these items."""
+
+    def item_at(i: Any) -> Value:
+        item = items[-1]
+        for n in reversed(range(len(items) - 1)):
+            item = theory.merge(same(i == n), items[n], item)
+        return item
+
+    return SymbolicSequence(elem, Numeral(len(items)), item_at if items else None)
+
+
+def concat(
+    theory: ValueOperations, elem: Type, a: SymbolicSequence, b: SymbolicSequence
+) -> SymbolicSequence:
+    """The items of a, followed by those of b."""
+    if a.items is None:
+        return b
+    if b.items is None:
+        return a
+    # Appending a single item, the common case, needs no arithmetic on positions.
+    appended = b.at(z3.IntVal(0)) if is_numeral(b.length, 1) else None
+
+    def item_of_b(i: Any) -> Value:
+        if appended is not None:
+            return appended
+        return theory.with_term(position(theory, a.length), lambda n: b.at(i - n))
+
+    def item_at(i: Any) -> Value:
+        return theory.merge(theory.before(i, a), a.at(i), item_of_b(i))
+
+    return SymbolicSequence(elem, theory.plus(a.length, b.length), item_at)
+
+
+def part(
+    theory: ValueOperations, elem: Type, s: SymbolicSequence, start: Value, stop: Value
+) -> SymbolicSequence:
+    """s[start:stop]"""
+    if is_numeral(start, 0):
+        return SymbolicSequence(elem, stop, s.items)
+
+    def item_at(i: Any) -> Value:
+        return theory.with_term(position(theory, start), lambda offset: s.at(i + offset))
+
+    return SymbolicSequence(elem, theory.minus(stop, start), item_at if s.items else None)
+
+
+def sliceable(theory: ValueOperations, s: SymbolicSequence, a: Value, b: Value) -> Formula:
     """0 <= a <= b <= len(s)"""
 
-    def at_most(x: Value, y: Value) -> F:
-        return negation(w.less(NUMBER, y, x))
+    def at_most(x: Value, y: Value) -> Formula:
+        return negation(theory.less(NUMBER, y, x))
 
-    return all_of((at_most(Lit(0), a), at_most(a, b), at_most(b, s.length)))
-
-
-def indices(w: World, s: SymbolicSequence) -> Members:
-    return Members(NUMBER, lambda x: w.within(position(w, x), lambda i: w.inside(i, s)))
+    return all_of((at_most(Numeral(0), a), at_most(a, b), at_most(b, s.length)))
 
 
-def all_items(w: World, s: SymbolicSequence, body: Callable[[Value], F]) -> F:
+def has_index(theory: ValueOperations, s: SymbolicSequence, index: Value) -> Formula:
+    """0 <= index < len(s)"""
+    in_bounds: Formula = theory.with_term(position(theory, index), lambda i: theory.inside(i, s))
+    return in_bounds
+
+
+def indices(theory: ValueOperations, s: SymbolicSequence) -> Members:
+    """The set of the positions of a sequence."""
+    return Members(NUMBER, lambda index: has_index(theory, s, index))
+
+
+def all_items(
+    theory: ValueOperations, s: SymbolicSequence, body: Callable[[Value], Formula]
+) -> Formula:
+    """Does `body` hold for every item?"""
     if s.items is None:
         return TRUE
     i = unknown(POSITION, "i")
     condition = body(s.at(i))
-    return TRUE if is_true(condition) else every([i], implies(w.inside(i, s), condition))
+    return TRUE if is_true(condition) else every([i], implies(theory.inside(i, s), condition))
 
 
-def has(w: World, s: SymbolicSequence, x: Value) -> F:
+def has(theory: ValueOperations, s: SymbolicSequence, x: Value) -> Formula:
     """Is x one of the items?"""
     if s.items is None:
         return FALSE
     i = unknown(POSITION, "i")
-    return some([i], both(w.inside(i, s), w.equal(s.at(i), x)))
+    return some([i], both(theory.inside(i, s), theory.equal(s.at(i), x)))

@@ -7,15 +7,15 @@ from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.typed.types import Type
-from spectrace.engines.smt.unbounded.formula import FALSE, TRUE, F
+from spectrace.engines.smt.unbounded.formula import FALSE, TRUE, Formula
 
 ELEMENTS_HINT = "handle its elements individually: use one message, element or name for each"
 
 
 class NotEncodable(Exception):
-    """Something that cannot be encoded for any size.
+    """A construct has no encoding for any size.
 
-    hint: an alternative. node: its place, once it is known.
+    hint: what to write instead. node: the construct, which gives the location of the error.
     """
 
     def __init__(self, text: str, hint: str = "", node: Any = None) -> None:
@@ -25,12 +25,12 @@ class NotEncodable(Exception):
         self.node = node
 
 
-class NeedsNumbers(Exception):
-    """An ordered type is used in a way that needs whole numbers."""
+class NeedsIntegers(Exception):
+    """A range is used in a way that a total order cannot express, so the encoding starts over."""
 
 
 @dataclass(frozen=True, eq=False)
-class Lit:
+class Numeral:
     """A number literal, whose sort depends on its use."""
 
     n: int
@@ -38,7 +38,7 @@ class Lit:
 
 @dataclass(frozen=True, eq=False)
 class Term:
-    """A term of the solver: of a sort, an enum, an ordered type or a whole number."""
+    """A scalar that is a term of the solver: an identity, an enum member or a number."""
 
     term: Any
 
@@ -51,8 +51,8 @@ class Cut:
     """
 
     sort: Any
-    ge: Callable[[Any], F]
-    gt: Callable[[Any], F]
+    ge: Callable[[Any], Formula]
+    gt: Callable[[Any], Formula]
 
 
 @dataclass(frozen=True, eq=False)
@@ -60,14 +60,14 @@ class Pick:
     """A value v of an unordered sort, given by a predicate instead of a term. at(x): x = v."""
 
     sort: Any
-    at: Callable[[Any], F]
+    at: Callable[[Any], Formula]
 
 
 @dataclass(frozen=True, eq=False)
 class Opt:
     """An option. `value` is None if it is certainly absent."""
 
-    present: F
+    present: Formula
     value: Any
 
 
@@ -81,9 +81,7 @@ class Parts:
 
 @dataclass(frozen=True, eq=False)
 class SymbolicUnion:
-    """A union: for each possible record name, the condition that the value is that record, and the
-    record.
-    """
+    """A union of records. Each case is present exactly if the value is the record of that name."""
 
     cases: dict[str, Opt]
 
@@ -93,12 +91,12 @@ class Members:
     """A set. `has` takes only values of type `elem`; for others use `Comparisons.contains`."""
 
     elem: Type
-    has: Callable[[Any], F]
+    has: Callable[[Any], Formula]
 
 
 @dataclass(frozen=True, eq=False)
 class SymbolicMap:
-    """A map."""
+    """A map, as a function from keys to values."""
 
     key: Type
     at: Callable[[Any], Any]
@@ -106,28 +104,31 @@ class SymbolicMap:
 
 @dataclass(frozen=True, eq=False)
 class SymbolicSequence:
-    """A sequence. items: the item at a position; None if the sequence is empty. term: its element
-    in the sort of sequences, if it has one.
-    """
+    """A sequence, as a length and a function from positions to items."""
 
     elem: Type
     length: Any
-    items: Callable[[Any], Any] | None
-    term: Any = None
+    items: Callable[[Any], Any] | None  # None if the sequence is known to be empty
+    term: Any = None  # its element in the sort of sequences, if it has one
 
     def at(self, i: Any) -> Any:
         assert self.items is not None
         return self.items(i)
 
 
-Value = Any
+Value = Any  # a Formula, or one of the classes above
 
 
-def lifted(v: Value) -> Opt:
+def is_numeral(value: Value, n: int) -> bool:
+    return isinstance(value, Numeral) and value.n == n
+
+
+def as_option(v: Value) -> Opt:
     return v if isinstance(v, Opt) else Opt(TRUE, v)
 
 
 def cases_of(v: Parts | SymbolicUnion) -> dict[str, Opt]:
+    """The cases of a union. A record is a union with one case."""
     return v.cases if isinstance(v, SymbolicUnion) else {v.name: Opt(TRUE, v)}
 
 

@@ -1,5 +1,4 @@
-"""Uses a small instance to speed up a query for any size: it may refute the query, or show which
-lemmas the proof needs.
+"""Speeds up a query for any size by asking it about a small instance first.
 
 Queries about a finite instance are decided quickly, while first-order logic may not terminate. A
 counterexample at a small size refutes the query. Otherwise usually few lemmas are needed, and with
@@ -32,78 +31,65 @@ SECONDS = 2.0  # for a query
 
 @dataclass
 class Small:
-    """Queries about a model, for a small instance.
-
-    weight[name]: how much that lemma slows down a proof.
-    """
+    """Answers the queries of a model for a small instance."""
 
     instance: Instance
-    names: list[str]  # names[i]: the name of the step that queries for any size call action i
-    weight: dict[str, int]
+    names: list[str]  # names[i]: the name of step i of the encoding for any size
+    weight: dict[str, int]  # for each lemma, how much it slows down a proof
     end: float | None = None  # the deadline (time.perf_counter)
 
     @cached_property
     def induction(self) -> Induction | None:
-        """The queries of the small instance; None if there is no such instance, or it is too
-        large.
-        """
+        """The encoding of the small instance; None if there is none, or it is too large."""
         model = self.instance.model
         sizes = self.instance.sizes
         sorts = {s: min(MAX_SORT_SIZE, sizes[s]) for s in model.sorts}
         numbers = {n: MAX_PARAMETER for n, d in model.params.items() if isinstance(d.type, Int)}
-        for more in (numbers, {}):
+        for params in (numbers, {}):
             try:
-                return Induction(
-                    bind(model, self.instance.name, {**sizes, **sorts, **more}),
-                    deadlock=False,
-                    full=False,
-                )
+                small = bind(model, self.instance.name, {**sizes, **sorts, **params})
+                return Induction(small, deadlock=False, full=False)
             except (BindError, TypeMismatch, Infinite, TooLarge):
                 continue
         return None
 
-    def at(self, q: Query) -> Query | None:
-        """The same query for the small instance, which numbers its faults differently; None if it
-        has no such fault.
-        """
-        if (
-            self.induction is None
-            or q.action is None
-            or q.action < len(self.instance.model.actions)
-        ):
-            return q
-        name = self.names[q.action]
-        indices = (i for i, a in enumerate(self.induction.instance.actions) if a.name == name)
-        return next((replace(q, action=i) for i in indices), None)
+    def translate(self, query: Query) -> Query | None:
+        """The same query for the small instance, which numbers its faults differently.
 
-    def refutes(self, q: Query) -> bool:
+        None if the instance does not have the query's fault.
+        """
+        if self.induction is None or query.action is None:
+            return query
+        if query.action < len(self.instance.model.actions):
+            return query
+        for i, action in enumerate(self.induction.instance.actions):
+            if action.name == self.names[query.action]:
+                return replace(query, action=i)
+        return None
+
+    def refutes(self, query: Query) -> bool:
         """Is there a counterexample at this size?"""
-        small = self.at(q)
-        return (
-            q.kind != p.START
-            and self.induction is not None
-            and small is not None
-            and self.induction.ask(small, cap_timeout(self.end, SECONDS)).status == "refuted"
-        )
+        small = self.translate(query)
+        if query.kind == p.START or self.induction is None or small is None:
+            return False
+        return self.induction.ask(small, cap_timeout(self.end, SECONDS)).status == "refuted"
 
-    def needed(self, q: Query) -> tuple[str, ...] | None:
-        """The lemmas and invariants that the proof needs at this size; None: unknown. Tries to
-        leave out those with the greatest weight first.
+    def needed(self, query: Query) -> tuple[str, ...] | None:
+        """The lemmas and invariants that the proof needs at this size; None if unknown.
+
+        Those with the greatest weight are the first to be left out.
         """
-        small = self.at(q)
-        if (
-            self.induction is None
-            or small is None
-            or q.kind not in (p.IMPLIED, p.PRESERVED, p.STEP, p.FAULT)
-        ):
+        small = self.translate(query)
+        uses_lemmas = query.kind in (p.IMPLIED, p.PRESERVED, p.STEP, p.FAULT)
+        if self.induction is None or small is None or not uses_lemmas:
             return None
-        given = q.given or (*self.induction.plan.lemmas, *self.induction.plan.invariants)
+        hypotheses = query.given or (*self.induction.plan.lemmas, *self.induction.plan.invariants)
         solver = self.induction.fresh()
-        use = {n: z3.Bool(f"use {n}") for n in given}
+        use = {n: z3.Bool(f"use {n}") for n in hypotheses}
         solver.set("timeout", int((cap_timeout(self.end, SECONDS) or SECONDS) * 1000))
         solver.add(self.induction.bare(small))
-        solver.add([z3.Implies(use[n], self.induction.holds(n)) for n in given])
-        return _minimal_core(solver, use, sorted(given, key=lambda n: -self.weight[n]))
+        solver.add([z3.Implies(use[n], self.induction.holds(n)) for n in hypotheses])
+        return _minimal_core(solver, use, sorted(hypotheses, key=lambda n: -self.weight[n]))
 
 
 def _minimal_core(

@@ -1,6 +1,6 @@
 """Translates a model's types to solver sorts without fixing their sizes.
 
-A range of numbers (an ordered type) becomes a sort with a total order, or the whole numbers if the
+A range of numbers (an ordered type) becomes a sort with a total order, or the integers if the
 spec needs arithmetic.
 """
 
@@ -8,17 +8,17 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from itertools import count
-from typing import Any
+from typing import Any, NamedTuple
 
 import z3
 
 from spectrace.core.typed import types
 from spectrace.core.typed.capacities import OpenSize
 from spectrace.engines.smt.unbounded import names
-from spectrace.engines.smt.unbounded.formula import FALSE, TRUE, F, both, same, unknown
+from spectrace.engines.smt.unbounded.formula import FALSE, TRUE, Formula, both, same, unknown
 from spectrace.engines.smt.unbounded.shapes import (
     ELEMENTS_HINT,
-    NeedsNumbers,
+    NeedsIntegers,
     NotEncodable,
     Opt,
     Parts,
@@ -29,26 +29,38 @@ from spectrace.engines.smt.unbounded.shapes import (
 
 _enums = count()
 
-# a tag, the sorts of the parts, and a constructor from terms of these sorts
-Case = tuple[str, list[Any], Callable[[list[Any]], Value]]
+
+class Alternative(NamedTuple):
+    """One form that the values of a type can take, such as `none` for an option."""
+
+    tag: str  # distinguishes it from the other alternatives of the type
+    sorts: list[Any]  # of the scalars that such a value consists of
+    make: Callable[[list[Any]], Value]  # builds the value from terms of these sorts
 
 
-def _present(case: Case) -> Case:
-    """A case of a type, lifted to its option type."""
-    tag, sorts, make = case
-    return f"some{tag}", sorts, lambda xs: Opt(TRUE, make(xs))
+def _present(alternative: Alternative) -> Alternative:
+    """An alternative of a type, lifted to its option type."""
+    tag, sorts, make = alternative
+    return Alternative(f"some{tag}", sorts, lambda xs: Opt(TRUE, make(xs)))
+
+
+def part_types(t: types.Type) -> list[types.Type]:
+    """The types of the fields of a record, or of the items of a tuple."""
+    if isinstance(t, types.Record):
+        return [field_type for _, field_type in t.fields]
+    return list(getattr(t, "elems", ()))
 
 
 class Sorts:
-    """The sorts of a model. `numbers`: ordered types are whole numbers."""
+    """The sorts of a model. With `numbers`, ranges are encoded as integers."""
 
     def __init__(self, numbers: bool = False) -> None:
         self.numbers = numbers
         self.sorts: dict[str, Any] = {}
-        self.enums: dict[types.Enum, tuple[Any, dict[str, Any]]] = {}
+        self.enums: dict[types.Enum, tuple[Any, dict[str, Any]]] = {}  # sort and members
         self.ordered: dict[str, tuple[types.Int, Any]] = {}  # by the name of the sort
-        self._ranges: dict[tuple[Any, Any], str] = {}
-        self.tops: set[str] = set()
+        self._ranges: dict[tuple[Any, Any], str] = {}  # the name of the sort, by its bounds
+        self.tops: set[str] = set()  # the ordered sorts whose greatest element is used
 
     def sort(self, t: types.Type) -> Any:
         """The solver's sort of a scalar type."""
@@ -69,7 +81,7 @@ class Sorts:
                 return z3.IntSort()
             case types.Int(lo, hi):
                 if lo is None or hi is None or isinstance(lo, OpenSize):
-                    raise NeedsNumbers
+                    raise NeedsIntegers
                 if (lo, hi) not in self._ranges:
                     name = self._ranges[lo, hi] = names.ordered(t, self.ordered)
                     self.ordered[name] = t, z3.DeclareSort(name)
@@ -79,20 +91,32 @@ class Sorts:
         )
 
     def member(self, t: types.Enum, name: str) -> Any:
+        """The constant for a member of an enum."""
         self.sort(t)
-        return self.enums[t][1][name]
+        _, members = self.enums[t]
+        return members[name]
 
-    def le(self, x: Any, y: Any) -> F:
+    def finite_values(self, sort: Any) -> list[Any] | None:
+        """All values of the Boolean sort or of an enum; None for other sorts."""
+        if sort == z3.BoolSort():
+            return [z3.BoolVal(False), z3.BoolVal(True)]
+        for enum_sort, members in self.enums.values():
+            if enum_sort == sort:
+                return list(members.values())
+        return None
+
+    def le(self, x: Any, y: Any) -> Formula:
         if x.sort() == z3.IntSort():
             return same(x <= y)
         return TRUE if x.eq(y) else same(self.order(x.sort())(x, y))
 
-    def lt(self, x: Any, y: Any) -> F:
+    def lt(self, x: Any, y: Any) -> Formula:
         if x.sort() == z3.IntSort():
             return same(x < y)
         return FALSE if x.eq(y) else both(self.le(x, y), same(x != y))
 
     def order(self, sort: Any) -> Any:
+        """The relation <= of an ordered sort."""
         return z3.Function(f"{sort.name()} <=", sort, sort, z3.BoolSort())
 
     def least(self, sort: Any) -> Any:
@@ -103,92 +127,87 @@ class Sorts:
         return z3.Const(f"greatest {sort.name()}", sort)
 
     def literal(self, n: int, sort: Any) -> Any:
+        """The number n as a term. Of an ordered sort, only the least element has one."""
         if sort == z3.IntSort():
             return z3.IntVal(n)
         t = self.ordered[sort.name()][0]
         if n != t.lo:
-            raise NeedsNumbers
+            raise NeedsIntegers
         return self.least(sort)
 
     def orders(self) -> list[Any]:
         """The axioms of the ordered sorts."""
-        out = []
-        for _, s in self.ordered.values():
-            le = self.order(s)
-            (x, y, z) = (unknown(s) for _ in range(3))
-            out += [
+        axioms = []
+        for _, sort in self.ordered.values():
+            le = self.order(sort)
+            (x, y, z) = (unknown(sort) for _ in range(3))
+            axioms += [
                 z3.ForAll([x], le(x, x)),
                 z3.ForAll([x, y], z3.Implies(z3.And(le(x, y), le(y, x)), x == y)),
                 z3.ForAll([x, y, z], z3.Implies(z3.And(le(x, y), le(y, z)), le(x, z))),
                 z3.ForAll([x, y], z3.Or(le(x, y), le(y, x))),
-                z3.ForAll([x], le(self.least(s), x)),
+                z3.ForAll([x], le(self.least(sort), x)),
             ]
-            if s.name() in self.tops:
-                out.append(z3.ForAll([x], le(x, self.top(s))))
-        return out
+            if sort.name() in self.tops:
+                axioms.append(z3.ForAll([x], le(x, self.top(sort))))
+        return axioms
 
-    def alternatives(self, t: types.Type) -> list[Case]:
-        """The forms that a value of a type can take: an option has none and some, a union has one
-        for each record.
+    def alternatives(self, t: types.Type) -> list[Alternative]:
+        """The forms that a value of a type can take.
+
+        An option has `none` and those of its element, a union one for each record, other types one.
         """
         match t:
             case types.Bool():
-                return [("", [z3.BoolSort()], lambda xs: same(xs[0]))]
+                return [Alternative("", [z3.BoolSort()], lambda xs: same(xs[0]))]
             case types.Sort() | types.Enum() | types.Int():
-                return [("", [self.sort(t)], lambda xs: Term(xs[0]))]
-            case types.Seq(e, _):
-                sort, make = self.sequences(e)
-                return [("", [sort], lambda xs: make(xs[0]))]
-            case types.Option(e):
-                absent: Callable[[list[Any]], Value] = lambda _: Opt(FALSE, None)  # noqa: E731
-                return [("none", [], absent), *map(_present, self.alternatives(e))]
-            case types.Union(vs):
-                return [
-                    (r.name, sorts, make) for r in vs for _, sorts, make in self.alternatives(r)
-                ]
-            case types.Record(_, fs):
-                return self._product([f for _, f in fs], t)
-            case types.Tuple(es):
-                return self._product(list(es), t)
+                return [Alternative("", [self.sort(t)], lambda xs: Term(xs[0]))]
+            case types.Seq(elem, _):
+                sort, make = self.sequences(elem)
+                return [Alternative("", [sort], lambda xs: make(xs[0]))]
+            case types.Option(elem):
+                absent = Alternative("none", [], lambda _: Opt(FALSE, None))
+                return [absent, *map(_present, self.alternatives(elem))]
+            case types.Union(records):
+                return [self._product(record)._replace(tag=record.name) for record in records]
+            case types.Record() | types.Tuple():
+                return [self._product(t)]
         raise NotEncodable(
             f"a value of type {types.show(t)} cannot be used in a message, in a set, "
             "or under a quantifier",
             ELEMENTS_HINT,
         )
 
+    def alternative(self, t: types.Type, tag: str) -> Alternative:
+        """The alternative of a type that has this tag."""
+        return next(alternative for alternative in self.alternatives(t) if alternative.tag == tag)
+
     def sequences(self, elem: types.Type) -> tuple[Any, Callable[[Any], SymbolicSequence]]:
-        """The sort of sequences of such elements, and a function that turns its terms into
-        Sequences.
-        """
+        """The sort of sequences of `elem`, and a function from its terms to symbolic sequences."""
         raise NotEncodable(f"a sequence of {types.show(elem)} here")
 
-    def _product(self, ts: list[types.Type], whole: types.Type) -> list[Case]:
-        cases = [self.alternatives(x) for x in ts]
-        if any(len(c) != 1 for c in cases):
-            what = (
-                "an option"
-                if any(isinstance(x, types.Option) for x in ts)
-                else "one of several records"
-            )
+    def _product(self, t: types.Type) -> Alternative:
+        """The only alternative of a record or tuple. Its parts must have only one, too."""
+        alternatives = [self.alternatives(part_type) for part_type in part_types(t)]
+        if any(len(of_part) != 1 for of_part in alternatives):
+            has_option = any(isinstance(part_type, types.Option) for part_type in part_types(t))
+            part = "an option" if has_option else "one of several records"
             raise NotEncodable(
-                f"{what} inside {types.show(whole)}", "make it a field of the message itself"
+                f"{part} inside {types.show(t)}", "make it a field of the message itself"
             )
-        parts = [c[0] for c in cases]
+        parts = [of_part[0] for of_part in alternatives]
 
-        def make(xs: list[Any]) -> Value:
-            out = []
-            at = 0
-            for _, sorts, f in parts:
-                out.append(f(xs[at : at + len(sorts)]))
-                at += len(sorts)
-            return Parts(tuple(out), getattr(whole, "name", ""))
+        def make(terms: list[Any]) -> Value:
+            remaining = iter(terms)
+            values = [part.make([next(remaining) for _ in part.sorts]) for part in parts]
+            return Parts(tuple(values), getattr(t, "name", ""))
 
-        return [("", [s for _, sorts, _ in parts for s in sorts], make)]
+        return Alternative("", [sort for part in parts for sort in part.sorts], make)
 
-    def in_range(self, t: types.Type, v: Value) -> F:
-        """Is a whole number within its type? Subclasses know the parameters, and so the bounds."""
+    def in_range(self, t: types.Type, v: Value) -> Formula:
+        """Is a integer within its type? Subclasses know the parameters, and so the bounds."""
         return TRUE
 
-    def fits(self, t: types.Type, v: Value) -> F:
+    def fits(self, t: types.Type, v: Value) -> Formula:
         """Is v a value of type t?"""
         return TRUE

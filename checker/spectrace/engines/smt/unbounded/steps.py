@@ -9,17 +9,26 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import partial
 
 from spectrace.core.instantiate.restart import restart_of
 from spectrace.core.typed import ir
-from spectrace.core.typed.model import Action, VarDecl
+from spectrace.core.typed.model import Action, Receive, VarDecl
 from spectrace.core.typed.types import Type
-from spectrace.engines.smt.unbounded.formula import F, all_of, both, is_false, negation, unknown
+from spectrace.engines.smt.unbounded.formula import (
+    Formula,
+    all_of,
+    both,
+    is_false,
+    negation,
+    unknown,
+)
 from spectrace.engines.smt.unbounded.initial import has_initial_value
 from spectrace.engines.smt.unbounded.loops import SymbolicLoops
-from spectrace.engines.smt.unbounded.paths import ActionPath, SymbolicStep, add
-from spectrace.engines.smt.unbounded.removal import Discarded, MessageKind
-from spectrace.engines.smt.unbounded.shapes import NotEncodable, SymbolicMap, Value
+from spectrace.engines.smt.unbounded.network import WILDCARD
+from spectrace.engines.smt.unbounded.paths import ActionPath, SymbolicStep
+from spectrace.engines.smt.unbounded.removal import DiscardCondition, Discarded, MessageKind
+from spectrace.engines.smt.unbounded.shapes import NotEncodable, Value
 
 
 class SymbolicExecutor(SymbolicLoops):
@@ -40,107 +49,104 @@ class SymbolicExecutor(SymbolicLoops):
             completed = self._action(step.action)
         return [self._discard(step, path) for path in completed], self.faults
 
+    def _empty_path(self) -> ActionPath:
+        return ActionPath((), self.state, self.net, {})
+
     def _discard(self, step: SymbolicStep, path: ActionPath) -> ActionPath:
-        """The path with useless messages removed.
+        """Removes the messages that their handlers discard after a step.
 
         An undefined `discard` condition is an evaluation error.
         """
-        for useless in self.discarded.useless(self._here(path), step):
-            path = self._unless_fault(
-                path, negation(useless.exists(path.net, useless.is_undefined))
-            )
-            path = replace(path, net=useless.without(path.net, useless.is_discarded))
+        here = self._here(path)
+        for message in self.discarded.affected_by(step):
+            discard = DiscardCondition(here, self.discarded.handlers[message])
+            path = self._require(path, negation(discard.exists(path.net, discard.is_undefined)))
+            path = replace(path, net=discard.without(path.net, discard.is_discarded))
         return path
 
-    def _action(self, a: Action) -> Iterator[ActionPath]:
-        params = [*self._self(a.process), *a.params]
-        for path in self._with_params(ActionPath((), self.state, self.net, {}), params):
-            if a.receive is None:
-                yield from self.run(a.body, path)
-                continue
-            for got in self._receive(a, path):
-                yield from self.run(a.body, got)
+    def _action(self, action: Action) -> Iterator[ActionPath]:
+        params = [*self._self_param(action.process), *action.params]
+        for path in self._with_params(self._empty_path(), params):
+            if action.receive is None:
+                yield from self.run(action.body, path)
+            else:
+                for received in self._receive(action.receive, path):
+                    yield from self.run(action.body, received)
 
-    def _self(self, process: str | None) -> list[tuple[str, Type]]:
+    def _self_param(self, process: str | None) -> list[tuple[str, Type]]:
+        """The parameter `self`, if the process has identities."""
         ident = self.model.processes[process].ident if process else None
         return [("self", ident)] if ident is not None else []
 
     def _with_params(
         self, path: ActionPath, params: list[tuple[str, Type]]
     ) -> Iterator[ActionPath]:
-        """Adds a new constant for every parameter."""
+        """Binds the parameters to fresh constants: a path for each combination of alternatives."""
         if not params:
             yield path
             return
-        (name, t) = params[0]
-        rest = params[1:]
-        for _, sorts, make in self.w.alternatives(t):
-            xs = [unknown(s, name.split("#")[0]) for s in sorts]
-            v = make(xs)
-            grown = replace(
-                path,
-                env={**path.env, name: v},
-                guards=add(path.guards, self.w.fits(t, v)),
-                chosen=(*path.chosen, *xs),
-            )
-            yield from self._with_params(grown, rest)
+        (name, t), *rest = params
+        for alternative in self.theory.alternatives(t):
+            constants = [unknown(sort, name.split("#")[0]) for sort in alternative.sorts]
+            value = alternative.make(constants)
+            bound = path.bind(name, value, constants).assume(self.theory.fits(t, value))
+            yield from self._with_params(bound, rest)
 
-    def _receive(self, a: Action, path: ActionPath) -> Iterator[ActionPath]:
-        """The paths on which the handler receives a message from the network."""
-        r = a.receive
-        assert r is not None
-        d = self.model.messages[r.message]
-        fields = self.w.relations.fields(r.message)
-        names = [
-            *r.fields,
-            *(["self"] if d.to else []),
-            *([r.sender or "from#message"] if d.sender else []),
-        ]
-        asked = [(n, t) for n, (_, t) in zip(names, fields, strict=True) if n != "self"]
-        for got in self._with_params(path, asked):
-            me = got.env.get("self")
-            # addresses may span the ranges of several processes
-            if me is not None and d.to is not None:
-                _, me = self.w.narrowed(d.to, me)
-            vs = [me if n == "self" else got.env[n] for n in names]
-            got = replace(got, guards=add(got.guards, self._in_network(r.message, vs)))
-            yield got
+    def _receive(self, receive: Receive, path: ActionPath) -> Iterator[ActionPath]:
+        """The paths on which a handler receives a message from the network."""
+        message = self.model.messages[receive.message]
+        names = list(receive.fields)
+        if message.to:
+            names.append("self")
+        if message.sender:
+            names.append(receive.sender or "from#message")
+        fields = zip(names, self.theory.relations.fields(message.name), strict=True)
+        params = [(name, t) for name, (_, t) in fields if name != "self"]
+        for bound in self._with_params(path, params):
+            receiver = bound.env.get("self")
+            # The type of the address may span the ranges of several processes.
+            if receiver is not None and message.to is not None:
+                _, receiver = self.theory.narrow(message.to, receiver)
+            values = [receiver if name == "self" else bound.env[name] for name in names]
+            received = bound.assume(self._in_network(receive.message, values))
+            yield received
             if self.model.network.kind != "set":
-                yield self._without(r.message, vs, got)
+                yield self._remove_message(receive.message, values, received)
 
-    def _without(self, message: str, vs: list[Value], path: ActionPath) -> ActionPath:
+    def _remove_message(self, message: str, values: list[Value], path: ActionPath) -> ActionPath:
         """The path on which the last copy of this message leaves the network."""
-        kind = MessageKind(self.w, message)
-        return replace(path, net=kind.without(path.net, kind.is_one(vs)))
+        kind = MessageKind(self.theory, message)
+        return replace(path, net=kind.without(path.net, kind.matcher(values)))
 
     def _fault_paths(self, step: SymbolicStep) -> Iterator[ActionPath]:
-        """A message is lost or duplicated, or a process stops."""
+        """The paths on which a message is lost or duplicated, or a process stops."""
         if step.kind == "stop":
-            yield ActionPath((), self.state, self.net, {})
-        for m in step.messages:
-            asked = [(f"{n}#fault", t) for n, t in self.w.relations.fields(m)]
-            for got in self._with_params(ActionPath((), self.state, self.net, {}), asked):
-                vs = [got.env[n] for n, _ in asked]
-                got = replace(got, guards=add(got.guards, self._in_network(m, vs)))
-                yield got
+            yield self._empty_path()
+        for message in step.messages:
+            params = [(f"{name}#fault", t) for name, t in self.theory.relations.fields(message)]
+            for bound in self._with_params(self._empty_path(), params):
+                values = [bound.env[name] for name, _ in params]
+                path = bound.assume(self._in_network(message, values))
+                yield path
                 if step.kind == "loss":
-                    yield self._without(m, vs, got)
+                    yield self._remove_message(message, values, path)
 
-    def _in_network(self, message: str, vs: list[Value]) -> F:
-        """A message of these fields is in the network."""
+    def _in_network(self, message: str, values: list[Value]) -> Formula:
+        """Is a message with these fields in the network? A field that is None may be anything."""
         tags: list[str] = []
-        xs: list[Value] = []
-        conds = []
-        for v, (_, t) in zip(vs, self.w.relations.fields(message), strict=True):
-            if v is None:
-                tags.append("_")
+        scalars: list[Value] = []
+        conditions = []
+        for value, (_, t) in zip(values, self.theory.relations.fields(message), strict=True):
+            if value is None:
+                tags.append(WILDCARD)
                 continue
-            cases = [c for c in self.w.scalars(t, v) if not is_false(c[0])]
-            conds.append(cases[0][0])
-            tags.append(cases[0][1])
-            xs += cases[0][2]
-        present: F = self.w.within_all(xs, lambda ts: self.net(message, tuple(tags), ts))
-        return both(all_of(conds), present)
+            # The value was built from one alternative, so only one form is possible.
+            form = next(f for f in self.theory.decompose(t, value) if not is_false(f.condition))
+            conditions.append(form.condition)
+            tags.append(form.tag)
+            scalars += form.scalars
+        present: Formula = self.theory.with_terms(scalars, partial(self.net, message, tuple(tags)))
+        return both(all_of(conditions), present)
 
     def run(self, body: tuple[ir.Stmt, ...], path: ActionPath) -> Iterator[ActionPath]:
         """Every path through a block."""
@@ -155,33 +161,30 @@ class SymbolicExecutor(SymbolicLoops):
     def _step(self, s: ir.Stmt, path: ActionPath) -> Iterator[ActionPath]:
         try:
             yield from self._statement(s, path)
-        except NotEncodable as why:
-            why.node = why.node or s
+        except NotEncodable as error:
+            error.node = error.node or s
             raise
 
     def _statement(self, s: ir.Stmt, path: ActionPath) -> Iterator[ActionPath]:
+        here = self._here(path)
         match s:
             case ir.Require():
-                path = self._safe(path, s.cond)
-                yield replace(
-                    path, guards=add(path.guards, self._here(path).formula(s.cond, path.env))
-                )
+                yield self._filter(path, s.cond)
             case ir.LetStmt():
-                path = self._safe(path, s.value)
-                yield replace(
-                    path, env={**path.env, s.name: self._here(path).value(s.value, path.env)}
-                )
+                path = self._require_defined(path, s.value)
+                yield path.bind(s.name, here.value(s.value, path.env))
             case ir.Assign():
                 yield self._assign(s, path)
             case ir.Send():
-                path = self._safe(path, *s.args, *([s.to] if s.to else []))
-                path = self._unless_fault(path, self._sendable(s, path, path.env))
+                operands = (*s.args, s.to) if s.to else s.args
+                path = self._require_defined(path, *operands)
+                path = self._require(path, self._sendable(s, path, path.env))
                 yield replace(path, net=self._sent(s, path, path.env, path.net))
             case ir.IfStmt():
-                path = self._safe(path, s.cond)
-                c = self._here(path).formula(s.cond, path.env)
-                yield from self.run(s.then, replace(path, guards=add(path.guards, c)))
-                yield from self.run(s.orelse, replace(path, guards=add(path.guards, negation(c))))
+                path = self._require_defined(path, s.cond)
+                condition = here.formula(s.cond, path.env)
+                yield from self.run(s.then, path.assume(condition))
+                yield from self.run(s.orelse, path.assume(negation(condition)))
             case ir.Choose():
                 yield from self._choose(s, path)
             case ir.ForAll():
@@ -189,56 +192,58 @@ class SymbolicExecutor(SymbolicLoops):
             case _:
                 raise AssertionError(s)
 
-    def _choose(self, s: ir.Choose, path: ActionPath) -> Iterator[ActionPath]:
-        if isinstance(s.domain, ir.Call) and s.domain.name in self.model.quorums:
-            yield from self._chosen_quorum(s, s.domain.name, path)
-            return
-        path = self._safe(path, s.domain)
-        for got in self._with_params(path, [(s.name, s.type)]):
-            inside = self._here(path)._inside(s.domain, path.env)(got.env[s.name])
-            got = self._safe(replace(got, guards=add(got.guards, inside)), s.where)
-            yield replace(got, guards=add(got.guards, self._here(got).formula(s.where, got.env)))
+    def _filter(self, path: ActionPath, condition: ir.Expr) -> ActionPath:
+        """The path on which a condition is defined and true."""
+        path = self._require_defined(path, condition)
+        return path.assume(self._here(path).formula(condition, path.env))
 
-    def _chosen_quorum(self, s: ir.Choose, family: str, path: ActionPath) -> Iterator[ActionPath]:
-        q = unknown(self.w.quorum(family)[0], s.name.split("#")[0])
-        guards = add(path.guards, self.w.some_quorum(family))
-        env = {**path.env, s.name: self.w.members(family, q)}
-        got = self._safe(replace(path, env=env, guards=guards, chosen=(*path.chosen, q)), s.where)
-        yield replace(got, guards=add(got.guards, self._here(got).formula(s.where, got.env)))
+    def _choose(self, s: ir.Choose, path: ActionPath) -> Iterator[ActionPath]:
+        here = self._here(path)
+        if family := here.quorum_family(s.domain):
+            quorum = unknown(self.theory.quorum_sort(family), s.name.split("#")[0])
+            path = path.assume(self.theory.some_quorum(family))
+            yield self._filter(
+                path.bind(s.name, self.theory.members(family, quorum), [quorum]), s.where
+            )
+            return
+        path = self._require_defined(path, s.domain)
+        for bound in self._with_params(path, [(s.name, s.type)]):
+            in_domain = here.membership(s.domain, path.env)(bound.env[s.name])
+            yield self._filter(bound.assume(in_domain), s.where)
 
     def _crash(self, step: SymbolicStep) -> Iterator[ActionPath]:
         """Resets volatile variables, then restarts the process."""
         assert step.process
-        paths = list(
-            self._with_params(ActionPath((), self.state, self.net, {}), self._self(step.process))
-        )
+        paths = list(self._with_params(self._empty_path(), self._self_param(step.process)))
         restart = restart_of(self.model, self.decl, step.process)
-        for v in restart.reset:
-            paths = [after for path in paths for after in self._reset(v, path)]
+        for var in restart.reset:
+            paths = [after for path in paths for after in self._reset(var, path)]
         for path in paths:
             yield from self.run(restart.body, path)
 
-    def durable(self, v: VarDecl) -> bool:
-        return self.decl.keeps(v)
+    def durable(self, var: VarDecl) -> bool:
+        """Does the variable survive a crash?"""
+        return self.decl.keeps(var)
 
-    def _reset(self, v: VarDecl, path: ActionPath) -> Iterator[ActionPath]:
-        """Resets a variable; if its initial value is chosen, one path for each case of its type."""
-        if not v.choice:
-            here = self._here(path)
-            path = self._unless_fault(path, has_initial_value(here, v, path.env))
-            yield self._with_value(v, path, here.fit(v.cell, here.value(v.init, path.env)))
+    def _reset(self, var: VarDecl, path: ActionPath) -> Iterator[ActionPath]:
+        """Resets a variable. If its initial value is chosen, each alternative gives a path."""
+        here = self._here(path)
+        if not var.choice:
+            path = self._require(path, has_initial_value(here, var, path.env))
+            yield self._assign_own_cell(
+                var, path, here.fit(var.cell, here.value(var.init, path.env))
+            )
             return
-        for drawn in self._with_params(path, [(v.name + "#reset", v.cell)]):
-            value = drawn.env[v.name + "#reset"]
-            here = self._here(drawn)
-            drawn = self._unless_fault(drawn, has_initial_value(here, v, drawn.env, value))
-            inside = here._inside(v.init, drawn.env)(value)
-            yield self._with_value(v, replace(drawn, guards=add(drawn.guards, inside)), value)
+        name = var.name + "#reset"
+        for bound in self._with_params(path, [(name, var.cell)]):
+            value = bound.env[name]
+            defined = self._require(bound, has_initial_value(here, var, bound.env, value))
+            is_offered = here.membership(var.init, bound.env)(value)
+            yield self._assign_own_cell(var, defined.assume(is_offered), value)
 
-    def _with_value(self, v: VarDecl, path: ActionPath, value: Value) -> ActionPath:
-        me = path.env.get("self")
-        if me is None:
-            return replace(path, state={**path.state, v.name: value})
-        old = path.state[v.name]
-        new = SymbolicMap(old.key, lambda k: self.w.merge(self.w.equal(k, me), value, old.at(k)))
-        return replace(path, state={**path.state, v.name: new})
+    def _assign_own_cell(self, var: VarDecl, path: ActionPath, value: Value) -> ActionPath:
+        """Assigns to the cell of the process `self`, or to the whole variable if there is none."""
+        process = path.env.get("self")
+        if process is None:
+            return path.assign(var.name, value)
+        return path.assign(var.name, self.theory.with_entry(path.state[var.name], process, value))

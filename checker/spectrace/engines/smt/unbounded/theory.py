@@ -1,6 +1,4 @@
-"""The sorts, quorums, parameters and sequences of a model whose sizes are not known, and the axioms
-about them.
-"""
+"""The background theory of a model of any size: its sorts, quorums, parameters and sequences."""
 
 from __future__ import annotations
 
@@ -20,7 +18,7 @@ from spectrace.engines.smt.unbounded.definitions import Definitions
 from spectrace.engines.smt.unbounded.formula import (
     FALSE,
     TRUE,
-    F,
+    Formula,
     all_of,
     both,
     every,
@@ -31,23 +29,23 @@ from spectrace.engines.smt.unbounded.formula import (
     some,
     unknown,
 )
+from spectrace.engines.smt.unbounded.network import Relations
 from spectrace.engines.smt.unbounded.shapes import (
-    Cut,
-    Lit,
     Members,
-    NeedsNumbers,
+    NeedsIntegers,
     NotEncodable,
+    Numeral,
     Parts,
     Term,
     Value,
+    as_option,
     cases_of,
-    lifted,
 )
-from spectrace.engines.smt.unbounded.state import Relations, Symbols
-from spectrace.engines.smt.unbounded.values import World
+from spectrace.engines.smt.unbounded.state import Symbols
+from spectrace.engines.smt.unbounded.values import ValueOperations
 
 
-class Theory(World):
+class Theory(ValueOperations):
     """The sorts of a model, its quorums and its parameters.
 
     `params`: the bool and enum parameters, whose values are fixed.
@@ -60,70 +58,79 @@ class Theory(World):
         self.relations = Relations(self, model.messages)
         self.definitions = Definitions()
         self.stopping: frozenset[str | None] = frozenset()  # the processes that may stop
-        self.quorums: set[str] = set()
+        self.quorums: set[str] = set()  # the families that are in use
         self._never_empty: dict[str, bool] = {}
         self._sequences: dict[types.Type, tuple[Any, Any, Symbols]] = {}
         self._limits: dict[ir.Expr, Any] = {}  # bounds that are not linear
 
     # quorums
 
-    def quorum(self, name: str) -> tuple[Any, Any]:
-        """The sort of a family of quorums, and its membership relation."""
-        self.quorums.add(name)
-        sort = z3.DeclareSort(names.quorum(name))
-        return sort, z3.Function(
-            names.inside(name),
-            self.sort(types.Sort(self.model.quorums[name].sort)),
-            sort,
-            z3.BoolSort(),
+    def quorum_sort(self, family: str) -> Any:
+        """The sort whose elements are the quorums of a family."""
+        self.quorums.add(family)
+        return z3.DeclareSort(names.quorum(family))
+
+    def _member_type(self, family: str) -> types.Sort:
+        return types.Sort(self.model.quorums[family].sort)
+
+    def _member_relation(self, family: str) -> Any:
+        member_sort = self.sort(self._member_type(family))
+        return z3.Function(
+            names.inside(family), member_sort, self.quorum_sort(family), z3.BoolSort()
         )
 
-    def members(self, name: str, q: Any) -> Members:
-        of = types.Sort(self.model.quorums[name].sort)
-        _, inside = self.quorum(name)
-        return Members(of, lambda x: self.within(x, lambda t: same(inside(t, q))))
+    def members(self, family: str, quorum: Any) -> Members:
+        """The set of the members of a quorum."""
+        is_member = self._member_relation(family)
 
-    def some_quorum(self, name: str) -> F:
+        def has(value: Value) -> Any:
+            return self.with_term(value, lambda x: same(is_member(x, quorum)))
+
+        return Members(self._member_type(family), has)
+
+    def some_quorum(self, name: str) -> Formula:
         """Does the family have a quorum? The condition of a family may exclude all sets."""
         if name not in self._never_empty:
             self._never_empty[name] = never_empty(self.model, self.params, name)
         return TRUE if self._never_empty[name] else same(z3.Bool(names.some(name)))
 
     def quorum_axioms(self) -> list[Any]:
-        """Quorums of families that intersect have a common member."""
-        out = []
+        """The axioms that quorums of intersecting families have a common member."""
+        axioms = []
         for one, other in intersecting_pairs(self.model):
-            if {one, other} <= self.quorums:
-                (s, inside) = self.quorum(one)
-                (t, there) = self.quorum(other)
-                a = unknown(self.sort(types.Sort(self.model.quorums[one].sort)))
-                q = unknown(s)
-                r = unknown(t)
-                meet = every([q, r], some([a], both(same(inside(a, q)), same(there(a, r)))))
-                out.append(implies(both(self.some_quorum(one), self.some_quorum(other)), meet).pos)
-        return out
+            if not {one, other} <= self.quorums:
+                continue
+            member = unknown(self.sort(self._member_type(one)))
+            first = unknown(self.quorum_sort(one))
+            second = unknown(self.quorum_sort(other))
+            in_first = same(self._member_relation(one)(member, first))
+            in_second = same(self._member_relation(other)(member, second))
+            intersect = every([first, second], some([member], both(in_first, in_second)))
+            nonempty = both(self.some_quorum(one), self.some_quorum(other))
+            axioms.append(implies(nonempty, intersect).pos)
+        return axioms
 
     # numbers
 
     def bounds(self, t: types.Int) -> tuple[Any, Any]:
+        """The bounds of a range, each an int, a term, or None if there is none."""
         return self._limit(t.lo), self._limit(t.hi)
 
-    def at_most(self, low: types.Bound, high: types.Bound) -> F:
+    def at_most(self, low: types.Bound, high: types.Bound) -> Formula:
         """low <= high, for two bounds of types. True if one is left out."""
         terms = self._limit(low), self._limit(high)
         if any(x is None for x in terms) or not any(z3.is_expr(x) for x in terms):
             return TRUE
         return same(terms[0] <= terms[1])
 
-    def _limit(self, b: Any) -> Any:
-        """A bound as a term.
+    def _limit(self, bound: Any) -> Any:
+        """The bound of a type, as in `bounds`.
 
-        One that is not linear in the parameters is an arbitrary number, the same at each
-        occurrence.
+        A bound that is not linear in the parameters becomes an uninterpreted constant.
         """
-        match b:
+        match bound:
             case None | int():
-                return b
+                return bound
             case OpenSize():
                 return None
             case ir.Const(_, int(n)):
@@ -134,9 +141,9 @@ class Theory(World):
                 operands = [self._limit(x) for x in args]
                 if None not in operands:
                     return LINEAR[op](*operands)
-        return self._limits.setdefault(b, z3.Int(names.limit(len(self._limits))))
+        return self._limits.setdefault(bound, z3.Int(names.limit(len(self._limits))))
 
-    def in_range(self, t: types.Type, v: Value) -> F:
+    def in_range(self, t: types.Type, v: Value) -> Formula:
         if not (self.numbers and isinstance(t, types.Int)):
             return TRUE
         lo, hi = self.bounds(t)
@@ -148,50 +155,50 @@ class Theory(World):
         below_hi = TRUE if hi is None else negation(self.less(t, as_term(hi), v))
         return both(above_lo, below_hi)
 
-    def fits(self, t: types.Type, v: Value) -> F:
-        """Is the value, whose type may be wider, a value of type t? Raises NeedsNumbers."""
+    def fits(self, t: types.Type, v: Value) -> Formula:
+        """Is the value, whose type may be wider, a value of type t? Raises NeedsIntegers."""
         match t:
             case types.Int():
-                return self._fits_number(t, lifted(v).value)
-            case types.Option(e):
-                option = lifted(v)
-                return (
-                    TRUE
-                    if option.value is None
-                    else implies(option.present, self.fits(e, option.value))
-                )
+                return self._fits_number(t, as_option(v).value)
+            case types.Option(elem):
+                option = as_option(v)
+                if option.value is None:
+                    return TRUE
+                return implies(option.present, self.fits(elem, option.value))
             case types.Record(name, fs) if isinstance(v, Parts) and v.name == name:
                 return all_of(self.fits(f, x) for (_, f), x in zip(fs, v.values, strict=True))
             case types.Record() | types.Union():
-                known = {r.name: r for r in variants(t)}
+                records = {r.name: r for r in variants(t)}
                 return all_of(
-                    implies(c.present, self.fits(known[n], c.value) if n in known else FALSE)
-                    for n, c in cases_of(v).items()
+                    implies(
+                        case.present,
+                        self.fits(records[record], case.value) if record in records else FALSE,
+                    )
+                    for record, case in cases_of(v).items()
                 )
             case types.Tuple(es):
-                return all_of(self.fits(e, x) for e, x in zip(es, v.values, strict=True))
-            case types.Set(e, None):
-                return self.for_all(v.elem, lambda x: implies(v.has(x), self.fits(e, x)))
+                return all_of(self.fits(elem, x) for elem, x in zip(es, v.values, strict=True))
+            case types.Set(elem, None):
+                return self.for_all(v.elem, lambda x: implies(v.has(x), self.fits(elem, x)))
             case types.Set():
                 raise NotEncodable(
                     f"a value of type {types.show(t)}",
                     "omit the capacity: the proof covers any number of elements",
                 )
-            case types.Seq(e, cap):
-                most = self.in_range(
-                    types.Int(None, cap),
-                    v.length if isinstance(v.length, Cut) else self.settle(v.length, z3.IntSort()),
+            case types.Seq(elem, cap):
+                length_fits = self.in_range(
+                    types.Int(None, cap), sequences.position(self, v.length)
                 )
-                return both(most, sequences.all_items(self, v, lambda x: self.fits(e, x)))
-            case types.MapOf(k, e):
-                return self.for_all(k, lambda x: implies(self.fits(k, x), self.fits(e, v.at(x))))
+                return both(length_fits, sequences.all_items(self, v, lambda x: self.fits(elem, x)))
+            case types.MapOf(k, elem):
+                return self.for_all(k, lambda x: implies(self.fits(k, x), self.fits(elem, v.at(x))))
         return TRUE
 
     # sequences
 
     def sequences(self, elem: types.Type) -> tuple[Any, Any]:
         if not self.numbers:
-            raise NeedsNumbers
+            raise NeedsIntegers
         if elem not in self._sequences:
             name = names.sequence(len(self._sequences))
             sort = z3.DeclareSort(name)
@@ -203,19 +210,22 @@ class Theory(World):
     def sequence_axioms(self) -> list[Any]:
         return [a for *_, symbols in self._sequences.values() for a in symbols.axioms]
 
-    def is_one(self, t: types.Type, x: Value) -> F:
+    def has_type(self, t: types.Type, x: Value) -> Formula:
         """Is x a value of type t?
 
         Unlike `fits`, this is false if x is none and t is not an option.
         """
-        one, y = self.narrowed(t, x)
-        return FALSE if is_false(one) else both(one, self.fits(t, y))
+        possible, value = self.narrow(t, x)
+        return FALSE if is_false(possible) else both(possible, self.fits(t, value))
 
-    def _fits_number(self, t: types.Int, v: Value) -> F:
-        if self.numbers or v is None:
-            return TRUE if v is None else self.in_range(t, v)
-        if isinstance(v, Lit):
-            self.literal(v.n, self.sort(t))
+    def _fits_number(self, t: types.Int, v: Value) -> Formula:
+        if v is None:
+            return TRUE
+        if self.numbers:
+            return self.in_range(t, v)
+        # Every element of an ordered sort is in range, so only the sort has to be right.
+        if isinstance(v, Numeral):
+            self.literal(v.n, self.sort(t))  # may raise NeedsIntegers
         elif self.sort_of(v) != self.sort(t):
-            raise NeedsNumbers
+            raise NeedsIntegers
         return TRUE

@@ -1,15 +1,15 @@
 """Conditional values, and functions of symbolic values.
 
-A value v of a sort without a size that is looked up in a map is not a function term. If the sort
-is ordered, v is a *cut*: the relations x <= v and x < v. Otherwise it is a *pick*: the relation x
-= v. So such maps add no edges from their keys to their values to the quantifier graph.
+The value v of a map at a key is not a function term if its sort has no fixed size. If the sort is
+ordered, v is a *cut*: the relations "x <= v" and "x < v". Otherwise it is a *pick*: the relation
+"x == v". So such maps add no edges from their keys to their values to the quantifier graph.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from functools import partial
-from typing import Any
+from typing import Any, NamedTuple
 
 import z3
 
@@ -19,7 +19,7 @@ from spectrace.engines.smt.unbounded.comparisons import Comparisons
 from spectrace.engines.smt.unbounded.formula import (
     FALSE,
     TRUE,
-    F,
+    Formula,
     both,
     choose,
     every,
@@ -32,9 +32,9 @@ from spectrace.engines.smt.unbounded.formula import (
 )
 from spectrace.engines.smt.unbounded.shapes import (
     Cut,
-    Lit,
     Members,
-    NeedsNumbers,
+    NeedsIntegers,
+    Numeral,
     Opt,
     Parts,
     Pick,
@@ -43,60 +43,62 @@ from spectrace.engines.smt.unbounded.shapes import (
     SymbolicUnion,
     Term,
     Value,
+    as_option,
     case_of,
     cases_of,
-    lifted,
 )
+from spectrace.engines.smt.unbounded.sorts import part_types
 
 
-class World(Comparisons):
+class Decomposition(NamedTuple):
+    """A value, split into the scalars of one alternative of its type."""
+
+    condition: Formula  # that the value has this alternative
+    tag: str  # of the alternative
+    scalars: list[Value]
+
+
+class ValueOperations(Comparisons):
     """Builds values from other values, and applies functions to them."""
 
-    def plus(self, a: Value, b: Value, sign: int) -> Value:
-        """a + b if `sign` is 1, a - b if it is -1, as whole numbers."""
-        if isinstance(a, Lit) and isinstance(b, Lit):
-            return Lit(a.n + sign * b.n)
-        return self.whole_numbers(
-            [a, b], lambda xs: Term(xs[0] + xs[1] if sign > 0 else xs[0] - xs[1])
-        )
+    def plus(self, a: Value, b: Value) -> Value:
+        if isinstance(a, Numeral) and isinstance(b, Numeral):
+            return Numeral(a.n + b.n)
+        return self.with_integers([a, b], lambda xs: Term(xs[0] + xs[1]))
 
-    def whole_numbers(self, vs: list[Value], body: Callable[[list[Any]], Value]) -> Value:
+    def minus(self, a: Value, b: Value) -> Value:
+        if isinstance(a, Numeral) and isinstance(b, Numeral):
+            return Numeral(a.n - b.n)
+        return self.with_integers([a, b], lambda xs: Term(xs[0] - xs[1]))
+
+    def with_entry(self, old: SymbolicMap, key: Value, value: Value) -> SymbolicMap:
+        """The map with a new value for one key."""
+        return SymbolicMap(old.key, lambda x: self.merge(self.equal(x, key), value, old.at(x)))
+
+    def with_integers(self, scalars: list[Value], body: Callable[[list[Any]], Value]) -> Value:
         """`body` applied to the values as integer terms."""
         if not self.numbers:
-            raise NeedsNumbers
-        return self.within_all([self.settle(v, z3.IntSort()) for v in vs], body)
+            raise NeedsIntegers
+        return self.with_terms([self.to_sort(v, z3.IntSort()) for v in scalars], body)
 
-    def merge(self, c: F, a: Value, b: Value) -> Value:
+    def merge(self, c: Formula, a: Value, b: Value) -> Value:
         """a if c else b"""
         if is_true(c) or a is b:
             return a
         if is_false(c):
             return b
         match a, b:
-            case F(), F():
+            case Formula(), Formula():
                 return choose(c, a, b)
             case (Opt(), _) | (_, Opt()):
-                a = lifted(a)
-                b = lifted(b)
-                if a.value is None:
-                    value = b.value
-                elif b.value is None:
-                    value = a.value
-                else:
-                    value = self.merge(c, a.value, b.value)
-                return Opt(choose(c, a.present, b.present), value)
+                return self._merge_options(c, as_option(a), as_option(b))
             case Parts(), Parts() if a.name == b.name:
-                return Parts(
-                    tuple(self.merge(c, x, y) for x, y in zip(a.values, b.values, strict=True)),
-                    a.name,
-                )
+                pairs = zip(a.values, b.values, strict=True)
+                return Parts(tuple(self.merge(c, x, y) for x, y in pairs), a.name)
             case Parts() | SymbolicUnion(), _:
-                return SymbolicUnion(
-                    {
-                        name: self.merge(c, case_of(a, name), case_of(b, name))
-                        for name in cases_of(a) | cases_of(b)
-                    }
-                )
+                names = cases_of(a) | cases_of(b)
+                cases = {name: self.merge(c, case_of(a, name), case_of(b, name)) for name in names}
+                return SymbolicUnion(cases)
             case Members(), Members():
                 return Members(
                     join(a.elem, b.elem),
@@ -105,154 +107,161 @@ class World(Comparisons):
             case SymbolicMap(), SymbolicMap():
                 return SymbolicMap(a.key, lambda k: self.merge(c, a.at(k), b.at(k)))
             case SymbolicSequence(), SymbolicSequence():
-                return self._merged_sequences(c, a, b)
-        return self._merged_scalars(c, a, b)
+                return self._merge_sequences(c, a, b)
+        return self._merge_scalars(c, a, b)
 
-    def _merged_sequences(self, c: F, a: SymbolicSequence, b: SymbolicSequence) -> SymbolicSequence:
-        items = a.items or b.items
-        if a.items is not None and b.items is not None:
-            items = lambda i: self.merge(c, a.at(i), b.at(i))  # noqa: E731
-        return SymbolicSequence(
-            a.elem if a.items is not None else b.elem, self.merge(c, a.length, b.length), items
-        )
+    def _merge_options(self, c: Formula, a: Opt, b: Opt) -> Opt:
+        if a.value is None:
+            value = b.value
+        elif b.value is None:
+            value = a.value
+        else:
+            value = self.merge(c, a.value, b.value)
+        return Opt(choose(c, a.present, b.present), value)
 
-    def _merged_scalars(self, c: F, a: Value, b: Value) -> Value:
-        sort = (
-            self.sort_of(a, b) if not (isinstance(a, Lit) and isinstance(b, Lit)) else z3.IntSort()
-        )
-        a = self.settle(a, sort)
-        b = self.settle(b, sort)
-        self._comparable(a, b)
-        if (
-            isinstance(a, Term)
-            and isinstance(b, Term)
-            and (a.term.eq(b.term) or (c.plain and self._allows_terms(sort)))
-        ):
-            return a if a.term.eq(b.term) else Term(z3.If(c.pos, a.term, b.term))
-        if sort.name() in self.ordered or sort == z3.IntSort():
+    def _merge_sequences(
+        self, c: Formula, a: SymbolicSequence, b: SymbolicSequence
+    ) -> SymbolicSequence:
+        length = self.merge(c, a.length, b.length)
+        if a.items is None:
+            return SymbolicSequence(b.elem, length, b.items)
+        if b.items is None:
+            return SymbolicSequence(a.elem, length, a.items)
+        return SymbolicSequence(a.elem, length, lambda i: self.merge(c, a.at(i), b.at(i)))
+
+    def _merge_scalars(self, c: Formula, a: Value, b: Value) -> Value:
+        sort, a, b = self._unify(a, b)
+        if isinstance(a, Term) and isinstance(b, Term):
+            if a.term.eq(b.term):
+                return a
+            # An if-then-else term of an uninterpreted sort would add edges to the quantifier graph.
+            if c.plain and sort.kind() != z3.Z3_UNINTERPRETED_SORT:
+                return Term(z3.If(c.pos, a.term, b.term))
+        if self._is_ordered(sort):
             return Cut(
                 sort,
                 lambda x: choose(c, self.ge(a, x), self.ge(b, x)),
                 lambda x: choose(c, self.gt(a, x), self.gt(b, x)),
             )
-        return Pick(sort, lambda x: choose(c, self.is_(a, x), self.is_(b, x)))
+        return Pick(sort, lambda x: choose(c, self.equals_term(a, x), self.equals_term(b, x)))
 
-    def _allows_terms(self, sort: Any) -> bool:
-        """May a term of this sort occur under a quantifier without new edges in the quantifier
-        graph?
-        """
-        return bool(sort == z3.IntSort() or sort.kind() != z3.Z3_UNINTERPRETED_SORT)
+    def _is_ordered(self, sort: Any) -> bool:
+        return bool(sort.name() in self.ordered or sort == z3.IntSort())
 
-    def within(self, v: Value, body: Callable[[Any], Value]) -> Value:
+    def with_term(self, v: Value, body: Callable[[Any], Value]) -> Value:
         """`body(x)` for the term x that equals the scalar v. The result may be any value."""
-        if isinstance(v, F):
+        if isinstance(v, Formula):
             return self._split_on(v, body)
         if isinstance(v, Term):
             return body(v.term)
-        return self._over(v, body, body(unknown(v.sort)))
+        return self._eliminate(v, body, body(unknown(v.sort)))
 
-    def _split_on(self, v: F, body: Callable[[Any], Value]) -> Value:
+    def _split_on(self, v: Formula, body: Callable[[Any], Value]) -> Value:
         if v.plain and z3.is_const(v.pos):
             return body(v.pos)
         return self.merge(v, body(z3.BoolVal(True)), body(z3.BoolVal(False)))
 
-    def _over(self, v: Value, body: Callable[[Any], Value], probe: Value) -> Value:
-        match probe:
-            case F():
-                x = unknown(v.sort)
-                here = self.is_(v, x)
-                inner = body(x)
-                return F(every([x], implies(here, inner)).pos, some([x], both(here, inner)).neg)
+    def _eliminate(self, scalar: Value, body: Callable[[Any], Value], sample: Value) -> Value:
+        """Implements `with_term` for a cut or pick, which has no term to pass to `body`.
+
+        A formula becomes "`body(x)` for the x that equals `scalar`". Other results are taken apart
+        until formulas remain. `sample` is any result of `body`; only its shape is used.
+        """
+
+        def part(select: Callable[[Value], Value], part_sample: Value) -> Value:
+            return self._eliminate(scalar, lambda x: select(body(x)), part_sample)
+
+        match sample:
+            case Formula():
+                x = unknown(scalar.sort)
+                is_value = self.equals_term(scalar, x)
+                result = body(x)
+                universal = every([x], implies(is_value, result))
+                existential = some([x], both(is_value, result))
+                return Formula(universal.pos, existential.neg)
             case Opt():
-                value = (
-                    None
-                    if probe.value is None
-                    else self._over(v, lambda x: body(x).value, probe.value)
-                )
-                return Opt(self._over(v, lambda x: body(x).present, probe.present), value)
+                value = None if sample.value is None else part(lambda v: v.value, sample.value)
+                return Opt(part(lambda v: v.present, sample.present), value)
             case Parts():
-                every_part = enumerate(probe.values)
-                return Parts(
-                    tuple(self._over(v, partial(_part, body, i), p) for i, p in every_part),
-                    probe.name,
-                )
+                values = [part(partial(_item, i), item) for i, item in enumerate(sample.values)]
+                return Parts(tuple(values), sample.name)
             case SymbolicUnion():
-                return SymbolicUnion(
-                    {
-                        name: self._over(v, partial(_case, body, name), c)
-                        for name, c in probe.cases.items()
-                    }
-                )
+                cases = {
+                    name: part(partial(_case, name), case) for name, case in sample.cases.items()
+                }
+                return SymbolicUnion(cases)
             case Members():
-                return Members(probe.elem, lambda y: self._over(v, lambda x: body(x).has(y), FALSE))
+                return Members(sample.elem, lambda y: part(lambda v: v.has(y), FALSE))
             case SymbolicMap():
                 return SymbolicMap(
-                    probe.key, lambda k: self._over(v, lambda x: body(x).at(k), probe.at(k))
+                    sample.key, lambda key: part(lambda v: v.at(key), sample.at(key))
                 )
             case SymbolicSequence():
-                items = probe.items and (
-                    lambda i: self._over(v, lambda x: body(x).at(i), probe.at(i))
-                )
-                return SymbolicSequence(
-                    probe.elem, self._over(v, lambda x: body(x).length, probe.length), items
-                )
-            case Lit():
-                return probe
-        sort = self.sort_of(probe)
-        if sort.name() in self.ordered or sort == z3.IntSort():
+                items = sample.items and (lambda i: part(lambda v: v.at(i), sample.at(i)))
+                return SymbolicSequence(sample.elem, part(lambda v: v.length, sample.length), items)
+            case Numeral():
+                return sample
+        sort = self.sort_of(sample)
+        if self._is_ordered(sort):
             return Cut(
                 sort,
-                lambda y: self._over(v, lambda x: self.ge(body(x), y), FALSE),
-                lambda y: self._over(v, lambda x: self.gt(body(x), y), FALSE),
+                lambda y: part(lambda v: self.ge(v, y), FALSE),
+                lambda y: part(lambda v: self.gt(v, y), FALSE),
             )
-        return Pick(sort, lambda y: self._over(v, lambda x: self.is_(body(x), y), FALSE))
+        return Pick(sort, lambda y: part(lambda v: self.equals_term(v, y), FALSE))
 
-    def within_all(self, vs: list[Value], body: Callable[[list[Any]], Value]) -> Value:
-        if not vs:
+    def with_terms(self, scalars: list[Value], body: Callable[[list[Any]], Value]) -> Value:
+        """Like `with_term`, for several scalars."""
+        if not scalars:
             return body([])
-        return self.within(vs[0], lambda x: self.within_all(vs[1:], lambda xs: body([x, *xs])))
+        return self.with_term(
+            scalars[0], lambda x: self.with_terms(scalars[1:], lambda xs: body([x, *xs]))
+        )
 
-    def scalars(self, t: types.Type, v: Value) -> list[tuple[F, str, list[Value]]]:
-        """The cases of a value of type t, as in `alternatives`: condition, tag and parts."""
+    def decompose(self, t: types.Type, value: Value) -> list[Decomposition]:
+        """Splits a value into scalars, once for each alternative of type t that it may have."""
         if isinstance(t, types.Option):
-            v = lifted(v)
-            out: list[tuple[F, str, list[Value]]] = [(negation(v.present), "none", [])]
-            if v.value is not None:
-                out += [
-                    (both(v.present, c), f"some{tag}", xs)
-                    for c, tag, xs in self.scalars(t.elem, v.value)
-                ]
-            return out
+            option = as_option(value)
+            forms = [Decomposition(negation(option.present), "none", [])]
+            if option.value is not None:
+                for condition, tag, scalars in self.decompose(t.elem, option.value):
+                    forms.append(
+                        Decomposition(both(option.present, condition), f"some{tag}", scalars)
+                    )
+            return forms
         if isinstance(t, types.Union):
-            return [
-                (c.present, r.name, self.scalars(r, c.value)[0][2])
-                for r in t.variants
-                if (c := cases_of(v).get(r.name))
-            ]
+            forms = []
+            for record in t.variants:
+                if case := cases_of(value).get(record.name):
+                    forms.append(
+                        Decomposition(case.present, record.name, self._scalars(record, case.value))
+                    )
+            return forms
+        return [Decomposition(TRUE, "", self._scalars(t, value))]
+
+    def _scalars(self, t: types.Type, value: Value) -> list[Value]:
+        """The scalars of a value whose type has only one alternative."""
         if isinstance(t, types.Record | types.Tuple):
-            ts = [f for _, f in t.fields] if isinstance(t, types.Record) else list(t.elems)
-            return [
-                (
-                    TRUE,
-                    "",
-                    [
-                        s
-                        for u, x in zip(ts, v.values, strict=True)
-                        for s in self.scalars(u, x)[0][2]
-                    ],
-                )
-            ]
-        if isinstance(v, SymbolicSequence):
+            scalars = []
+            for part_type, part in zip(part_types(t), value.values, strict=True):
+                scalars += self.decompose(part_type, part)[0].scalars
+            return scalars
+        if isinstance(value, SymbolicSequence):
             sort, make = self.sequences(t.elem)  # type: ignore[attr-defined]
-            if v.term is not None and v.term.sort() == sort:
-                return [(TRUE, "", [Term(v.term)])]
-            return [(TRUE, "", [Pick(sort, lambda x: self.equal(make(x), v))])]
-        return [(TRUE, "", [v if isinstance(v, F) else self.settle(v, self.sort(t))])]
+            if value.term is not None and value.term.sort() == sort:
+                return [Term(value.term)]
+            return [Pick(sort, lambda x: self.equal(make(x), value))]
+        if isinstance(value, Formula):
+            return [value]
+        return [self.to_sort(value, self.sort(t))]
 
 
-def _part(body: Callable[[Any], Parts], i: int, x: Any) -> Value:
-    return body(x).values[i]
+World = ValueOperations  # the former name
 
 
-def _case(body: Callable[[Any], SymbolicUnion], name: str, x: Any) -> Value:
-    return body(x).cases[name]
+def _item(i: int, parts: Parts) -> Value:
+    return parts.values[i]
+
+
+def _case(name: str, union: SymbolicUnion) -> Value:
+    return union.cases[name]

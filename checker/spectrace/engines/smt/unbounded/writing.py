@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Any
 
 import z3
@@ -16,7 +16,7 @@ from spectrace.engines.smt.unbounded.expr import Env, Theory, UnboundedExpressio
 from spectrace.engines.smt.unbounded.formula import (
     FALSE,
     TRUE,
-    F,
+    Formula,
     all_of,
     both,
     either,
@@ -24,16 +24,16 @@ from spectrace.engines.smt.unbounded.formula import (
     negation,
     same,
 )
-from spectrace.engines.smt.unbounded.paths import ActionPath, add
+from spectrace.engines.smt.unbounded.network import WILDCARD, Net, Pattern
+from spectrace.engines.smt.unbounded.paths import ActionPath
 from spectrace.engines.smt.unbounded.shapes import Parts, SymbolicMap, SymbolicSequence, Term, Value
-from spectrace.engines.smt.unbounded.state import Net, Pattern
 
 
 @dataclass
 class Writer:
-    """Writes to states. `faults`: the paths that end in an evaluation error."""
+    """Runs assignments and sends, and collects in `faults` the paths with an evaluation error."""
 
-    w: Theory
+    theory: Theory
     model: Model
     decl: InstanceDecl
     state: dict[str, Value]
@@ -43,40 +43,32 @@ class Writer:
         self.faults: list[ActionPath] = []
 
     def _here(self, path: ActionPath) -> UnboundedExpressions:
-        return UnboundedExpressions(self.w, path.state, path.net)
+        """The evaluator for the state at the end of a path."""
+        return UnboundedExpressions(self.theory, path.state, path.net)
 
-    def _safe(self, path: ActionPath, *es: ir.Expr) -> ActionPath:
-        """The path on which these expressions are defined.
-
-        The opposite case is recorded as a fault.
-        """
+    def _require_defined(self, path: ActionPath, *exprs: ir.Expr) -> ActionPath:
+        """The path on which these expressions are defined. See `_require`."""
         here = self._here(path)
-        return self._unless_fault(path, all_of(here.defined(e, path.env) for e in es))
+        return self._require(path, all_of(here.defined(e, path.env) for e in exprs))
 
-    def _unless_fault(self, path: ActionPath, fine: F) -> ActionPath:
-        if is_true(fine):
-            return path
-        self.faults.append(replace(path, guards=add(path.guards, negation(fine))))
-        return replace(path, guards=add(path.guards, fine))
+    def _require(self, path: ActionPath, condition: Formula) -> ActionPath:
+        """The path on which `condition` holds. The other one is recorded as an evaluation error."""
+        if not is_true(condition):
+            self.faults.append(path.assume(negation(condition)))
+        return path.assume(condition)
 
     def _assign(self, s: ir.Assign, path: ActionPath) -> ActionPath:
-        path = self._safe(path, s.value, *(p for p in s.path if isinstance(p, ir.Expr)))
+        keys = [key for key in s.path if isinstance(key, ir.Expr)]
+        path = self._require_defined(path, s.value, *keys)
         here = self._here(path)
-        t = type_at(self.model.vars[s.var].type, s.path)
+        old = path.state[s.var]
+        var_type = self.model.vars[s.var].type
+        target_type = type_at(var_type, s.path)
         value = here.value(s.value, path.env)
-        reached = self._indices_valid(
-            path.state[s.var], self.model.vars[s.var].type, s.path, here, path.env
-        )
-        path = self._unless_fault(path, both(reached, here.stored(t, value)))
-        new = self._put(
-            path.state[s.var],
-            self.model.vars[s.var].type,
-            s.path,
-            here.fit(t, value),
-            here,
-            path.env,
-        )
-        return replace(path, state={**path.state, s.var: new})
+        in_bounds = self._indices_valid(old, var_type, s.path, here, path.env)
+        path = self._require(path, both(in_bounds, here.value_fits(target_type, value)))
+        new = self._put(old, var_type, s.path, here.fit(target_type, value), here, path.env)
+        return path.assign(s.var, new)
 
     def _put(
         self,
@@ -87,6 +79,7 @@ class Writer:
         here: UnboundedExpressions,
         env: Env,
     ) -> Value:
+        """`old`, of type t, with `value` at the end of a path of fields and keys."""
         if not path:
             return value
         at = path[0]
@@ -98,14 +91,14 @@ class Writer:
         if isinstance(t, Seq):
             i = here.value(at, env)
             item = self._put(self._item(here, old, t, i), t.elem, path[1:], value, here, env)
-            return old if old.items is None else sequences.with_item(self.w, old, i, item)
+            return old if old.items is None else sequences.with_item(self.theory, old, i, item)
         assert isinstance(t, MapOf)
         key = here.fit(t.key, here.value(at, env))
         new = self._put(old.at(key), t.val, path[1:], value, here, env)
-        return SymbolicMap(t.key, lambda k: self.w.merge(self.w.equal(k, key), new, old.at(k)))
+        return self.theory.with_entry(SymbolicMap(t.key, old.at), key, new)
 
     def _item(self, here: UnboundedExpressions, s: SymbolicSequence, t: Seq, i: Value) -> Value:
-        return here.junk(t.elem) if s.items is None else sequences.at(self.w, s, i)
+        return here.arbitrary(t.elem) if s.items is None else sequences.at(self.theory, s, i)
 
     def _indices_valid(
         self,
@@ -114,76 +107,71 @@ class Writer:
         path: tuple[ir.Expr | str, ...],
         here: UnboundedExpressions,
         env: Env,
-    ) -> F:
-        """Every position in the path of an assignment is inside its sequence."""
+    ) -> Formula:
+        """Is every sequence index in the path of an assignment within bounds?"""
         if not any(isinstance(u, Seq) for u in list(_types_along(t, path))[:-1]):
             return TRUE
-        at = path[0]
-        if isinstance(at, str):
+        key = path[0]
+        if isinstance(key, str):
             assert isinstance(t, Record)
-            i = t.index(at)
+            i = t.index(key)
             return self._indices_valid(old.values[i], t.fields[i][1], path[1:], here, env)
-        v = here.value(at, env)
+        index = here.value(key, env)
         if isinstance(t, Seq):
-            below = self._indices_valid(self._item(here, old, t, v), t.elem, path[1:], here, env)
-            return both(here.within_sequence(old, v), below)
+            rest_valid = self._indices_valid(
+                self._item(here, old, t, index), t.elem, path[1:], here, env
+            )
+            return both(here.within_sequence(old, index), rest_valid)
         assert isinstance(t, MapOf)
-        return self._indices_valid(old.at(here.fit(t.key, v)), t.val, path[1:], here, env)
+        return self._indices_valid(old.at(here.fit(t.key, index)), t.val, path[1:], here, env)
 
     def _sent(self, s: ir.Send, path: ActionPath, env: Env, old: Net) -> Net:
         """The network `old` with the message of this `send` added."""
         here = self._here(path)
-        fields = self.w.relations.fields(s.message)
-        given = self._field_expressions(s)
         values = [
-            None if a is None else here.fit(t, here.value(a, env))
-            for a, (_, t) in zip(given, fields, strict=True)
+            None if e is None else here.fit(t, here.value(e, env)) for e, t in self._fields(s)
         ]
 
-        def net(m: str, pattern: Pattern, xs: list[Any]) -> F:
-            before = old(m, pattern, xs)
-            return (
-                before
-                if m != s.message
-                else either(before, self._matches(fields, values, pattern, xs))
-            )
+        def net(message: str, pattern: Pattern, terms: list[Any]) -> Formula:
+            was_sent = old(message, pattern, terms)
+            if message != s.message:
+                return was_sent
+            return either(was_sent, self._matches(message, values, pattern, terms))
 
         return net
 
-    def _sendable(self, s: ir.Send, path: ActionPath, env: Env) -> F:
-        """The values fit the fields of the message, its receiver and its sender."""
+    def _sendable(self, s: ir.Send, path: ActionPath, env: Env) -> Formula:
+        """Do the fields, the receiver and the sender of a message fit their types?"""
         here = self._here(path)
-        fields = self.w.relations.fields(s.message)
-        given = zip(self._field_expressions(s), fields, strict=True)
-        return all_of(here.given(t, a, env) for a, (_, t) in given if a is not None)
+        return all_of(here.expression_fits(t, e, env) for e, t in self._fields(s) if e is not None)
 
-    def _field_expressions(self, s: ir.Send) -> list[ir.Expr | None]:
-        """An expression for each field of the message's relation; None for a broadcast's
-        receiver.
-        """
-        declared = self.model.messages[s.message]
-        receiver = [s.to] if declared.to else []
-        sender = [s.sender] if declared.sender else []
-        return [*s.args, *receiver, *sender]
+    def _fields(self, s: ir.Send) -> list[tuple[ir.Expr | None, Type]]:
+        """The expression and type of each field. The receiver of a broadcast is None."""
+        message = self.model.messages[s.message]
+        exprs: list[ir.Expr | None] = list(s.args)
+        if message.to:
+            exprs.append(s.to)
+        if message.sender:
+            exprs.append(s.sender)
+        fields = self.theory.relations.fields(s.message)
+        return [(e, t) for e, (_, t) in zip(exprs, fields, strict=True)]
 
     def _matches(
-        self, fields: list[tuple[str, Type]], values: list[Value], pattern: Pattern, xs: list[Any]
-    ) -> F:
+        self, message: str, values: list[Value], pattern: Pattern, terms: list[Any]
+    ) -> Formula:
+        """Does the message with these fields match a pattern and its terms?"""
+        fields = self.theory.relations.fields(message)
+        by_field = self.theory.relations.split(message, pattern, terms)
         condition = TRUE
-        offset = 0
-        for (_, t), v, tag in zip(fields, values, pattern, strict=True):
-            n = len(next((s for name, s, _ in self.w.alternatives(t) if name == tag), []))
-            terms = xs[offset : offset + n]
-            offset = offset + n
-            if tag == "_" or v is None:
+        for (_, t), value, tag, field_terms in zip(fields, values, pattern, by_field, strict=True):
+            if tag == WILDCARD or value is None:
                 continue
-            case = next((c for c in self.w.scalars(t, v) if c[1] == tag), None)
-            if case is None:
+            form = next((f for f in self.theory.decompose(t, value) if f.tag == tag), None)
+            if form is None:
                 return FALSE
-            alike = (
-                self.w.equal(a, x) for a, x in zip(case[2], map(_as_value, terms), strict=True)
-            )
-            condition = all_of([condition, case[0], *alike])
+            pairs = zip(form.scalars, field_terms, strict=True)
+            equalities = [self.theory.equal(scalar, _as_value(term)) for scalar, term in pairs]
+            condition = all_of([condition, form.condition, *equalities])
         return condition
 
 
@@ -205,5 +193,6 @@ def _types_along(t: Type, path: tuple[ir.Expr | str, ...]) -> Iterator[Type]:
 
 
 def type_at(t: Type, path: tuple[ir.Expr | str, ...]) -> Type:
+    """The type of the part of a variable that an assignment writes."""
     *_, last = _types_along(t, path)
     return last
