@@ -39,6 +39,7 @@ BMC = {
 }
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("case", BMC)
 def test_bmc(cli, case):
     args, code = BMC[case]
@@ -63,6 +64,7 @@ def test_bmc_says_how_far_it_looked(cli):
     )
 
 
+@pytest.mark.slow
 def test_bmc_shows_the_trace_that_check_shows(cli):
     shown = cli("prove", "lock.spec", "-i", "careless", "--method", "bmc", "--json").json
     explored = cli("check", "lock.spec", "-i", "careless", "--json").json
@@ -91,6 +93,7 @@ INDUCTION = {
 }
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("case", INDUCTION)
 def test_induction(cli, prove, case):
     args, code = INDUCTION[case]

@@ -13,6 +13,7 @@ import pytest
 from agreement import instance_of
 from hypothesis import HealthCheck, Phase, event, given, reject, seed, settings
 from models import specs
+from rotation import rotating
 from typer.testing import CliRunner
 
 import spectrace
@@ -66,9 +67,10 @@ def test_random_specs(text: str) -> None:
 
 
 @pytest.mark.slow
-def test_many_random_specs() -> None:
+@pytest.mark.parametrize("examples", [25, rotating(80, seconds=25)])
+def test_many_random_specs(examples: int) -> None:
     @seed(0)
-    @settings(COMMON, max_examples=80, phases=[Phase.generate])
+    @settings(COMMON, max_examples=examples, phases=[Phase.generate])
     @given(specs())
     def run(text: str) -> None:
         compare(text)

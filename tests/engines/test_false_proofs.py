@@ -15,6 +15,7 @@ from broken import Event, events, excluded, instances
 from defects import ANY_SIZE, ONE_SIZE
 from open_specs import write
 from rich_specs import write_rich
+from rotation import chunks, rotating
 
 from spectrace.base.errors import BindError, SpecErrors, UnsupportedError
 from spectrace.base.source import Source
@@ -185,7 +186,7 @@ def test_each_mistake_in_an_encoding_is_found(monkeypatch: pytest.MonkeyPatch, w
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", range(5))
+@pytest.mark.parametrize("chunk", chunks(5, seconds=15))
 def test_many_false_specs(chunk: int) -> None:
     seeds = range(80 * chunk + 100, 80 * chunk + 180)
     assert [x for seed in seeds for x in (excluded_event(seed), false_proof(seed)) if x] == []
@@ -193,7 +194,13 @@ def test_many_false_specs(chunk: int) -> None:
 
 @pytest.mark.parametrize("look", [excluded_event, false_proof, native_difference])
 @pytest.mark.parametrize(
-    "seeds", [range(3), pytest.param(range(3, 40), marks=pytest.mark.slow)], ids=["few", "many"]
+    "seeds",
+    [
+        range(3),
+        pytest.param(range(3, 15), marks=pytest.mark.slow),
+        rotating(range(15, 40), seconds=15),
+    ],
+    ids=["few", "many", "more"],
 )
 def test_specs_with_the_whole_language(look, seeds) -> None:
     assert [x for seed in seeds if (x := look(seed, write_rich))] == []

@@ -12,6 +12,7 @@ import z3
 from agreement import instance_of
 from hypothesis import HealthCheck, Phase, event, given, seed, settings
 from models import specs
+from rotation import rotating
 
 import spectrace
 from spectrace.base.errors import BindError
@@ -389,7 +390,7 @@ def test_random_specs(text: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", range(2))
+@pytest.mark.parametrize("chunk", [rotating(0, seconds=35), 1])
 def test_many_random_specs(chunk: int) -> None:
     @seed(chunk)
     @settings(COMMON, max_examples=250, phases=[Phase.generate])
