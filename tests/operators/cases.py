@@ -2,8 +2,7 @@
 attribute).
 
 Proposed types that the operator's type rule rejects are skipped. An operator that `ARGUMENTS` does
-not name is tested on
-types of every family.
+not name is tested on types of every family.
 """
 
 from __future__ import annotations
@@ -118,7 +117,7 @@ def _elements(collections: list[Type]) -> Arguments:
             yield (Option(e), c), None
 
 
-def _swapped(candidates: Arguments) -> Arguments:
+def _swap(candidates: Arguments) -> Arguments:
     yield from (((b, a), attr) for (a, b), attr in candidates)
 
 
@@ -175,7 +174,7 @@ def _tuple_literals() -> Arguments:
     yield (Set(domains.NODE), Seq(domains.SMALL, 2), domains.VOTE), None
 
 
-def _indexed() -> Arguments:
+def _index_arguments() -> Arguments:
     """Pairs of a map type and a key type, and of a sequence type and an index type."""
     for m in MAPS:
         assert isinstance(m, MapOf)
@@ -188,7 +187,7 @@ def _indexed() -> Arguments:
 
 
 def _indexed_with() -> Arguments:
-    for (c, i), _ in _indexed():
+    for (c, i), _ in _index_arguments():
         yield (c, i, c.val if isinstance(c, MapOf) else elem_type(c)), None
     yield (Seq(domains.SMALL, 2), Int(0, 1), domains.SIGNED), None
     yield (MapOf(domains.NODE, Int(-1, 1)), domains.NODE, domains.SMALL), None
@@ -335,7 +334,7 @@ ARGUMENTS: dict[str, Callable[[], Arguments]] = {
     "fits": _fits,
     "inject": _injections,
     **dict.fromkeys(("is", "project"), _variants),
-    "index": _indexed,
+    "index": _index_arguments,
     "with_index": _indexed_with,
     "seq": _literals,
     "concat": lambda: _pairs(SEQS),
@@ -355,9 +354,7 @@ COMBINATIONS = 24  # of types, for a row that `ARGUMENTS` does not name
 
 
 def _any_types(op: str) -> Arguments:
-    """The combinations of argument types that an operator accepts; a sample if there are more than
-    COMBINATIONS.
-    """
+    """At most COMBINATIONS combinations of argument types that an operator accepts."""
     row = TABLE[op]
     candidates = [types for types in product(TYPES, repeat=len(row.params)) if _takes(row, types)]
     sample = (
@@ -377,9 +374,7 @@ def _takes(row: OperatorRow, types: tuple[Type, ...]) -> bool:
 
 
 def cases(op: str) -> list[Case]:
-    """The expressions that a row is tried on: with variables, and with constants for some or all of
-    them.
-    """
+    """The test expressions of an operator, with variables and with constants as arguments."""
     out: dict[str, Case] = {}
     for types, attr in ARGUMENTS[op]() if op in ARGUMENTS else _any_types(op):
         of = show(attr) if isinstance(attr, Type) else str(attr or "")
@@ -439,9 +434,7 @@ def _literal(t: Type, v: Any) -> Const:
 
 
 def _constant_positions(n: int, name: str) -> list[tuple[int, ...]]:
-    """The choices of arguments to make constant: none, and for one case in five also each single
-    one and all of them.
-    """
+    """Which arguments to make constant: none, and in one case of five also each one and all."""
     sample = [(), *((i,) for i in range(n))] if n > 1 else [()]
     return [*sample, tuple(range(n))] if n and Random(name).random() < 0.2 else sample[:1]
 

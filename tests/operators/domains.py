@@ -167,10 +167,10 @@ def pool(t: Type) -> tuple[Value, ...]:
     """
     if card(t) <= POOL_SIZE:
         return tuple(values(t))
-    found = dict.fromkeys(
+    candidates = dict.fromkeys(
         [*_boundary_values(t), *islice(_random(t, Random(repr(t))), 3 * POOL_SIZE)]
     )
-    return tuple(found)[:POOL_SIZE]
+    return tuple(candidates)[:POOL_SIZE]
 
 
 def _boundary_values(t: Type) -> list[Value]:
@@ -200,34 +200,32 @@ def _random(t: Type, rng: Random) -> Iterator[Value]:
 def random_value(t: Type, rng: Random) -> Any:
     """A random value, made of values from the pools of the parts."""
 
-    def of(e: Type) -> Value:
-        return (
-            rng.choice(pool(e))
-            if card(e) <= POOL_SIZE or rng.random() < 0.7
-            else random_value(e, rng)
-        )
+    def pick(e: Type) -> Value:
+        if card(e) <= POOL_SIZE or rng.random() < 0.7:
+            return rng.choice(pool(e))
+        return random_value(e, rng)
 
     match t:
         case Int(int(lo), int(hi)):
             return rng.randint(lo, hi)
         case Option(e):
-            return None if rng.random() < 0.2 else of(e)
+            return None if rng.random() < 0.2 else pick(e)
         case Record(n, fs):
-            return Rec(n, tuple(of(e) for _, e in fs))
+            return Rec(n, tuple(pick(e) for _, e in fs))
         case Union(vs):
-            return of(rng.choice(vs))
+            return pick(rng.choice(vs))
         case Tuple(es):
-            return tuple(map(of, es))
+            return tuple(map(pick, es))
         case Set(e, cap):
-            most = card(e) if cap is None else min(card(e), cap)  # type: ignore[type-var]
-            return frozenset(of(e) for _ in range(rng.randint(0, min(most, POOL_SIZE))))  # type: ignore[arg-type]
+            max_size = card(e) if cap is None else min(card(e), cap)  # type: ignore[type-var]
+            return frozenset(pick(e) for _ in range(rng.randint(0, min(max_size, POOL_SIZE))))  # type: ignore[arg-type]
         case BagOf(e, int(cap)):
             bag = Bag()
             for _ in range(rng.randint(0, cap)):
-                bag = bag.add(of(e))
+                bag = bag.add(pick(e))
             return bag
         case MapOf(k, e):
-            return Map((x, of(e)) for x in values(k))
+            return Map((x, pick(e)) for x in values(k))
         case Seq(e, int(cap)):
-            return tuple(of(e) for _ in range(rng.randint(0, cap)))
+            return tuple(pick(e) for _ in range(rng.randint(0, cap)))
     return rng.choice(list(values(t)))

@@ -120,15 +120,12 @@ class Maker:
     # binders
 
     def domain(self, d: int, scope: Scope) -> tuple[Expr, Local, Scope]:
-        """A collection to iterate over, a variable for its elements, and the scope extended by that
-        variable.
-        """
+        """A collection to iterate over, a variable for its elements, and the extended scope."""
         kind = self.any_of("nodes", "ints", "bag", "all nodes", "all ints")
-        e = (
-            apply("all", attr=NODE if "nodes" in kind else Int(-1, 1))
-            if kind.startswith("all")
-            else self.make(kind, d, scope)
-        )
+        if kind.startswith("all"):
+            e = apply("all", attr=NODE if "nodes" in kind else Int(-1, 1))
+        else:
+            e = self.make(kind, d, scope)
         x = Local(e.type.elem, fresh_name("x"))  # type: ignore[attr-defined]
         of = "node" if isinstance(x.type, Sort) else "int"
         return e, x, {**scope, of: [*scope.get(of, []), x]}

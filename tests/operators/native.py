@@ -1,5 +1,6 @@
-"""Runs expressions as machine code: one LLVM module, one function for each expression, one call for
-all rows of arguments.
+"""Runs expressions as machine code.
+
+One LLVM module has a function for each expression, and one call evaluates all rows of arguments.
 """
 
 from __future__ import annotations
@@ -20,8 +21,7 @@ from spectrace.engines.native.codegen.expressions import ExpressionEmitter
 from spectrace.engines.native.codegen.module import ModuleBuilder
 from spectrace.engines.native.codegen.operands import Mem, Val
 from spectrace.engines.native.codegen.packed import store_temporary
-from spectrace.engines.native.jit.machine import compile_ir
-from spectrace.engines.native.jit.machine import create_engine as engine
+from spectrace.engines.native.jit.machine import compile_ir, create_engine
 
 Rows = list[dict[str, Any]]
 
@@ -35,30 +35,30 @@ class Batch:
     engine: Any = None
 
     def add(self, name: str, vars: dict[str, Type], defined: Expr, value: Expr) -> None:
-        """Adds a function that maps each row of `vars` to a flag for `defined` and the packed
-        `value`.
-        """
+        """Adds a function that maps each row of `vars` to a `defined` flag and the packed value."""
         fn = FunctionBuilder(
             name, [("ptr noalias", "src"), ("ptr noalias", "out"), ("i64", "n")], "void", "nounwind"
         )
         state = state_layout(vars)
-        gen = ExpressionEmitter(fn, self.module, state, CostModel())
+        emitter = ExpressionEmitter(fn, self.module, state, CostModel())
         width = 1 + layout(value.type).words
         with fn.loop("%n") as (i, more, _):
-            gen.row = gen.next_row = fn.word("%src", fn.bin("mul", i, state.words))
+            emitter.row = emitter.next_row = fn.word("%src", fn.bin("mul", i, state.words))
             to = fn.word("%out", fn.bin("mul", i, width))
             good = fn.fresh("good")
-            gen.branch(defined, good, more, {})
+            emitter.branch(defined, good, more, {})
             fn.label(good)
             fn.store(1, to)
-            store_temporary(gen, Val(value.type, mem=Mem(fn.word(to, 1))), gen.value(value, {}))
+            store_temporary(
+                emitter, Val(value.type, mem=Mem(fn.word(to, 1))), emitter.value(value, {})
+            )
         fn.ret("void")
         self.functions.append(fn)
 
     def compile(self, optimised: bool) -> Batch:
         """Compiles the functions that were added."""
         ir = self.module.render(*self.functions)
-        self.engine = engine(compile_ir(ir, thorough=optimised))
+        self.engine = create_engine(compile_ir(ir, thorough=optimised))
         return self
 
     def run(self, name: str, vars: dict[str, Type], t: Type, rows: Rows) -> list[list[int] | None]:

@@ -1,8 +1,8 @@
-"""Evaluates Boolean terms on many assignments at once: the truth value of a term is a column of
-bits, one for each row.
+"""Evaluates Boolean terms on many assignments at once.
 
-The unknowns of a symbolic value are set so that it equals a given plain value.  Unused parts, such
-as the payload of none, get arbitrary values.
+The truth value of a term is a column of bits, one for each row. The unknowns of a symbolic value
+are set so that it equals a given plain value. Unused parts, such as the payload of none, get
+arbitrary values.
 """
 
 from __future__ import annotations
@@ -65,8 +65,8 @@ class Columns:
     def __init__(self, n: int) -> None:
         self.n = n
         self.all = (1 << n) - 1
-        self.known: dict[int, int] = {}
-        self.kept: list[Any] = []  # an address means something only while its term lives
+        self.columns: dict[int, int] = {}
+        self.alive: list[Any] = []  # an address means something only while its term lives
         self.rng = Random(n)
 
     def assign(self, t: Type, v: Any, xs: list[Value]) -> None:
@@ -100,8 +100,8 @@ class Columns:
                 ]
                 for r in rows:
                     self.rng.shuffle(r)  # slots are in no order
-                for i, (there, item) in enumerate(v.items):
-                    self._bit(there, [i < len(r) for r in rows])
+                for i, (present, item) in enumerate(v.items):
+                    self._bit(present, [i < len(r) for r in rows])
                     self.assign(e, item, [r[i] if i < len(r) else self._any(e) for r in rows])
             case MapOf(_, e):
                 for k, cell in v.cells.items():
@@ -128,28 +128,28 @@ class Columns:
         elif direct.operator(term.ast.value) == z3.Z3_OP_NOT:
             self._bit(term.arg(0), [not x for x in on])
         else:
-            self.kept.append(term)
-            self.known[term.ast.value] = int("".join("01"[x] for x in reversed(on)) or "0", 2)
+            self.alive.append(term)
+            self.columns[term.ast.value] = int("".join("01"[x] for x in reversed(on)) or "0", 2)
 
     def column(self, term: Bit) -> int:
         """A bit mask of the rows in which the term is true."""
         if isinstance(term, bool):
             return self.all if term else 0
-        found = self.known.get(term.ast.value)  # most terms are asked for many times
-        if found is None:
-            self.kept.append(term)
-            self.learn(in_order(term.ast.value, self.known))
-            found = self.known[term.ast.value]
-        return found
+        bits = self.columns.get(term.ast.value)  # most terms are asked for many times
+        if bits is None:
+            self.alive.append(term)
+            self.learn(in_order(term.ast.value, self.columns))
+            bits = self.columns[term.ast.value]
+        return bits
 
     def learn(self, nodes: list[Node]) -> None:
         """Computes the columns of these nodes.  The caller keeps their term alive."""
-        known = self.known
+        columns = self.columns
         for node, operator, parts in nodes:
-            if node not in known:
-                known[node] = self._computed(operator, [known[p] for p in parts])
+            if node not in columns:
+                columns[node] = self._compute(operator, [columns[p] for p in parts])
 
-    def _computed(self, operator: int, args: list[int]) -> int:
+    def _compute(self, operator: int, args: list[int]) -> int:
         match operator:
             case z3.Z3_OP_AND:
                 return reduce(and_, args, self.all)
@@ -170,17 +170,17 @@ class Columns:
 
 def in_order(ast: int, known: Container[int] = ()) -> list[Node]:
     """The nodes of a term that are not known, parts first.  Without recursion: terms are deep."""
-    found: dict[int, Node] = {}
-    todo: list[tuple[int, list[int] | None]] = [(ast, None)]
-    while todo:
-        node, parts = todo.pop()
+    nodes: dict[int, Node] = {}
+    stack: list[tuple[int, list[int] | None]] = [(ast, None)]
+    while stack:
+        node, parts = stack.pop()
         if parts is not None:
-            found[node] = node, direct.operator(node), parts
-        elif node not in found:
+            nodes[node] = node, direct.operator(node), parts
+        elif node not in nodes:
             parts = [
                 direct.argument(direct.CONTEXT_ADDRESS, node, i)
                 for i in range(direct.arity(direct.CONTEXT_ADDRESS, node))
             ]
-            todo.append((node, parts))
-            todo += [(p, None) for p in parts if p not in known and p not in found]
-    return list(found.values())
+            stack.append((node, parts))
+            stack += [(p, None) for p in parts if p not in known and p not in nodes]
+    return list(nodes.values())

@@ -1,4 +1,4 @@
-"""Nested expressions: meaning = machine code = Z3, and all are defined in the same states."""
+"""The interpreter, machine code and Z3 agree on the value and definedness of nested expressions."""
 
 from __future__ import annotations
 
@@ -14,18 +14,18 @@ from .test_rows import check_cases
 BATCH_SIZE = 50  # expressions in one module of machine code
 
 
-def read_by(e: Node | tuple[object, ...]) -> set[str]:
+def variables_read(e: Node | tuple[object, ...]) -> set[str]:
     """The variables an expression reads."""
     if isinstance(e, tuple):
-        return set().union(*(read_by(x) for x in e if isinstance(x, Node | tuple)))
+        return set().union(*(variables_read(x) for x in e if isinstance(x, Node | tuple)))
     own = {e.var} if hasattr(e, "var") else set()
     parts = [v for v in vars(e).values() if isinstance(v, Node | tuple)]
-    return own.union(*map(read_by, parts))
+    return own.union(*map(variables_read, parts))
 
 
 def case(seed: int) -> Case:
     e = expression(seed)
-    used = read_by(e)
+    used = variables_read(e)
     return Case(f"expression({seed}) = {e!r}", e, {n: t for n, t in STATE.items() if n in used})
 
 

@@ -1,5 +1,6 @@
-"""Packing and numbering: values round-trip, different values have different words, and a rank is a
-value's position.
+"""Packing and ranking.
+
+Values round-trip, different values have different words, and a rank is a value's position.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ ENUMERABLE = 3000  # types with more values are only sampled
 
 
 @pytest.mark.parametrize("t", ALL_TYPES, ids=show)
-def test_what_is_packed_can_be_read(t: Type) -> None:
+def test_packed_values_round_trip(t: Type) -> None:
     for v in pool(t):
         words = pack(t, v)
         assert len(words) == layout(t).words
@@ -28,24 +29,24 @@ def test_what_is_packed_can_be_read(t: Type) -> None:
 
 
 @pytest.mark.parametrize("t", ALL_TYPES, ids=show)
-def test_words_are_equal_where_values_are(t: Type) -> None:
-    vs = list(values(t)) if card(t) <= ENUMERABLE else pool(t)
-    packed = {tuple(pack(t, v)) for v in vs}
-    assert len(packed) == len(set(vs)) == len(vs)
+def test_different_values_have_different_words(t: Type) -> None:
+    members = list(values(t)) if card(t) <= ENUMERABLE else pool(t)
+    packed = {tuple(pack(t, v)) for v in members}
+    assert len(packed) == len(set(members)) == len(members)
 
 
 @pytest.mark.parametrize("t", [t for t in ALL_TYPES if card(t) <= ENUMERABLE], ids=show)
-def test_values_and_how_many(t: Type) -> None:
-    vs = list(values(t))
-    assert len(vs) == card(t)
-    assert all(is_member(v, t) for v in vs)
-    assert not any(pack(t, vs[0])), "the first value is all zeros"
+def test_values_agree_with_the_cardinality(t: Type) -> None:
+    members = list(values(t))
+    assert len(members) == card(t)
+    assert all(is_member(v, t) for v in members)
+    assert not any(pack(t, members[0])), "the first value is all zeros"
 
 
 @pytest.mark.parametrize("t", [t for t in ALL_TYPES if is_rankable(t)], ids=show)
 def test_ranks_are_positions(t: Type) -> None:
-    vs = values(t) if card(t) <= ENUMERABLE else None
-    for i, v in enumerate(vs or ()):
+    members = values(t) if card(t) <= ENUMERABLE else None
+    for i, v in enumerate(members or ()):
         assert rank(t, v) == i
         assert unrank(t, i) == v
     for v in pool(t):
@@ -59,11 +60,11 @@ def test_the_members_of_a_set_type_keep_its_capacity(t: Set) -> None:
         assert {len(v) for v in values(t)} == set(range(min(t.cap, card(t.elem)) + 1))  # type: ignore[type-var]
 
 
-def test_a_state_is_its_variables() -> None:
+def test_a_state_round_trips() -> None:
     types = {f"x{i}": t for i, t in enumerate(ALL_TYPES)}
-    how = state_layout(types)
+    packing = state_layout(types)
     for i in range(24):
         state = {n: pool(t)[i % len(pool(t))] for n, t in types.items()}
-        words = how.pack(state)
-        assert len(words) == how.words
-        assert how.unpack(words) == state
+        words = packing.pack(state)
+        assert len(words) == packing.words
+        assert packing.unpack(words) == state

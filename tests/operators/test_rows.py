@@ -1,8 +1,7 @@
-"""For every row of the operator table, the meaning, the expansion, the machine code and the Z3
-terms give the same values.
+"""The interpreter, the expansion, machine code and Z3 agree on every row of the operator table.
 
-A row's `defined` must be false exactly where its meaning faults, and every result must have the
-type that its rule gives.
+A row's `defined` must be false exactly where the interpreter faults, and every result must have
+the type that the row's rule gives.
 """
 
 from __future__ import annotations
@@ -36,9 +35,9 @@ MAX_UNKNOWNS = 800
 
 @pytest.mark.parametrize("op", TABLE)
 def test_row(op: str) -> None:
-    tried = cases(op)
-    assert tried, "no types for it"
-    check_cases(tried, optimised=False)
+    batch_cases = cases(op)
+    assert batch_cases, "the operator has no test cases"
+    check_cases(batch_cases, optimised=False)
 
 
 @pytest.mark.slow
@@ -47,20 +46,20 @@ def test_row_with_more_arguments(op: str) -> None:
     check_cases(cases(op), MORE)
 
 
-def check_cases(tried: list[Case], rows: int = ROWS, optimised: bool = True) -> None:
-    """Compares the expansion, machine code and Z3 terms of each case with its meaning.
+def check_cases(batch_cases: list[Case], rows: int = ROWS, optimised: bool = True) -> None:
+    """Compares the expansion, machine code and Z3 terms of each case with the interpreter.
 
     All are compiled as one module.
     """
     batch = Batch()
-    lowered = [lower(c) for c in tried]
-    for i, (c, (defined, value)) in enumerate(zip(tried, lowered, strict=True)):
-        with annotating_errors(c):
-            batch.add(f"case{i}", c.vars, defined, value)
+    lowered = [lower(case) for case in batch_cases]
+    for i, (case, (defined, value)) in enumerate(zip(batch_cases, lowered, strict=True)):
+        with annotating_errors(case):
+            batch.add(f"case{i}", case.vars, defined, value)
     batch.compile(optimised)
-    for i, (c, (defined, value)) in enumerate(zip(tried, lowered, strict=True)):
-        with annotating_errors(c):
-            check_case(c, defined, value, batch, f"case{i}", c.rows(rows))
+    for i, (case, (defined, value)) in enumerate(zip(batch_cases, lowered, strict=True)):
+        with annotating_errors(case):
+            check_case(case, defined, value, batch, f"case{i}", case.rows(rows))
 
 
 @contextmanager
@@ -89,38 +88,45 @@ def lower(case: Case) -> tuple[Expr, Expr]:
 def check_case(
     case: Case, defined: Expr, value: Expr, batch: Batch, function: str, rows: Rows
 ) -> None:
-    expected = [meaning(case.expr, r) for r in rows]
-    natively = batch.run(function, case.vars, value.type, rows)
-    symbolic = symbolically(case, defined, value, rows)
+    expected = [interpret(case.expr, r) for r in rows]
+    native = batch.run(function, case.vars, value.type, rows)
+    symbolic = evaluate_with_z3(case, defined, value, rows)
     for i, (row, want) in enumerate(zip(rows, expected, strict=True)):
-        here = case.name, row, "which is", "not defined" if want is NOT_DEFINED else want
+        context = case.name, row, "which is", "not defined" if want is NOT_DEFINED else want
         is_defined = want is not NOT_DEFINED
-        assert evaluate(defined, {}, EvaluationScope(None, row)) is is_defined, f"defined? {here}"
-        assert (natively[i] is not None) is is_defined, f"defined natively? {here}"
+        assert evaluate(defined, {}, EvaluationScope(None, row)) is is_defined, (
+            f"defined? {context}"
+        )
+        assert (native[i] is not None) is is_defined, f"defined natively? {context}"
         if i < len(symbolic):
-            assert symbolic[i] == want, f"Z3: {show_value(symbolic[i])}: {here}"
+            assert symbolic[i] == want, f"Z3: {show_value(symbolic[i])}: {context}"
         if is_defined:
-            assert is_member(want, case.expr.type), f"not a {show(case.expr.type)}: {here}"
-            assert evaluate(value, {}, EvaluationScope(None, row)) == want, f"expanded: {here}"
-            assert natively[i] == pack(value.type, want), f"natively: {here}"
+            assert is_member(want, case.expr.type), f"not a {show(case.expr.type)}: {context}"
+            assert evaluate(value, {}, EvaluationScope(None, row)) == want, f"expanded: {context}"
+            assert native[i] == pack(value.type, want), f"natively: {context}"
 
 
-def symbolically(case: Case, defined: Expr, value: Expr, rows: list[dict[str, Any]]) -> list[Any]:
-    """For each row, the value of the Z3 term, or NOT_DEFINED.  The first eight rows are also
-    evaluated with constants in place of unknowns; if there are too many unknowns, only these eight
-    are returned.
+def evaluate_with_z3(
+    case: Case, defined: Expr, value: Expr, rows: list[dict[str, Any]]
+) -> list[Any]:
+    """For each row, the value of the Z3 term, or NOT_DEFINED.
+
+    The first eight rows are also evaluated with constants in place of unknowns. If there are too
+    many unknowns, only these eight are returned.
     """
-    constant = [by_constants(case, defined, value, r) for r in rows[:8]]
+    constant = [evaluate_with_constants(case, defined, value, r) for r in rows[:8]]
     if sum(map(unknowns, case.vars.values())) > MAX_UNKNOWNS:
         return constant
     columns = Columns(len(rows))
     state = dict[str, Any]()
     smt = FiniteExpressions(state)
     for name, t in case.vars.items():
-        state[name], rule, nodes = declared(t, name)
+        state[name], constraint, nodes = declare(t, name)
         columns.assign(t, state[name], [r[name] for r in rows])
         columns.learn(nodes)
-        assert columns.column(rule) == columns.all, f"{name}: what Z3 takes for a value"
+        assert columns.column(constraint) == columns.all, (
+            f"{name}: the type constraint rejects a value"
+        )
     is_defined = columns.column(smt.value(defined, {}))
     v = smt.value(value, {})
     actual = [columns.value(v, i) if is_defined >> i & 1 else NOT_DEFINED for i in range(len(rows))]
@@ -129,15 +135,13 @@ def symbolically(case: Case, defined: Expr, value: Expr, rows: list[dict[str, An
 
 
 @cache
-def declared(t: Type, name: str) -> tuple[Any, Any, list[Node]]:
-    """A symbolic value, the constraint that makes it a value of its type, and that constraint's
-    nodes.  Cases share them.
-    """
-    value, rule = FiniteExpressions({}).declare(t, name)
-    return value, rule, [] if isinstance(rule, bool) else in_order(rule.ast.value)
+def declare(t: Type, name: str) -> tuple[Any, Any, list[Node]]:
+    """A symbolic value, its type constraint, and the constraint's nodes. Cases share them."""
+    value, constraint = FiniteExpressions({}).declare(t, name)
+    return value, constraint, [] if isinstance(constraint, bool) else in_order(constraint.ast.value)
 
 
-def by_constants(case: Case, defined: Expr, value: Expr, row: dict[str, Any]) -> Any:
+def evaluate_with_constants(case: Case, defined: Expr, value: Expr, row: dict[str, Any]) -> Any:
     smt = FiniteExpressions({})
     smt.state = {n: smt.constant(t, row[n]) for n, t in case.vars.items()}
     is_defined = smt.value(defined, {})
@@ -145,12 +149,12 @@ def by_constants(case: Case, defined: Expr, value: Expr, row: dict[str, Any]) ->
     return smt.value_of(None, smt.value(value, {})) if is_defined else NOT_DEFINED
 
 
-def meaning(e: Expr, row: dict[str, Any]) -> Any:
-    world = EvaluationScope(None, row)
-    if isinstance(e, Apply) and e.op == "project" and evaluate(e.args[0], {}, world).name != e.attr:
+def interpret(e: Expr, row: dict[str, Any]) -> Any:
+    scope = EvaluationScope(None, row)
+    if isinstance(e, Apply) and e.op == "project" and evaluate(e.args[0], {}, scope).name != e.attr:
         return NOT_DEFINED  # the lowering always guards `project` with an `is`
     try:
-        return evaluate(e, {}, world)
+        return evaluate(e, {}, scope)
     except EvaluationError:
         return NOT_DEFINED
 

@@ -1,6 +1,4 @@
-"""Symbolic values, checked with Z3's solver: the models of an unknown are exactly its type's
-values; constants round-trip.
-"""
+"""Symbolic values: the models of an unknown are its type's values, and constants round-trip."""
 
 from __future__ import annotations
 
@@ -23,15 +21,15 @@ SMT = SymbolicOperations()
     "t", [t for t in TYPES if card(t) <= MAX_MODELS and unknowns(t) <= 200], ids=show
 )
 def test_the_models_of_an_unknown_are_the_values(t: Type) -> None:
-    unknown, rule = SMT.declare(t, "x")
+    unknown, constraint = SMT.declare(t, "x")
     solver = z3.Solver()
-    solver.add(rule)
-    found = []
-    while len(found) <= card(t) and solver.check() == z3.sat:
-        found.append(SMT.value_of(solver.model(), unknown))
-        solver.add(SMT.not_(SMT.equal(unknown, SMT.constant(t, found[-1]))))
-    assert len(found) == card(t)
-    assert set(found) == set(values(t))
+    solver.add(constraint)
+    models = []
+    while len(models) <= card(t) and solver.check() == z3.sat:
+        models.append(SMT.value_of(solver.model(), unknown))
+        solver.add(SMT.not_(SMT.equal(unknown, SMT.constant(t, models[-1]))))
+    assert len(models) == card(t)
+    assert set(models) == set(values(t))
 
 
 @pytest.mark.parametrize("t", TYPES, ids=show)
@@ -46,15 +44,15 @@ def test_constants_stay_plain(t: Type) -> None:
 
 @pytest.mark.parametrize("t", [t for t in TYPES if unknowns(t) <= 200], ids=show)
 def test_z3_finds_a_given_value(t: Type) -> None:
-    unknown, rule = SMT.declare(t, "x")
+    unknown, constraint = SMT.declare(t, "x")
     solver = z3.Solver()
-    solver.add(rule)
+    solver.add(constraint)
     for v in pool(t)[:6]:
-        is_it = SMT.equal(unknown, SMT.constant(t, v))
-        if isinstance(is_it, bool):
-            assert is_it and card(t) == 1
+        is_equal = SMT.equal(unknown, SMT.constant(t, v))
+        if isinstance(is_equal, bool):
+            assert is_equal and card(t) == 1
             continue
-        assert solver.check(is_it) == z3.sat
+        assert solver.check(is_equal) == z3.sat
         assert SMT.value_of(solver.model(), unknown) == v
 
 
@@ -81,7 +79,7 @@ def test_columns_agree_with_z3() -> None:
                 ]
             )
         for row in range(16):
-            here = z3.substitute(
+            substituted = z3.substitute(
                 term, *((p, z3.BoolVal(bool(row >> i & 1))) for i, p in enumerate(names))
             )
-            assert z3.is_true(z3.simplify(here)) == bool(columns.column(term) >> row & 1)
+            assert z3.is_true(z3.simplify(substituted)) == bool(columns.column(term) >> row & 1)

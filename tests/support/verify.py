@@ -1,5 +1,4 @@
-"""Checks that an Instance or Program is well-formed.  Tests run it after each pass, to find the
-pass that has a bug.
+"""Checks that an Instance or Program is well-formed, to find the pass that has a bug.
 
 It checks that nodes belong to the level (see ir.py), names are bound, variables and messages are
 declared, operators have the types of their rows, types are finite, conditions are bool, domains are
@@ -39,12 +38,14 @@ class Malformed(Exception):
     """A node is not well-formed; the text says which one and why."""
 
 
-def verify(thing: Instance | Program) -> None:
+def verify(subject: Instance | Program) -> None:
     """Raises Malformed unless every node of the instance or program is well-formed."""
-    if isinstance(thing, Instance):
-        Verifier("instance", {v.name: v.type for v in thing.vars.values()}, thing).instance(thing)
+    if isinstance(subject, Instance):
+        Verifier("instance", {v.name: v.type for v in subject.vars.values()}, subject).instance(
+            subject
+        )
     else:
-        Verifier("program", thing.vars, thing.instance).program(thing)
+        Verifier("program", subject.vars, subject.instance).program(subject)
 
 
 def _has_unknown(t: types.Type) -> bool:
