@@ -49,27 +49,27 @@ name = "../a"
 """
 EXPECTED_REPORT = """\
 20 errors
-  s.toml:1: tim_limit: there is no such key (did you mean `time_limit`?)
+  s.toml:1: tim_limit: unknown key (did you mean `time_limit`?)
   s.toml:2: measure: there is no column `orbit` (did you mean `orbits`?)
   s.toml:4: run 1, spec: no file and no shipped protocol is called `two_phase_comit` (did you mean `two_phase_commit`?)
   s.toml:7: run 2, instance: two_phase_commit has no instance `fiv` (did you mean `five`?)
   s.toml:8: run 2, sizes.RM: RM=0: RM is a sort, and its size is a number from 1 (for example RM = 3)
   s.toml:8: run 2, sizes.RN: RN=3: `RN` is no sort or parameter of two_phase_commit (two_phase_commit has RM, wait_for_all)
   s.toml:9: run 2, threads: "x" is not a whole number from 1 to 64
-  s.toml:10: run 2, max_states: 3.5 is not a whole number from 1 on
+  s.toml:10: run 2, max_states: 3.5 is not a whole number of at least 1
   s.toml:11: run 2, symmetry: "no" is neither true nor false
   s.toml:12: run 2, repeat: 0 is not a whole number from 1 to 10000
   s.toml:13: run 2, witness: two_phase_commit has no `reachable Comitted` (did you mean `Committed`?)
   s.toml:14: run 2, faults: stop(Tm): it names no process (did you mean `TM`?)
-  s.toml:15: run 2, more: there is no such key (there are command, spec, instance, sizes, time_limit, max_memory, repeat, \
+  s.toml:15: run 2, more: unknown key (valid keys: command, spec, instance, sizes, time_limit, max_memory, repeat, \
 symmetry, deadlock, reduce, threads, max_states, max_depth, engine, witness, faults)
   s.toml:20: run 3, faults: los: no such fault (did you mean `loss`?)
   s.toml:21: run 3, seed: the range 5..2 is empty (write 2..5)
-  s.toml:23: run 4, command: "chek" is none of check, prove, simulate, run, compare (did you mean `check`?)
+  s.toml:23: run 4, command: "chek" is not one of check, prove, simulate, run, compare (did you mean `check`?)
   s.toml:26: plot 1, y: there is no column `state` (did you mean `states`?)
   s.toml:27: plot 1, where: there is no column `verdct` (did you mean `verdict`?)
-  s.toml:28: plot 1, log: "z" is none of x, y, xy
-  s.toml:29: plot 1, name: "../a" cannot be a part of a file name (use letters, digits, - and _)"""
+  s.toml:28: plot 1, log: "z" is not one of x, y, xy
+  s.toml:29: plot 1, name: "../a" cannot be part of a file name (use letters, digits, - and _)"""
 
 
 def test_all_mistakes_are_found_at_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -84,7 +84,7 @@ def test_all_mistakes_are_found_at_once(tmp_path: Path, monkeypatch: pytest.Monk
     ("text", "said"),
     [
         ("", "s.toml: there is nothing to run"),
-        ("run = 3", "s.toml:1: run: this is a table"),
+        ("run = 3", "s.toml:1: run: expected a table"),
         ("[[run]]\nsizes = { RM = 3 }", "s.toml:1: run 1: `spec` is missing"),
         ("[[run]]\nspec = ", "s.toml: not TOML: Invalid value"),
         ('[[run]]\nspec = "a.spec"', "s.toml:2: run 1, spec: 1 error in a.spec"),

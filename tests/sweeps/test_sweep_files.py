@@ -13,7 +13,7 @@ import pytest
 
 import spectrace
 from spectrace.tools.sweeps.plan import read_plan
-from spectrace.tools.sweeps.plots import _power, collect_series, draw
+from spectrace.tools.sweeps.plots import _format_power, collect_series, draw
 from spectrace.tools.sweeps.result import Sweep
 
 FORMULA = '=HYPERLINK("http://a")'
@@ -144,7 +144,7 @@ def test_plots(sweep: Sweep, tmp_path: Path) -> None:
     ],
 )
 def test_labels_of_logarithmic_axes(value: float, text: str) -> None:
-    assert _power(value) == text
+    assert _format_power(value) == text
 
 
 def test_rows_that_differ_are_on_different_lines(sweep: Sweep) -> None:

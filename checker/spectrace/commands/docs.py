@@ -1,4 +1,4 @@
-"""The manual on the command line: the pages of `docs/`, which are installed with the package."""
+"""`spectrace docs`: prints the manual, which is installed with the package."""
 
 from __future__ import annotations
 
@@ -11,8 +11,6 @@ from spectrace.report.document import print_document
 from spectrace.report.output import write_stdout
 from spectrace.tools.manual import docs
 
-# ── on the command line ──
-
 
 def command(
     page: Annotated[
@@ -21,8 +19,8 @@ def command(
     json: options.Json = False,
 ) -> int:
     """Print a page of the manual, or list its pages."""
-    answer = docs(page)
+    document = docs(page)
     if json or page is None:
-        return print_document(answer, json)
-    write_stdout(answer.text)  # in the encoding of the terminal
-    return answer.exit
+        return print_document(document, json)
+    write_stdout(document.text)  # in the encoding of the terminal
+    return document.exit

@@ -32,69 +32,71 @@ def find_candidates(words: list[str], commands: Iterable[str], command: Any) -> 
     if not before:
         return _starting_with(word, [*commands, "--help", "--version"])
     subcommand = command(before[0])
-    return _starting_with(word, _Line(subcommand, before[1:]).possible(word)) if subcommand else []
+    return (
+        _starting_with(word, _CommandLine(subcommand, before[1:]).candidates(word))
+        if subcommand
+        else []
+    )
 
 
 def _starting_with(word: str, names: Iterable[str]) -> list[str]:
     return [name for name in dict.fromkeys(names) if name.startswith(word)]
 
 
-class _Line:
+class _CommandLine:
     """A command with its arguments so far."""
 
     def __init__(self, command: Any, words: list[str]) -> None:
         self.flags = {name: p for p in command.params for name in p.opts if name.startswith("-")}
         self.arguments = [p for p in command.params if not p.opts[0].startswith("-")]
-        self.open: Any = None  # the flag whose value comes next
+        self.pending_flag: Any = None  # the flag whose value comes next
         self.given: list[tuple[Any, str]] = []
         for word in words:
             if word != "=":  # bash passes the `=` of `--flag=value` as a word
                 self._take(word)
 
     def _take(self, word: str) -> None:
-        if self.open is not None:
-            self.given.append((self.open, word))
-            self.open = None
+        if self.pending_flag is not None:
+            self.given.append((self.pending_flag, word))
+            self.pending_flag = None
         elif word.startswith("-") and word != "-":
             flag = self.flags.get(word)
-            self.open = None if flag is None or flag.is_flag else flag
+            self.pending_flag = None if flag is None or flag.is_flag else flag
         else:
-            self.given.append((self._argument(), word))
+            self.given.append((self._next_argument(), word))
 
-    def _argument(self) -> Any:
+    def _next_argument(self) -> Any:
         """The argument that comes next; the last one may be repeated."""
         taken = sum(p in self.arguments for p, _ in self.given)
         return self.arguments[min(taken, len(self.arguments) - 1)] if self.arguments else None
 
-    def possible(self, word: str) -> Iterable[str]:
-        if self.open is None and word.startswith("-"):
+    def candidates(self, word: str) -> Iterable[str]:
+        if self.pending_flag is None and word.startswith("-"):
             return self.flags
-        parameter = self.open or self._argument()
+        parameter = self.pending_flag or self._next_argument()
         if _is_spec(parameter):
-            return _specs(word)
+            return _list_specs(word)
         if parameter is not None and "STEP" in str(parameter.metavar):
-            return self._names(SCENARIO, "")
-        pattern = next(
-            (NAMES[name] for name in getattr(parameter, "opts", ()) if name in NAMES), None
-        )
-        return self._names(pattern, "=" if "-D" in parameter.opts else "") if pattern else ()
+            return self._find_names(SCENARIO, "")
+        for flag in getattr(parameter, "opts", ()):
+            if flag in NAMES:
+                return self._find_names(NAMES[flag], "=" if flag == "-D" else "")
+        return ()
 
-    def _names(self, pattern: str, end: str) -> Iterator[str]:
-        """The names that match `pattern` in the spec on the command line, each followed by
-        `end`.
-        """
+    def _find_names(self, pattern: str, suffix: str) -> Iterator[str]:
+        """The names that match `pattern` in the spec on the command line, each with `suffix`."""
         for parameter, spec in self.given:
             if _is_spec(parameter) and spec != "-":
                 with suppress(UsageError):
                     for names in re.findall(f"^{pattern}", spec_files.read(spec).text, flags=re.M):
-                        yield from (name.strip() + end for name in names.split(","))
+                        yield from (name.strip() + suffix for name in names.split(","))
 
 
 def _is_spec(parameter: Any) -> bool:
     return parameter is not None and "SPEC" in str(parameter.metavar)
 
 
-def _specs(word: str) -> Iterator[str]:
+def _list_specs(word: str) -> Iterator[str]:
     """Shipped protocols, folders, and files that are named like specs."""
     yield from spec_files.shipped_specs()
     folder = os.path.dirname(word)

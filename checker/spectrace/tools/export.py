@@ -47,128 +47,130 @@ QUERY_SECONDS = 10.0  # seconds for Z3 to answer one query
 DEPTH_SEARCH_LIMITS = Limits(max_states=1_000_000)
 
 
-def export_graph(instance: Instance, form: str, every: bool = False) -> Files:
-    """The state graph as dot, html or svg.
+def export_graph(instance: Instance, form: str, every_state: bool = False) -> Files:
+    """The state graph as dot, html or svg. Raises UsageError if it is too large to draw.
 
-    every: each state is a node. Raises UsageError if it is too large to draw.
+    every_state: do not merge states.
     """
-    return {f"{instance.model.name}.{form}": StateGraph(instance, every).draw(form)}
+    return {f"{instance.model.name}.{form}": StateGraph(instance, every_state).draw(form)}
 
 
 def _deep_enough(instance: Instance) -> tuple[Instance, bool]:
-    """The instance with the recursion depths that a bounded search needs, and whether that search
-    was complete.
+    """The instance with the recursion depths that a bounded search needs.
+
+    Also returns whether that search was complete.
     """
     if not instance.view:
         with explore_with(instance, DEPTH_SEARCH_LIMITS, False) as (exploration, result):
             return exploration.instance, result.stopped_by in (None, "event")
     result = explore(replace(instance, scenarios=()), DEPTH_SEARCH_LIMITS, deadlock=False)
     explored: Instance = result.reporter.instance  # type: ignore[union-attr]
-    return replace(explored, scenarios=instance.scenarios), result.stopped_by in (
-        None,
-        "event",
-        "view",
-    )
+    complete = result.stopped_by in (None, "event", "view")
+    return replace(explored, scenarios=instance.scenarios), complete
 
 
 def export_tla(instance: Instance, warnings: list[str] | None = None) -> Files:
-    """A module and its configuration for TLC. Appends to `warnings` where TLC may fail. Raises
-    UsageError if TLC cannot represent the instance.
+    """A module and its configuration for TLC.
+
+    Appends to `warnings` where TLC may fail. Raises UsageError if TLC cannot represent the instance.
     """
     from spectrace.report.tla import Exporter
 
     warnings = [] if warnings is None else warnings
     if instance.depths:
-        instance, enough = _deep_enough(instance)
-        for name, n in () if enough else instance.depths.items():
-            warnings.append(
+        instance, complete = _deep_enough(instance)
+        if not complete:
+            warnings += [
                 f"the {name} is limited to {n} calls; TLC reports a fault where more are needed"
-            )
+                for name, n in instance.depths.items()
+            ]
     exporter = Exporter(instance, symmetry=False, deadlock=True)
     module, config = exporter.text()
     warnings += exporter.numbers.warnings
     header = re.match(r"-+ MODULE (\w+)", module)
     name = header[1] if header else instance.model.name
-    return {f"{name}.tla": module, f"{name}.cfg": config} | {
-        f"{n}.tla": text for n, text in exporter.abstract().items()
-    }
+    files = {f"{name}.tla": module, f"{name}.cfg": config}
+    for abstract, text in exporter.abstract().items():
+        files[f"{abstract}.tla"] = text
+    return files
 
 
 def export_itf(instance: Instance, witness: str | None = None) -> Files:
-    """The witness asked for, the counterexample, or a shortest trace to one of the farthest
-    states.
-    """
-    r = explore(instance, witnesses=[witness] if witness else (), deepest=True)
-    what = "a longest of the shortest behaviours"
-    trace = r.trace
+    """The witness, the counterexample, or else a shortest trace to a deepest state."""
+    result = explore(instance, witnesses=[witness] if witness else (), deepest=True)
+    description = "a shortest trace to a deepest state"
+    trace = result.trace
     name = f"{instance.model.name}, instance {instance.name}"
     if witness:
-        trace = r.witness_traces.get(witness)
-        what = f"a witness of {witness}"
+        trace = result.witness_traces.get(witness)
+        description = f"a witness of {witness}"
         if trace is None:
             raise UsageError(f"{witness} was not reached")
-    elif r.stopped_by == "event":
-        what = f"{r.verdict.value} {r.property or r.message}".strip()
+    elif result.stopped_by == "event":
+        description = f"{result.verdict.value} {result.property or result.message}".strip()
     if trace is None:
-        raise UsageError(f"{name} has no behaviour to write: {r.message or r.verdict.value}")
-    why = () if witness else [line.plain for line in CheckReport(instance, r).explain().why()[1:]]
-    data = to_itf(instance, trace, f"{name}: {what}", why)
+        raise UsageError(f"{name} has no trace to write: {result.message or result.verdict.value}")
+    why = []
+    if not witness:
+        why = [line.plain for line in CheckReport(instance, result).explain().why()[1:]]
+    data = to_itf(instance, trace, f"{name}: {description}", why)
     text = msgspec.json.format(msgspec.json.encode(data), indent=1).decode() + "\n"
     return {f"{instance.model.name}.itf.json": text}
 
 
-def export_queries(asked: ProveArguments) -> dict[str, str]:
-    """The queries of a proof by induction as SMT-LIB scripts, by file name. Each records Z3's
-    answer within the limits. Raises what `prove` does.
+def export_queries(request: ProveArguments) -> dict[str, str]:
+    """The proof obligations of an induction as SMT-LIB scripts, by file name.
+
+    Each records the answer that Z3 gave within the limits. Raises the same errors as `prove`.
     """
-    with using_z3(asked.end):
-        instance = instance_of(asked)
-        if asked.unbounded:
-            return reporting_refusals(instance, lambda: _questions_any_size(instance, asked))
-        return reporting_too_large(lambda: _questions(instance, asked))
+    with using_z3(request.end):
+        instance = instance_of(request)
+        if request.unbounded:
+            return reporting_refusals(instance, lambda: _export_for_any_size(instance, request))
+        return reporting_too_large(lambda: _export_for_instance(instance, request))
 
 
 def _with_time_limit(settings: Settings) -> Settings:
     """The settings, with a limit of ANSWER_SECONDS seconds if they have none."""
-    return (
-        settings
-        if settings.end is not None
-        else replace(settings, end=time.perf_counter() + ANSWER_SECONDS)
-    )
+    if settings.end is not None:
+        return settings
+    return replace(settings, end=time.perf_counter() + ANSWER_SECONDS)
 
 
-def _questions(instance: Instance, asked: ProveArguments) -> dict[str, str]:
+def _export_for_instance(instance: Instance, request: ProveArguments) -> dict[str, str]:
     from spectrace.engines.smt.induction import Induction
     from spectrace.engines.smt.plan import distinct
     from spectrace.proving.induction import Proof, ask_all, encoding, proof_obligations, stages
     from spectrace.report.smt2 import build_files
     from spectrace.sizing.trial import with_trial_capacities
 
-    settings = settings_of(asked)
+    settings = settings_of(request)
     with encoding(settings):
         instance, enough = with_trial_capacities(instance)
-        induction = Induction(instance, 1, asked.deadlock, roomy=enough)
+        induction = Induction(instance, 1, request.deadlock, roomy=enough)
     actions = distinct(instance.actions)
     proof = Proof(instance, _with_time_limit(settings), induction.plan, actions, [])
     stages(proof, solve=lambda: ask_all(proof, induction.ask))
-    said = {
+    answers = {
         a.query: {"proved": "unsat", "refuted": "sat"}.get(a.status, "unknown")
         for a in proof.answered
     }
 
-    def written(q: Query) -> list[tuple[list[Any], str]]:
-        return [] if induction.trivial(q) else [([induction.condition(q)], said[q])]
+    def formulas_of(query: Query) -> list[tuple[list[Any], str]]:
+        return [] if induction.trivial(query) else [([induction.condition(query)], answers[query])]
 
     title = f"{instance.model.name}, instance {instance.name}"
-    return build_files(title, proof_obligations(proof), actions, written, induction.background())
+    return build_files(
+        title, proof_obligations(proof), actions, formulas_of, induction.background()
+    )
 
 
-def _questions_any_size(instance: Instance, asked: ProveArguments) -> dict[str, str]:
+def _export_for_any_size(instance: Instance, request: ProveArguments) -> dict[str, str]:
     from spectrace.proving.any_size import ATTEMPTS, prepare
     from spectrace.proving.induction import ask_all, encoding, proof_obligations, stages
     from spectrace.report.smt2 import build_files
 
-    settings = settings_of(asked)
+    settings = settings_of(request)
     with encoding(settings):
         proof, encoded = prepare(instance, settings)
     proof.settings = _with_time_limit(proof.settings)
@@ -212,14 +214,14 @@ FORMATS = ("dot", "html", "itf", "smt2", "svg", "tla")
 
 @dataclass(kw_only=True)
 class Exported(TextDocument):
-    """files: the text of each file, by its name.
-
-    written: the paths that were written. warnings: where TLC may fail.
-    """
+    """The result of `export`."""
 
     files: Files = field(repr=False)
+    """The text of each file, by its name."""
     written: list[str]
+    """The paths that were written."""
     warnings: list[str]
+    """The reasons why TLC may fail on the module."""
 
 
 @arguments.validate_arguments
@@ -235,17 +237,22 @@ def export(
     time_limit: float | None = None,
     output: str | Path | None = None,
 ) -> Exported:
-    """An instance in the format of another tool.
+    """Exports an instance in the format of another tool.
 
         files = spectrace.export("two_phase_commit", to="tla").files
         assert list(files) == ["two_phase_commit.tla", "two_phase_commit.cfg"]
 
-    `to` is the format.  "tla": a module and its configuration for TLC.  "itf": the counterexample,
-    the trace to `witness`, or a shortest behaviour to one of the farthest states.  "dot", "svg",
-    "html": the state graph; with `every_state` no states are merged.  "smt2": the queries of a
-    proof by induction, with `unbounded` for any size; `time_limit` is in seconds. output: the file
-    to write, or the folder if there are several. Raises what `bind` does, and Mistake if the
-    format cannot represent the instance.
+    to: the format.
+        "tla": a module and its configuration for TLC.
+        "itf": the counterexample, the trace to `witness`, or a shortest trace to a deepest state.
+        "dot", "svg", "html": the state graph.
+        "smt2": the proof obligations of an induction.
+    every_state: do not merge states in the graph.
+    unbounded: export the proof for any size.
+    time_limit: for "smt2", the seconds for encoding and solving.
+    output: the file to write, or the folder if there are several.
+
+    Raises the same errors as `bind`, and UsageError if the format cannot represent the instance.
     """
     seconds = arguments.validate_seconds(time_limit=time_limit)
     file = file_of(output)
@@ -257,7 +264,7 @@ def export(
     if unbounded and to != "smt2":
         raise UsageError("--unbounded is for --to smt2")
     if every_state and to not in GRAPHS:
-        raise UsageError("--every-state is for --to dot, svg and html")
+        raise UsageError("--every_state-state is for --to dot, svg and html")
     if seconds and to != "smt2":
         raise UsageError("--time-limit is for --to smt2")
     if witness and to != "itf":
@@ -270,15 +277,12 @@ def export(
     warnings: list[str] = []
     if to == "smt2":
         files = export_smt2(spec, instance, sizes, unbounded, seconds)
+    elif to == "itf":
+        files = export_itf(bind(spec, instance, sizes), witness)
+    elif to in GRAPHS:
+        files = export_graph(bind(spec, instance, sizes), to, every_state)
     else:
-        bound = bind(spec, instance, sizes)
-        files = (
-            export_itf(bound, witness)
-            if to == "itf"
-            else export_graph(bound, to, every_state)
-            if to in GRAPHS
-            else export_tla(bound, warnings)
-        )
+        files = export_tla(bind(spec, instance, sizes), warnings)
     written = spec_files.write_all(files, file) if file else []
     text = ("(reset)\n" if to == "smt2" else "\n").join(files.values())
     details = {"format": to, "written": written, "files": {} if file else files}

@@ -14,14 +14,15 @@ from spectrace.report.document import TextDocument, file_of
 
 @dataclass(kw_only=True)
 class Formatted(TextDocument):
-    """files: the formatted text of each spec, by the name that was given. changed: the specs whose
-    text formatting changes.
+    """The result of `fmt`.
 
-    The verdict is "unformatted" if there are such specs and they were only checked, else "done".
+    The verdict is "unformatted" if specs were only checked and some would change, else "done".
     """
 
     files: dict[str, str] = field(repr=False)
+    """The formatted text of each spec, by the name that was given."""
     changed: list[str]
+    """The specs whose text formatting changes."""
 
     @property
     def exit(self) -> int:
@@ -39,8 +40,10 @@ def fmt(
 
         assert spectrace.fmt("two_phase_commit").changed == []
 
-    write: change the files in place. output: the file to write instead, for a single spec. Raises
-    UsageError, and SpecErrors at the first spec that cannot be parsed.
+    write: change the files in place.
+    output: the file to write instead, for a single spec.
+
+    Raises UsageError, and SpecErrors at the first spec that cannot be parsed.
     """
     from spectrace.language.format import format_text
 
@@ -53,15 +56,15 @@ def fmt(
     for name in names:
         source = spec_files.read(name)
         text = files[name] = format_text(source)
-        changed += [name] if text != source.text else []
+        if text != source.text:
+            changed.append(name)
         if file:
             spec_files.write(file, text)
         elif write and not output and name != "-" and text != source.text:
             spec_files.write(spec_files.find(name), text)
     checked = not (write or output)
-    message: list[str] | None = [
-        f"{'would change' if checked else 'changed'} {name}" for name in changed
-    ]
+    verb = "would change" if checked else "changed"
+    message: list[str] | None = [f"{verb} {name}" for name in changed]
     text = "".join(files.values())
     if output:
         message = [] if file else None

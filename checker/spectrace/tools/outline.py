@@ -33,28 +33,32 @@ def show(
         instances = spectrace.show("two_phase_commit").data()["instances"]
         assert "hasty" in [instance["name"] for instance in instances]
 
-    form: draw the trace, or a record of `run`, as "html", "svg", "mermaid" or "plantuml"; the
-    picture is `text`, and `output` the file to write. unused: what the spec declares and no
-    instance needs. Raises what `load` does.
+    form: draw the trace, or a record of `run`, as "html", "svg", "mermaid" or "plantuml". The
+        diagram is the `text` of the result.
+    unused: list the declarations that no instance needs.
+    output: the file to write the diagram to.
+
+    Raises the same errors as `load`.
     """
     from spectrace.report.diagrams.diagram import diagram_from_itf
 
     if unused and form:
         raise UsageError("--unused is for specs, and --as for traces")
     if unused:
-        return _unused(spec)
+        return _list_unused(spec)
     if output and not form:
         raise UsageError("-o is for --as", "for example --as html")
-    path = spec_files.find(str(spec)) if isinstance(spec, str | Path) and str(spec) != "-" else None
-    if form and path is not None and (recorded := _recorded(path)):
-        return _picture(recorded, form, file_of(output))
-    named = path is None or spec_files.is_named_spec(path)
-    if path is not None and (
-        path.suffix == ".json" or (not named and trace.is_trace(spec_files.load_bytes(path)))
-    ):
+    path = None
+    if isinstance(spec, str | Path) and str(spec) != "-":
+        path = spec_files.find(str(spec))
+    if form and path is not None:
+        diagram = _read_record(path)
+        if diagram:
+            return _draw(diagram, form, file_of(output))
+    if path is not None and _is_trace(path):
         data = trace.read_itf(spec_files.load_bytes(path), str(path))
         if form:
-            return _picture(diagram_from_itf(data, path.name), form, file_of(output))
+            return _draw(diagram_from_itf(data, path.name), form, file_of(output))
         frames = trace.read_frames(data)
         states = [{"label": f.label, "sent": list(f.sent), "values": f.values} for f in frames]
         return document_from_lines(
@@ -62,21 +66,27 @@ def show(
         )
     if form:
         raise UsageError(
-            f"--as draws a trace, and {spec} is none",
+            f"--as draws a trace, and {spec} is not one",
             "`spectrace check SPEC --html FILE` draws what it finds",
         )
     outline = Outline(model_of(spec))
     return document_from_lines(outline.lines(), outline.data())
 
 
-def _unused(spec: str | Path | Model) -> TextDocument:
+def _is_trace(path: Path) -> bool:
+    if path.suffix == ".json":
+        return True
+    return not spec_files.is_named_spec(path) and trace.is_trace(spec_files.load_bytes(path))
+
+
+def _list_unused(spec: str | Path | Model) -> TextDocument:
     from spectrace.checking.unused import unused
 
-    answer = unused(spec)
-    return document_from_lines(answer.lines(), answer.data())
+    result = unused(spec)
+    return document_from_lines(result.lines(), result.data())
 
 
-def _recorded(path: Path) -> Diagram | None:
+def _read_record(path: Path) -> Diagram | None:
     """The run in a record of `spectrace run`; None if the file is something else."""
     from spectrace.conformance.logs.lines import Log
     from spectrace.conformance.records.record import is_record, read_in_order
@@ -85,16 +95,16 @@ def _recorded(path: Path) -> Diagram | None:
     log = Log(str(path))
     if not is_record(log):
         return None
-    about, events = read_in_order([log])
+    header, events = read_in_order([log])
     return diagram_from_record(
-        (e.lines[0].data for e in events), title=f"{about.data['spec']}, {path.name}"
+        (e.lines[0].data for e in events), title=f"{header.data['spec']}, {path.name}"
     )
 
 
-def _picture(behaviour: Diagram, form: str, file: Path | None) -> TextDocument:
+def _draw(diagram: Diagram, form: str, file: Path | None) -> TextDocument:
     from spectrace.report.diagrams.formats import render_diagram
 
-    text = render_diagram(behaviour, form)
+    text = render_diagram(diagram, form)
     if file:
         spec_files.write(file, text)
     details = {

@@ -20,12 +20,12 @@ if TYPE_CHECKING:
 TEXT = """protocol NAME
     "A server hands one lock to one client at a time."
 
-# Identities: as many as an instance says, and all alike.
+# Interchangeable identities; an instance says how many there are.
 sort Client
 
 enum Phase = idle, waiting, holding
 
-# Each copy sent is received once, in any order; at most this many are on their way.
+# Each message is delivered once, in any order; at most this many are in transit.
 network bag capacity 2 * len(Client)
 message Ask
 message Grant
@@ -75,13 +75,12 @@ instance three: Client = 3
 
 @dataclass(kw_only=True)
 class Created(TextDocument):
-    """file: what was written, if anything.
-
-    ignored_by: the rule by which git ignores the new spec, if it does.
-    """
+    """The result of `new`."""
 
     file: Path | None
+    """The file that was written, if any."""
     ignored_by: str | None = None
+    """The rule by which git ignores the new spec, if it does."""
 
 
 @arguments.validate_arguments
@@ -99,24 +98,28 @@ def new(
         assert spectrace.check(spectrace.new("lock", write=True).file).verdict == "holds"
         print(spectrace.new(binding="run.ndjson", spec="two_phase_commit").text)
 
-    write: write the spec to NAME.spec, or to NAME if it has an ending of specs; the file must not
-    exist. binding: the log for which a binding is wanted instead; `spec` is the spec of this
-    binding, and `output` the file to write. Raises UsageError.
+    write: write the spec to NAME.spec, or to NAME if it already has the extension of a spec. The
+        file must not exist.
+    binding: create a binding for this log instead of a spec.
+    spec: the spec of that binding.
+    output: the file to write that binding to.
+
+    Raises UsageError.
     """
     if binding:
         if name:
             raise UsageError("NAME is for a spec; a binding goes where -o says", f"-o {name}")
         if write:
             raise UsageError("write=True is for a spec; a binding goes where `output` says")
-        return _binding(str(binding), spec, file_of(output))
-    if not name or spec or output:
-        raise UsageError(
-            "missing argument 'NAME'" if not name else "--spec and -o go with --binding"
-        )
-    return _spec(str(name), write)
+        return _create_binding(str(binding), spec, file_of(output))
+    if not name:
+        raise UsageError("missing argument 'NAME'")
+    if spec or output:
+        raise UsageError("--spec and -o go with --binding")
+    return _create_spec(str(name), write)
 
 
-def _spec(name: str, write: bool) -> Created:
+def _create_spec(name: str, write: bool) -> Created:
     path = Path(name if is_named_spec(Path(name)) else f"{name}{ENDINGS[0]}")
     if not re.fullmatch(r"[A-Za-z][A-Za-z0-9_]*", path.stem):
         raise UsageError(
@@ -136,7 +139,7 @@ def _spec(name: str, write: bool) -> Created:
     )
 
 
-def _binding(log: str, spec: str | Path | Model | None, file: Path | None) -> Created:
+def _create_binding(log: str, spec: str | Path | Model | None, file: Path | None) -> Created:
     from spectrace.conformance.validation.template import make_template
     from spectrace.loading.api import model_of
 
@@ -149,14 +152,14 @@ def _binding(log: str, spec: str | Path | Model | None, file: Path | None) -> Cr
 
 
 def find_ignore_rule(path: Path) -> str | None:
-    """The rule by which git ignores a file, and its place.
+    """The rule by which git ignores a file, and where it is defined.
 
     Many repositories ignore `*.spec`, for PyInstaller.
     """
     try:
-        asked = ["git", "check-ignore", "-v", "--", path.name]
-        done = subprocess.run(
-            asked,
+        command = ["git", "check-ignore", "-v", "--", path.name]
+        process = subprocess.run(
+            command,
             cwd=path.parent,
             capture_output=True,
             timeout=5,
@@ -165,8 +168,8 @@ def find_ignore_rule(path: Path) -> str | None:
         )
     except (OSError, subprocess.SubprocessError):
         return None
-    place, _, _ = done.stdout.decode(errors="replace").partition("\t")
-    file, _, rule = place.rpartition(":")
-    return (
-        f"`{rule}` ({file})" if done.returncode == 0 and rule and not rule.startswith("!") else None
-    )
+    match, _, _ = process.stdout.decode(errors="replace").partition("\t")
+    location, _, rule = match.rpartition(":")
+    if process.returncode != 0 or not rule or rule.startswith("!"):
+        return None
+    return f"`{rule}` ({location})"

@@ -67,7 +67,7 @@ def run_plan(
     from spectrace.tools.sweeps.store import RunStore, is_done
 
     started = time.perf_counter()
-    report = progress or (lambda done, of, name: None)
+    report = progress or (lambda done, total, title: None)
     names = {source: model.name for source, model in plan.models.items()}
     count = len(plan.runs)
     with RunStore(path) as store:
@@ -113,7 +113,7 @@ def count_cores() -> int:
 
 
 def describe_run(run: SweepRun) -> str:
-    """A run, in a few words."""
+    """The title of a run in the progress bar."""
     sizes = [
         f"{name} = {format_value(value)}" for name, value in {**run.sizes, **run.settings}.items()
     ]
@@ -121,9 +121,11 @@ def describe_run(run: SweepRun) -> str:
 
 
 def command_line_of(run: SweepRun) -> list[str]:
-    """The command line of this run alone."""
+    """The command line that repeats this run."""
     kind = kind_of(run.command)
-    argv = ["spectrace", *kind.words, run.spec, *(["-i", run.instance] if run.instance else [])]
+    argv = ["spectrace", *kind.words, run.spec]
+    if run.instance:
+        argv += ["-i", run.instance]
     for name, value in run.sizes.items():
         argv += ["-D", f"{name}={format_value(value)}"]
     for name, value in run.settings.items():

@@ -1,4 +1,4 @@
-"""What a behaviour costs: steps, messages and message delays."""
+"""What a trace costs: steps, messages and message delays."""
 
 from __future__ import annotations
 
@@ -11,32 +11,37 @@ from spectrace.engines.results import Trace
 
 
 def measure_costs(trace: Trace | None) -> dict[str, Any]:
-    """The costs of a behaviour.
+    """The costs of a trace.
 
-    messages: the number received, so a broadcast counts once for each receiver. delays: the length
-    of the longest causal chain of messages. Both are omitted if a step that sends or receives
-    belongs to no process.
+    messages: the number received, so a broadcast counts once for each receiver.
+    delays: the length of the longest causal chain of messages.
+
+    Both are omitted if a step that sends or receives belongs to no process.
     """
     if trace is None:
         return {}
     costs: dict[str, Any] = {"steps": len(trace)}
     messages = Counter[str]()
-    # message delays so far, by process and by message
-    after = dict[Any, int]()
-    sent = dict[Any, int]()
+    # The length of the causal chain that has reached each process, and that ends in each message.
+    process_delays = dict[Any, int]()
+    message_delays = dict[Any, int]()
     for step in trace:
         if step.process is None and (step.received is not None or step.sent):
             return costs
-        who = step.process, step.chosen.get("self")
+        process = step.process, step.chosen.get("self")
         if step.received is not None:
             messages[step.received.name] += 1
-            after[who] = max(after.get(who, 0), sent.get(step.received, 0))
+            process_delays[process] = max(
+                process_delays.get(process, 0), message_delays.get(step.received, 0)
+            )
         for message in step.sent:
-            sent[message] = min(sent.get(message, 1 << 62), after.get(who, 0) + 1)
+            message_delays[message] = min(
+                message_delays.get(message, 1 << 62), process_delays.get(process, 0) + 1
+            )
     return {
         **costs,
         **message_figures("messages", messages),
-        "delays": max(after.values(), default=0),
+        "delays": max(process_delays.values(), default=0),
     }
 
 
@@ -49,7 +54,7 @@ def message_figures(figure: str, counts: Mapping[str, float]) -> dict[str, float
 
 
 def measure_walk_costs(traces: Iterable[Trace]) -> dict[str, float]:
-    """The mean costs of the behaviours, and the largest message count.
+    """The mean costs of the traces, and the largest message count.
 
     Empty if messages cannot be counted.
     """
@@ -57,9 +62,9 @@ def measure_walk_costs(traces: Iterable[Trace]) -> dict[str, float]:
     if not rows or any("messages" not in row for row in rows):
         return {}
     names = dict.fromkeys(name for row in rows for name in row if name != "steps")
-    return {name: fmean(row.get(name, 0) for row in rows) for name in names} | {
-        "most_messages": max(row["messages"] for row in rows)
-    }
+    costs = {name: fmean(row.get(name, 0) for row in rows) for name in names}
+    costs["most_messages"] = max(row["messages"] for row in rows)
+    return costs
 
 
 __all__ = ["measure_costs", "measure_walk_costs", "message_figures"]

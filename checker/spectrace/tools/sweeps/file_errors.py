@@ -8,7 +8,8 @@ from dataclasses import dataclass, field
 
 from spectrace.base.errors import UsageError
 
-Path = tuple[str | int, ...]  # locates a value: its keys, and the index within an array of tables
+# Locates a value: its keys, and the index within an array of tables.
+KeyPath = tuple[str | int, ...]
 
 PART = r"""(?:[\w-]+|"[^"]*"|'[^']*')"""
 KEY = re.compile(rf"\s*({PART}(?:\s*\.\s*{PART})*)\s*=")
@@ -27,7 +28,7 @@ class ErrorCollector:
     def __post_init__(self) -> None:
         self.lines = {(): 0} | _index_lines(self.text)
 
-    def note(self, path: Path, text: str, hint: str | None = None) -> None:
+    def note(self, path: KeyPath, text: str, hint: str | None = None) -> None:
         """Notes an error in the value at a path."""
         line = self._find_line(path)
         where = ""
@@ -40,17 +41,18 @@ class ErrorCollector:
             self.errors.append(error)
 
     def check(self) -> None:
-        """Raises UsageError if there are any."""
+        """Raises UsageError if any error was noted."""
         if not self.errors:
             return
-        errors = sorted(self.errors, key=lambda m: m[0])
+        errors = sorted(self.errors, key=lambda error: error[0])
         if len(errors) == 1:
-            raise UsageError(errors[0][1], errors[0][2])
+            _, text, hint = errors[0]
+            raise UsageError(text, hint)
         lines = [text + (f" ({hint})" if hint else "") for _, text, hint in errors]
         more = [f"and {len(lines) - MAX_SHOWN} more"] if len(lines) > MAX_SHOWN else []
         raise UsageError("\n  ".join([f"{len(lines)} errors", *lines[:MAX_SHOWN], *more]))
 
-    def _find_line(self, path: Path) -> int:
+    def _find_line(self, path: KeyPath) -> int:
         """The line of a value, or of the nearest enclosing table whose line is known.
 
         0 if unknown.
@@ -65,15 +67,16 @@ class ErrorCollector:
         return next((n for n, text in following if re.search(inside, text)), line)
 
 
-def _index_lines(text: str) -> dict[Path, int]:
+def _index_lines(text: str) -> dict[KeyPath, int]:
     """The line number of each table and key, by its path."""
-    line_numbers: dict[Path, int] = {}
-    table: Path = ()
+    line_numbers: dict[KeyPath, int] = {}
+    table: KeyPath = ()
     seen: Counter[str] = Counter()
     for number, line in enumerate(text.split("\n"), 1):
         if head := TABLE.match(line):
             first, *rest = _split_key(head[2])
-            seen[first] += head[1] == "[[" and not rest
+            if head[1] == "[[" and not rest:
+                seen[first] += 1
             table = (first, seen[first] - 1, *rest) if seen[first] else (first, *rest)
             line_numbers.setdefault(table, number)
         elif key := KEY.match(line):
@@ -87,7 +90,7 @@ def _split_key(dotted: str) -> list[str]:
     return [part.strip("\"'") for part in re.findall(PART, dotted)]
 
 
-def _format_path(path: Path) -> str:
+def _format_path(path: KeyPath) -> str:
     """A path as the prefix of a message, such as `run 2, sizes.RM: `."""
     words = [str(p) for p in path if isinstance(p, str)]
     number = next((p for p in path if isinstance(p, int)), None)
@@ -97,4 +100,4 @@ def _format_path(path: Path) -> str:
     return ".".join(words) + ": " if words else ""
 
 
-__all__ = ["ErrorCollector", "Path"]
+__all__ = ["ErrorCollector", "KeyPath"]

@@ -1,4 +1,4 @@
-"""What a sweep can run: a command, the settings it takes, and the figures it gives."""
+"""What a sweep can run: a command, its settings, and the metrics (`Figure`) that it measures."""
 
 from __future__ import annotations
 
@@ -13,20 +13,23 @@ from spectrace.language.settings import parse_duration, parse_memory
 
 FAILED = ("error", "crashed")  # verdicts of runs that have no result
 Row = dict[str, Any]
-BASE = ("command", "spec", "instance", "repetition", "verdict", "property", "message", "stopped_by")
-"""Columns that every run has.
-
-BASE comes first; AFTER, which records how the run was made, comes last.
-"""
-AFTER = ("seconds", "started", "versions", "machine", "repeated_by", "key")
+# The columns that every run has: what was run and its verdict come first, its provenance last.
+LEADING_COLUMNS = (
+    "command",
+    "spec",
+    "instance",
+    "repetition",
+    "verdict",
+    "property",
+    "message",
+    "stopped_by",
+)
+TRAILING_COLUMNS = ("seconds", "started", "versions", "machine", "repeated_by", "key")
 
 
 @dataclass(frozen=True)
 class SweepRun:
-    """One run of a command.
-
-    The limits are in seconds and bytes. source: a hash of the spec's text.
-    """
+    """One run of a command."""
 
     command: str
     spec: str
@@ -34,26 +37,24 @@ class SweepRun:
     sizes: dict[str, Any] = field(default_factory=dict)
     settings: dict[str, Any] = field(default_factory=dict)
     repetition: int = 1
-    time_limit: float | None = None
-    max_memory: int | None = None
-    source: str = ""
+    time_limit: float | None = None  # seconds
+    max_memory: int | None = None  # bytes
+    source: str = ""  # a hash of the spec's text
 
 
 @dataclass(frozen=True)
 class SweepSetting:
-    """A setting of a command.
+    """A setting of a command."""
 
-    flag: None for an internal setting that is derived from the figures to measure.
-    read: returns the validated value, or raises UsageError.
-    switch: for a flag without argument, the value that it selects; None for other flags.
-    several: the value is a comma-separated list, and the flag is repeated for each item.
-    fits: raises UsageError if the value is invalid for the spec.
-    """
-
+    # None for an internal setting that is derived from the figures to measure.
     flag: str | None
+    # Returns the validated value, or raises UsageError.
     read: Callable[[Any], Any]
+    # For a flag without an argument, the value that it selects.
     switch: bool | None = None
+    # Whether the value is a comma-separated list, with the flag repeated for each item.
     several: bool = False
+    # Raises UsageError if the value is invalid for the spec.
     fits: Callable[[Model, Any], object] | None = None
 
     def words(self, value: Any) -> list[str]:
@@ -104,7 +105,12 @@ class RunKind:
 
     def column(self, size: str) -> str:
         """The column of a size or parameter: its name, or `sizes.NAME` if that is taken."""
-        taken = {*BASE, *AFTER, *self.keys, *(figure.name for figure in self.figures)}
+        taken = {
+            *LEADING_COLUMNS,
+            *TRAILING_COLUMNS,
+            *self.keys,
+            *(figure.name for figure in self.figures),
+        }
         return f"sizes.{size}" if size in taken else size
 
 
@@ -133,17 +139,19 @@ def format_label(value: Any) -> str:
     return "" if value is None else format_value(value) or "none"
 
 
-# values of settings
+# ── validators of settings ──
 
 
-def integer_reader(least: int, most: int = 1 << 62) -> Callable[[Any], int]:
+def integer_reader(minimum: int, maximum: int = 1 << 62) -> Callable[[Any], int]:
     """A validator for integers in this range."""
 
     def read(value: Any) -> int:
         if isinstance(value, float) and value.is_integer():
             value = int(value)
-        if type(value) is not int or not least <= value <= most:
-            between = f"from {least} to {most}" if most < 1 << 62 else f"from {least} on"
+        if type(value) is not int or not minimum <= value <= maximum:
+            between = (
+                f"from {minimum} to {maximum}" if maximum < 1 << 62 else f"of at least {minimum}"
+            )
             raise UsageError(f"{quote_value(value)} is not a whole number {between}")
         return value
 
@@ -151,23 +159,23 @@ def integer_reader(least: int, most: int = 1 << 62) -> Callable[[Any], int]:
 
 
 def read_bool(value: Any) -> bool:
-    """true or false."""
+    """Validates a boolean."""
     if not isinstance(value, bool):
         raise UsageError(f"{quote_value(value)} is neither true nor false")
     return value
 
 
 def read_name(value: Any) -> str:
-    """A name."""
+    """Validates a non-empty string."""
     if not isinstance(value, str) or not value:
         raise UsageError(f"{quote_value(value)} is not a name")
     return value
 
 
 def read_text(value: Any) -> str:
-    """A text, which may be empty."""
+    """Validates a string, which may be empty."""
     if not isinstance(value, str):
-        raise UsageError(f"{quote_value(value)} is not a text")
+        raise UsageError(f"{quote_value(value)} is not a string")
     return value
 
 
@@ -177,7 +185,7 @@ def choice_reader(*choices: str) -> Callable[[Any], str]:
     def read(value: Any) -> str:
         if value not in choices:
             hint = suggest_name(value, choices) if isinstance(value, str) else None
-            raise UsageError(f"{quote_value(value)} is none of {', '.join(choices)}", hint)
+            raise UsageError(f"{quote_value(value)} is not one of {', '.join(choices)}", hint)
         return str(value)
 
     return read
@@ -206,9 +214,9 @@ def quote_value(value: Any) -> str:
 
 
 __all__ = [
-    "AFTER",
-    "BASE",
     "FAILED",
+    "LEADING_COLUMNS",
+    "TRAILING_COLUMNS",
     "Figure",
     "Row",
     "RunKind",

@@ -11,7 +11,7 @@ from spectrace.base.errors import UsageError
 from spectrace.checking.api import explore
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Model
-from spectrace.engines.results import Limits
+from spectrace.engines.results import Limits, Result
 from spectrace.loading.api import bind_within
 from spectrace.loading.instances import with_faults
 from spectrace.report.trace import JsonEncoder
@@ -40,12 +40,17 @@ FAULTS = SweepSetting(
 
 def sizes_of(instance: Instance) -> Row:
     """All sizes and parameters of an instance."""
-    plain = JsonEncoder(instance)
-    return {name: plain.value(value) for name, value in instance.sizes.items()}
+    encoder = JsonEncoder(instance)
+    return {name: encoder.value(value) for name, value in instance.sizes.items()}
+
+
+def _limit_hit(result: Result) -> str | None:
+    """The limit that stopped a search; None if it finished or found a violation."""
+    return None if result.stopped_by == "event" else result.stopped_by
 
 
 def choose_default(key: str, value: int) -> Callable[[dict[str, list[Any]], set[str]], None]:
-    """A `Kind.choose` that gives the setting a default value."""
+    """A `RunKind.choose` that gives the setting a default value."""
 
     def choose(settings: dict[str, list[Any]], measured: set[str]) -> None:
         settings.setdefault(key, [value])
@@ -53,10 +58,10 @@ def choose_default(key: str, value: int) -> Callable[[dict[str, list[Any]], set[
     return choose
 
 
-# check
+# ── check ──
 
 
-def _check(model: Model, run: SweepRun) -> Row:
+def _measure_check(model: Model, run: SweepRun) -> Row:
     settings = dict(run.settings)
     limits = Limits(
         settings.pop("max_states", None),
@@ -64,41 +69,41 @@ def _check(model: Model, run: SweepRun) -> Row:
         run.max_memory,
         run.time_limit,
     )
-    instance, rest = bind_within(model, run.instance, run.sizes, limits, settings.pop("faults", ""))
+    instance, remaining_limits = bind_within(
+        model, run.instance, run.sizes, limits, settings.pop("faults", "")
+    )
     witness = settings.pop("witness", None)
-    files = cache.count_writes()
-    r = explore(instance, rest, witnesses=[witness] if witness else (), **settings)
+    writes_before = cache.count_writes()
+    result = explore(instance, remaining_limits, witnesses=[witness] if witness else (), **settings)
+    was_compiled = cache.count_writes() > writes_before
+    used_symmetry = settings.get("symmetry", True) and result.engine == "native"
+    count_figure = "orbits" if used_symmetry else "states"
+    setup_figure = "compile_seconds" if was_compiled else "load_seconds"
     figures = {
-        "verdict": r.verdict.value,
-        "property": r.property,
-        "message": r.message or None,
-        "stopped_by": None if r.stopped_by == "event" else r.stopped_by,
-        "exit": int(r.exit),
+        "verdict": result.verdict.value,
+        "property": result.property,
+        "message": result.message or None,
+        "stopped_by": _limit_hit(result),
+        "exit": int(result.exit),
         "sizes": sizes_of(instance),
-        "orbits"
-        if settings.get("symmetry", True) and r.engine == "native"
-        else "states": r.distinct_states,
-        "transitions": r.transitions,
-        "depth": r.depth,
-        "length": len(r.trace) if r.trace else None,
-        "compile_seconds" if cache.count_writes() > files else "load_seconds": r.seconds.get(
-            "compile"
-        ),
-        "explore_seconds": r.seconds.get("explore"),
-        "memory": r.peak_memory_bytes or None,
+        count_figure: result.distinct_states,
+        "transitions": result.transitions,
+        "depth": result.depth,
+        "length": len(result.trace) if result.trace else None,
+        setup_figure: result.seconds.get("compile"),
+        "explore_seconds": result.seconds.get("explore"),
+        "memory": result.peak_memory_bytes or None,
     }
-    return figures | {
-        f"witness_{name}": value
-        for name, value in measure_costs(r.witness_traces.get(witness)).items()
-    }
+    witness_costs = measure_costs(result.witness_traces.get(witness))
+    return figures | {f"witness_{name}": value for name, value in witness_costs.items()}
 
 
 def _check_reachable(model: Model, name: str) -> None:
     reachable = [p.name for p in model.properties if p.kind == "reachable"]
     if name not in reachable:
-        has = f"it has {', '.join(reachable)}" if reachable else "it has none"
+        hint = f"it has {', '.join(reachable)}" if reachable else "it has none"
         raise UsageError(
-            f"{model.name} has no `reachable {name}`", suggest_name(name, reachable) or has
+            f"{model.name} has no `reachable {name}`", suggest_name(name, reachable) or hint
         )
 
 
@@ -135,18 +140,18 @@ CHECK = RunKind(
         Figure("witness_messages", "messages to the witness", by_message=True),
         Figure("witness_delays", "message delays to the witness"),
     ),
-    _check,
+    _measure_check,
     _choose_symmetry,
 )
 
 
-# prove
+# ── prove ──
 
 
-def _prove(model: Model, run: SweepRun) -> Row:
+def _measure_prove(model: Model, run: SweepRun) -> Row:
     from spectrace.proving.api import Bounded, Inductive, prove
 
-    a = prove(
+    outcome = prove(
         model,
         run.instance,
         run.sizes,
@@ -155,24 +160,23 @@ def _prove(model: Model, run: SweepRun) -> Row:
         **run.settings,
     )
     common = {
-        "verdict": str(a.verdict),
-        "exit": int(a.exit),
-        "prove_seconds": a.total,
-        "length": len(a.trace) if a.trace else None,
+        "verdict": str(outcome.verdict),
+        "exit": int(outcome.exit),
+        "prove_seconds": outcome.total,
+        "length": len(outcome.trace) if outcome.trace else None,
     }
-    if isinstance(a, Bounded):
-        r = a.report.result
-        stopped = None if r.stopped_by == "event" else r.stopped_by
+    if isinstance(outcome, Bounded):
+        result = outcome.report.result
         return {
             **common,
-            "property": r.property,
-            "stopped_by": stopped,
-            "steps": r.depth,
-            "sizes": sizes_of(a.report.instance),
+            "property": result.property,
+            "stopped_by": _limit_hit(result),
+            "steps": result.depth,
+            "sizes": sizes_of(outcome.report.instance),
         }
-    assert isinstance(a, Inductive)
-    proof = a.proof
-    refuted = a.proof.status("refuted")
+    assert isinstance(outcome, Inductive)
+    proof = outcome.proof
+    refuted = outcome.proof.status("refuted")
     violated = proof.found.result.property if proof.found else None
     return {
         **common,
@@ -207,19 +211,19 @@ PROVE = RunKind(
         Figure("prove_seconds", "time to prove", "s"),
         Figure("solver_seconds", "time of the solver", "s"),
     ),
-    _prove,
+    _measure_prove,
     choose_default("jobs", 1),  # several runs already execute in parallel
 )
 
 
-# simulate
+# ── simulate ──
 
 
 # figures that require replaying each walk step by step
 MESSAGE_FIGURES = ("messages", "most_messages", "delays")
 
 
-def _simulate(model: Model, run: SweepRun) -> Row:
+def _measure_simulate(model: Model, run: SweepRun) -> Row:
     from spectrace.checking.simulation import parse_weights, simulate
 
     settings = {
@@ -227,7 +231,7 @@ def _simulate(model: Model, run: SweepRun) -> Row:
         "weights": parse_weights(split_commas(run.settings.get("weights", ""))),
     }
     counts_messages = settings.pop("counts_messages", False)
-    a = simulate(
+    outcome = simulate(
         model,
         run.instance,
         run.sizes,
@@ -235,22 +239,22 @@ def _simulate(model: Model, run: SweepRun) -> Row:
         max_memory=run.max_memory,
         **settings,
     )
-    r = a.result
+    result = outcome.result
     return {
-        "verdict": a.verdict,
-        "property": r.property,
-        "message": r.message or None,
-        "stopped_by": None if r.stopped_by == "event" else r.stopped_by,
-        "exit": int(a.exit),
-        "sizes": sizes_of(a.report.instance),
-        "walks": len(a.traces),
-        "steps": a.steps,
-        "length": len(r.trace) if r.trace else None,
-        **(measure_walk_costs(a.traces) if counts_messages else {}),
+        "verdict": outcome.verdict,
+        "property": result.property,
+        "message": result.message or None,
+        "stopped_by": _limit_hit(result),
+        "exit": int(outcome.exit),
+        "sizes": sizes_of(outcome.report.instance),
+        "walks": len(outcome.traces),
+        "steps": outcome.steps,
+        "length": len(result.trace) if result.trace else None,
+        **(measure_walk_costs(outcome.traces) if counts_messages else {}),
     }
 
 
-def _weights(value: Any) -> str:
+def _read_weights(value: Any) -> str:
     """Validates a comma-separated list of --weight values."""
     from spectrace.checking.simulation import parse_weights
 
@@ -271,7 +275,7 @@ SIMULATE = RunKind(
         "traces": SweepSetting("--traces", integer_reader(1)),
         "depth": SweepSetting("--depth", integer_reader(0)),
         "seed": SweepSetting("--seed", integer_reader(0)),
-        "weights": SweepSetting("--weight", _weights, several=True),
+        "weights": SweepSetting("--weight", _read_weights, several=True),
         "counts_messages": SweepSetting(None, read_bool),
         "faults": FAULTS,
         "deadlock": DEADLOCK,
@@ -284,7 +288,7 @@ SIMULATE = RunKind(
         Figure("most_messages", "most messages received in a walk"),
         Figure("delays", "message delays in a walk"),
     ),
-    _simulate,
+    _measure_simulate,
     _choose_for_walks,
 )
 

@@ -1,6 +1,4 @@
-"""A sweep as one HTML page that needs no other file: plots, tables, every run, and how to repeat
-it.
-"""
+"""A sweep as one self-contained HTML page: plots, tables, every run, and how to repeat it."""
 
 from __future__ import annotations
 
@@ -42,19 +40,17 @@ def render_page(
 ) -> str:
     """The whole page."""
     title = plan.title or "Sweep"
-    parts = [
-        f"<h1>{escape(title)}</h1>",
-        *([f"<p>{escape(plan.about)}</p>"] if plan.about else []),
-        render_results(plan, rows, tables),
-    ]
-    parts += ["<h2>Versions and machine</h2>", _listed(rows, "versions"), _listed(rows, "machine")]
+    parts = [f"<h1>{escape(title)}</h1>"]
+    if plan.about:
+        parts.append(f"<p>{escape(plan.about)}</p>")
+    parts.append(render_results(plan, rows, tables))
+    parts.append("<h2>Versions and machine</h2>")
+    parts += [_render_distinct(rows, "versions"), _render_distinct(rows, "machine")]
     if plan.text:
         parts.append(f"<h2>The file of this sweep</h2><pre>{escape(plan.text)}</pre>")
     cells = [[format_label(v) for v in row] for row in zip(*columns.values(), strict=True)]
-    parts.append(
-        f"<details><summary>All {len(rows):,} "
-        f"runs</summary>{_table([list(columns), *cells])}</details>"
-    )
+    all_runs = _render_table([list(columns), *cells])
+    parts.append(f"<details><summary>All {len(rows):,} runs</summary>{all_runs}</details>")
     head = f'<meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="{POLICY}">'
     head += '<meta name="viewport" content="width=device-width">'
     head += f"<title>{escape(title)}</title><style>{STYLE}</style>"
@@ -64,34 +60,37 @@ def render_page(
 
 def render_results(plan: SweepPlan, rows: list[Row], tables: Tables, plots: bool = True) -> str:
     """The plots, and the tables that the terminal shows."""
-    shown = plan.plots if plots else []
-    parts = [_picture(p.title or f"{p.x}, {', '.join(p.y)}", draw(p, rows, "svg")) for p in shown]
-    return "\n".join(
-        [*parts, *(f"<h2>{escape(title)}</h2>{_table(cells)}" for title, cells in tables)]
-    )
+    parts = []
+    if plots:
+        for plot in plan.plots:
+            description = plot.title or f"{plot.x}, {', '.join(plot.y)}"
+            parts.append(_render_image(description, draw(plot, rows, "svg")))
+    parts += [f"<h2>{escape(title)}</h2>{_render_table(cells)}" for title, cells in tables]
+    return "\n".join(parts)
 
 
-def _table(cells: list[list[str]]) -> str:
+def _render_table(cells: list[list[str]]) -> str:
     head = "".join(f"<th>{escape(name)}</th>" for name in cells[0])
-    body = "".join("<tr>" + "".join(map(_field, row)) + "</tr>" for row in cells[1:])
+    body = "".join("<tr>" + "".join(map(_render_cell, row)) + "</tr>" for row in cells[1:])
     return f'<div class="wide"><table><tr>{head}</tr>{body}</table></div>'
 
 
-def _field(text: str) -> str:
+def _render_cell(text: str) -> str:
     number = ' class="number"' if text[:1].isdigit() else ""
     return f"<td{number}>{escape(text)}</td>"
 
 
-def _listed(rows: list[Row], name: str) -> str:
+def _render_distinct(rows: list[Row], name: str) -> str:
     """The distinct values of a column, one paragraph each."""
     return "".join(
         f"<p>{escape(str(value))}</p>" for value in dict.fromkeys(row[name] for row in rows)
     )
 
 
-def _picture(title: str, svg: bytes) -> str:
-    """Embeds the SVG as an image, so that it cannot inject markup and its ids cannot clash with
-    those of other plots.
+def _render_image(title: str, svg: bytes) -> str:
+    """Embeds an SVG as an image.
+
+    That way it cannot inject markup, and its ids cannot clash with those of other plots.
     """
     return f'<img alt="{escape(title)}" src="data:image/svg+xml;base64,{b64encode(svg).decode()}">'
 

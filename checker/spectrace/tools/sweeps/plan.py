@@ -21,9 +21,10 @@ from spectrace.conformance.events.toml_file import TomlFile, read_toml
 from spectrace.core.typed.model import Model
 from spectrace.language.settings import validate_instance_name, validate_sizes
 from spectrace.loading.api import load
-from spectrace.tools.sweeps.file_errors import ErrorCollector
+from spectrace.tools.sweeps.file_errors import ErrorCollector, KeyPath
 from spectrace.tools.sweeps.kind import (
-    BASE,
+    LEADING_COLUMNS,
+    Figure,
     RunKind,
     SweepRun,
     choice_reader,
@@ -37,10 +38,12 @@ from spectrace.tools.sweeps.kind import (
 from spectrace.tools.sweeps.registry import MEASURED
 
 MAX_RUNS = 100_000
-MAX_WRONG = 10  # invalid values reported for one key
+MAX_INVALID = 10  # invalid values reported for one key
 LIMITS = {"time_limit": read_seconds, "max_memory": read_size, "repeat": integer_reader(1, 10_000)}
 RUN_KEYS = ("command", "spec", "instance", "sizes", *LIMITS)
 TOP_KEYS = ("title", "about", "measure", "run", "plot", *LIMITS)
+RANGE = re.compile(r"\s*(-?\d{1,18})\s*\.\.\s*(-?\d{1,18})\s*")
+MISSPELT_RANGE = re.compile(r"\s*(\d+)\s*(?:-|:|\.+|…|–|to)\s*(\d+)\s*")
 
 
 @dataclass(frozen=True)
@@ -80,7 +83,7 @@ class SweepPlan:
     runs: dict[str, SweepRun] = field(default_factory=dict)
     plots: list[Plot] = field(default_factory=list)
     models: dict[str, Model] = field(default_factory=dict)
-    """Keyed by a hash of the spec's text and the texts it depends on (see `_texts`)."""
+    """Keyed by a hash of the spec's text and the texts it depends on (see `_collect_texts`)."""
 
 
 def kind_of(command: str) -> RunKind:
@@ -91,12 +94,18 @@ def kind_of(command: str) -> RunKind:
     return run_kind
 
 
+def figures_of_commands(commands: Iterable[str]) -> dict[str, Figure]:
+    """The figures that these commands can measure, by name."""
+    kinds = map(kind_of, dict.fromkeys(commands))
+    return {figure.name: figure for kind in kinds for figure in kind.figures}
+
+
 def key_of(run: SweepRun) -> str:
     """A hash that identifies a run.
 
     Limits are left out: a run that finishes within its limits does not depend on them.
     """
-    same = (
+    identity = (
         run.command,
         run.source,
         run.instance,
@@ -104,17 +113,17 @@ def key_of(run: SweepRun) -> str:
         sorted(run.settings.items()),
         run.repetition,
     )
-    return hashlib.sha256(msgspec.json.encode(same)).hexdigest()[:32]
+    return hashlib.sha256(msgspec.json.encode(identity)).hexdigest()[:32]
 
 
 def read_plan(sweep: str | Path | Mapping[str, Any]) -> SweepPlan:
     """The plan of a file, or of the same keys and values in a dict. Raises UsageError."""
     if isinstance(sweep, Mapping):
-        return PlanReader(dict(sweep), ErrorCollector("", ""), Path()).plan()
+        return PlanReader(dict(sweep), ErrorCollector("", ""), Path()).read()
     file = str(sweep)
     text = read_toml(sweep)
     data = TomlFile(file, text).data()
-    return PlanReader(data, ErrorCollector(file, text), Path(sweep).parent).plan()
+    return PlanReader(data, ErrorCollector(file, text), Path(sweep).parent).read()
 
 
 class PlanReader:
@@ -124,128 +133,138 @@ class PlanReader:
         self.data = data
         self.errors = errors
         self.folder = folder
+        # The hash and model of each spec by its name in the file; None if it has errors.
         self.loaded: dict[str, tuple[str, Model] | None] = {}
-        self.columns: dict[str, None] = dict.fromkeys(BASE)
+        # The columns that plots may use, as an ordered set.
+        self.columns: dict[str, None] = dict.fromkeys(LEADING_COLUMNS)
 
-    def plan(self) -> SweepPlan:
-        """Raises UsageError."""
+    def read(self) -> SweepPlan:
+        """Reads the whole sweep. Raises one UsageError that lists all errors."""
         data = self.data
         plan = SweepPlan(file=self.errors.file, text=self.errors.text)
         self._check_keys((), data, TOP_KEYS)
         plan.title = self._read_value((), data, "title", read_name, "")
         plan.about = self._read_value((), data, "about", read_name, "")
-        commands = {
-            c
-            for t in _tables(data.get("run"))
-            if isinstance(c := t.get("command", "check"), str) and c in MEASURED
-        }
-        figures = {f.name: f for c in sorted(commands) for f in kind_of(c).figures}
-        asked = data.get("measure", [])
-        of_messages = [
-            n
-            for n in _flatten(asked)
-            if isinstance(n, str) and "." in n and find_figure(n, figures)
+
+        figures = figures_of_commands(self._used_commands())
+        requested = data.get("measure", [])
+        per_message = [
+            name
+            for name in _flatten(requested)
+            if isinstance(name, str) and "." in name and find_figure(name, figures)
         ]
-        plan.measure = tuple(
-            self._read_columns(("measure",), asked, [*figures, *BASE, *of_messages])
-        )
-        drawn = [
-            x
-            for plot in _tables(data.get("plot"))
-            for key in ("x", "y", "value")
-            for x in _flatten(plot.get(key, ()))
-        ]
-        wanted = {*plan.measure, *(name for name in drawn if isinstance(name, str))}
-        defaults = self._read_limits((), data)
-        for n, table in enumerate(self._read_tables("run")):
-            for run in self._read_runs(("run", n), table, defaults, wanted):
+        allowed = [*figures, *LEADING_COLUMNS, *per_message]
+        plan.measure = tuple(self._read_columns(("measure",), requested, allowed))
+
+        needed = {*plan.measure, *self._plotted_columns()}
+        default_limits = self._read_limits((), data)
+        for index, table in enumerate(self._read_tables("run")):
+            for run in self._read_runs(("run", index), table, default_limits, needed):
                 plan.runs.setdefault(key_of(run), run)
         if data.get("run", []) in ([], ()):
-            self.errors.note(
-                (), "there is nothing to run", 'begin with [[run]] and spec = "two_phase_commit"'
-            )
-        models = dict(entry for entry in self.loaded.values() if entry)
-        messages = sorted({name for model in models.values() for name in model.messages})
-        for name in of_messages if self.loaded else ():
-            if (message := name.partition(".")[2]) not in messages:
-                hint = suggest_name(message, messages) or (
-                    f"there are {', '.join(messages)}" if messages else None
-                )
-                self.errors.note(
-                    ("measure",), f"{name}: no spec here has a message `{message}`", hint
-                )
+            hint = 'begin with [[run]] and spec = "two_phase_commit"'
+            self.errors.note((), "there is nothing to run", hint)
+
+        plan.models = dict(entry for entry in self.loaded.values() if entry)
+        messages = sorted({name for model in plan.models.values() for name in model.messages})
+        if self.loaded:
+            self._check_messages(per_message, messages)
         self.columns |= dict.fromkeys(figures)
-        self.columns |= dict.fromkeys(
-            f"{name}.{m}" for name, f in figures.items() if f.by_message for m in messages
-        )
-        plan.plots = [
-            self._read_plot(("plot", n), table) for n, table in enumerate(self._read_tables("plot"))
-        ]
+        for name, figure in figures.items():
+            if figure.by_message:
+                self.columns |= dict.fromkeys(f"{name}.{message}" for message in messages)
+
+        for index, table in enumerate(self._read_tables("plot")):
+            plan.plots.append(self._read_plot(("plot", index), table))
         self._check_plot_names(plan.plots)
         self.errors.check()
-        plan.models = models
         return plan
 
-    # runs
+    def _used_commands(self) -> list[str]:
+        """The valid commands of the [[run]] tables, sorted."""
+        commands = [table.get("command", "check") for table in _as_tables(self.data.get("run"))]
+        return sorted({name for name in commands if isinstance(name, str) and name in MEASURED})
+
+    def _plotted_columns(self) -> Iterator[str]:
+        for table in _as_tables(self.data.get("plot")):
+            for key in ("x", "y", "value"):
+                yield from (name for name in _flatten(table.get(key, ())) if isinstance(name, str))
+
+    def _check_messages(self, figures: list[str], messages: list[str]) -> None:
+        """Notes an error for each figure `NAME.MESSAGE` whose message is in none of the specs."""
+        for figure in figures:
+            message = figure.partition(".")[2]
+            if message in messages:
+                continue
+            hint = suggest_name(message, messages)
+            if messages and not hint:
+                hint = f"there are {', '.join(messages)}"
+            text = f"{figure}: no spec here has a message `{message}`"
+            self.errors.note(("measure",), text, hint)
+
+    # ── runs ──
 
     def _read_runs(
         self,
-        at: tuple[Any, ...],
+        path: KeyPath,
         table: dict[str, Any],
         defaults: dict[str, Any],
         measured: set[str],
     ) -> Iterator[SweepRun]:
+        """Yields a run for each combination of the values in one [[run]] table."""
         command = table.get("command", "check")
         if not isinstance(command, str) or command not in MEASURED:
             hint = suggest_name(str(command), MEASURED)
-            return self.errors.note(
-                (*at, "command"), f"{quote_value(command)} is none of {', '.join(MEASURED)}", hint
-            )
+            text = f"{quote_value(command)} is not one of {', '.join(MEASURED)}"
+            self.errors.note((*path, "command"), text, hint)
+            return
         kind = kind_of(command)
-        flag_keys = {k: key for k, key in kind.keys.items() if key.flag}
-        self._check_keys(at, table, (*RUN_KEYS, *flag_keys))
-        limits = defaults | self._read_limits(at, table)
+        flags = {key: setting for key, setting in kind.keys.items() if setting.flag}
+        self._check_keys(path, table, (*RUN_KEYS, *flags))
+        limits = defaults | self._read_limits(path, table)
         settings = {
-            k: self._read_axis((*at, k), table[k], key.read)
-            for k, key in flag_keys.items()
-            if k in table
+            key: self._read_axis((*path, key), table[key], setting.read)
+            for key, setting in flags.items()
+            if key in table
         }
         kind.choose(settings, measured)
-        self.columns |= dict.fromkeys(k for k in settings if k in flag_keys)
+        self.columns |= dict.fromkeys(key for key in settings if key in flags)
         if "spec" not in table:
-            return self.errors.note(
-                at, "`spec` is missing", "the name of a shipped protocol, or the path of a spec"
-            )
+            hint = "the name of a shipped protocol, or the path of a spec"
+            self.errors.note(path, "`spec` is missing", hint)
+            return
         repetitions = range(1, limits.pop("repeat", 1) + 1)
-        for name in self._read_axis((*at, "spec"), table["spec"], read_name):
-            loaded = self._load((*at, "spec"), name)
+        for name in self._read_axis((*path, "spec"), table["spec"], read_name):
+            loaded = self._load((*path, "spec"), name)
             if not loaded:
                 continue
             source, model = loaded
-            sizes = self._read_sizes((*at, "sizes"), table.get("sizes", {}), model)
+            sizes = self._read_sizes((*path, "sizes"), table.get("sizes", {}), model)
             self.columns |= dict.fromkeys(map(kind.column, [*model.sorts, *model.params]))
-            instances = self._read_instances((*at, "instance"), table.get("instance"), model)
+            instances = self._read_instances((*path, "instance"), table.get("instance"), model)
             for key, values in settings.items():
-                self._check_fit((*at, key), kind.keys[key].fits, model, values)
+                self._check_fit((*path, key), kind.keys[key].fits, model, values)
             count = prod(map(len, (instances, *sizes.values(), *settings.values(), repetitions)))
             if count > MAX_RUNS:
-                self.errors.note(at, f"{count:,} runs, but the limit is {MAX_RUNS:,}")
+                self.errors.note(path, f"{count:,} runs, but the limit is {MAX_RUNS:,}")
                 continue
-            base = SweepRun(command, self._path(name), source=source, **limits)
-            for instance, chosen, given, n in product(
-                instances, _combinations(sizes), _combinations(settings), repetitions
-            ):
-                yield replace(base, instance=instance, sizes=chosen, settings=given, repetition=n)
-        return None
+            base = SweepRun(command, self._resolve_spec(name), source=source, **limits)
+            grid = product(instances, _combinations(sizes), _combinations(settings), repetitions)
+            for instance, run_sizes, run_settings, n in grid:
+                yield replace(
+                    base, instance=instance, sizes=run_sizes, settings=run_settings, repetition=n
+                )
 
-    def _read_limits(self, at: tuple[Any, ...], table: Mapping[str, Any]) -> dict[str, Any]:
+    def _read_limits(self, path: KeyPath, table: Mapping[str, Any]) -> dict[str, Any]:
         """The limits that a table sets."""
-        limits = {key: self._read_value(at, table, key, read, None) for key, read in LIMITS.items()}
+        limits = {
+            key: self._read_value(path, table, key, read, None) for key, read in LIMITS.items()
+        }
         return {key: value for key, value in limits.items() if value is not None}
 
     def _check_fit(
         self,
-        at: tuple[Any, ...],
+        path: KeyPath,
         fits: Callable[[Model, Any], object] | None,
         model: Model,
         values: list[Any],
@@ -256,102 +275,98 @@ class PlanReader:
         for value in values:
             try:
                 fits(model, value)
-            except UsageError as why:
-                self.errors.note(at, why.text.removeprefix("--faults "), why.hint)
+            except UsageError as error:
+                self.errors.note(path, error.text.removeprefix("--faults "), error.hint)
 
-    def _path(self, spec: str) -> str:
-        """The spec's path relative to the sweep file if it exists there, otherwise the name
-        unchanged.
-        """
-        beside = self.folder / spec
-        return str(beside) if beside.is_file() else spec
+    def _resolve_spec(self, spec: str) -> str:
+        """Resolves a spec's path against the folder of the sweep file, if it exists there."""
+        sibling = self.folder / spec
+        return str(sibling) if sibling.is_file() else spec
 
-    def _load(self, at: tuple[Any, ...], spec: str) -> tuple[str, Model] | None:
-        """The hash of a spec's texts (see `_texts`), and its model; None if it cannot be loaded."""
+    def _load(self, path: KeyPath, spec: str) -> tuple[str, Model] | None:
+        """The hash of a spec's texts, and its model; None if it cannot be loaded."""
         if spec not in self.loaded:
             self.loaded[spec] = None
             try:
                 if spec == "-":
                     raise UsageError("a sweep reads specs from files")
-                model = load(self._path(spec))
-                self.loaded[spec] = (
-                    hashlib.sha256("\0".join(_texts(model)).encode()).hexdigest()[:16],
-                    model,
-                )
-            except Error as why:
-                hint = f"`spectrace check {spec}` shows them" if why.kind == "spec" else None
-                self.errors.note(at, why.text, why.hint or hint)
+                model = load(self._resolve_spec(spec))
+                texts = "\0".join(_collect_texts(model))
+                self.loaded[spec] = hashlib.sha256(texts.encode()).hexdigest()[:16], model
+            except Error as error:
+                hint = f"`spectrace check {spec}` shows them" if error.kind == "spec" else None
+                self.errors.note(path, error.text, error.hint or hint)
         return self.loaded[spec]
 
-    def _read_instances(self, at: tuple[Any, ...], given: Any, model: Model) -> list[str | None]:
+    def _read_instances(self, path: KeyPath, given: Any, model: Model) -> list[str | None]:
         """The named instances; by default the first."""
         if given == "*":
             return list(model.instances) or [None]
         if given is None:
             return [next(iter(model.instances), None)]
         return self._read_axis(
-            at, given, lambda name: validate_instance_name(model, read_name(name))
+            path, given, lambda name: validate_instance_name(model, read_name(name))
         )
 
-    def _read_sizes(self, at: tuple[Any, ...], given: Any, model: Model) -> dict[str, list[Any]]:
+    def _read_sizes(self, path: KeyPath, given: Any, model: Model) -> dict[str, list[Any]]:
         if not isinstance(given, Mapping):
             self.errors.note(
-                at, f"{quote_value(given)} is not a table", "for example sizes = { N = 3 }"
+                path, f"{quote_value(given)} is not a table", "for example sizes = { N = 3 }"
             )
             return {}
         return {
             name: self._read_axis(
-                (*at, name), value, lambda v, name=name: validate_sizes(model, {name: v})[name]
+                (*path, name), value, lambda v, name=name: validate_sizes(model, {name: v})[name]
             )
             for name, value in given.items()
         }
 
-    # plots
+    # ── plots ──
 
-    def _read_plot(self, at: tuple[Any, ...], table: dict[str, Any]) -> Plot:
+    def _read_plot(self, path: KeyPath, table: dict[str, Any]) -> Plot:
         names = tuple(Plot.__dataclass_fields__)
-        self._check_keys(at, table, names)
-        kind = self._read_value(at, table, "kind", choice_reader("line", "bar", "grid"), "line")
+        self._check_keys(path, table, names)
+        kind = self._read_value(path, table, "kind", choice_reader("line", "bar", "grid"), "line")
         columns = {
-            k: tuple(self._read_columns((*at, k), table.get(k, []), self.columns))
+            k: tuple(self._read_columns((*path, k), table.get(k, []), self.columns))
             for k in ("x", "y", "by", "value")
         }
         for key in ("x", "y"):
             if key not in table:
                 self.errors.note(
-                    at, f"`{key}` is missing", "the name of a column, such as a size or a figure"
+                    path, f"`{key}` is missing", "the name of a column, such as a size or a figure"
                 )
-        for key in ("x", "value", *(["y"] if kind == "grid" else [])):
+        single_valued = ("x", "value", "y") if kind == "grid" else ("x", "value")
+        for key in single_valued:
             if len(columns[key]) > 1:
-                self.errors.note((*at, key), "this takes one column")
+                self.errors.note((*path, key), "expected a single column")
         where = table.get("where", {})
         if not isinstance(where, Mapping):
             self.errors.note(
-                (*at, "where"),
+                (*path, "where"),
                 f"{quote_value(where)} is not a table",
                 'for example where = { verdict = "holds" }',
             )
             where = {}
-        self._read_columns((*at, "where"), list(where), self.columns)
-        texts = {
-            k: self._read_value(at, table, k, read_name, "")
-            for k in ("title", "x_label", "y_label")
-        }
-        sides = {
-            k: self._read_value(at, table, k, _read_centimetres, getattr(Plot, k))
-            for k in ("width", "height")
-        }
+        self._read_columns((*path, "where"), list(where), self.columns)
+
+        def read(key: str, validate: Callable[[Any], Any], default: Any = "") -> Any:
+            return self._read_value(path, table, key, validate, default)
+
         return Plot(
-            self._read_value(at, table, "name", _read_file_name, str(at[1] + 1)),
-            "".join(columns["x"][:1]),
-            columns["y"],
-            columns["by"],
-            kind,
-            "".join(columns["value"][:1]) or "verdict",
-            self._read_value(at, table, "log", choice_reader("x", "y", "xy"), ""),
-            dict(where),
-            **texts,
-            **sides,
+            title=read("title", read_name),
+            x_label=read("x_label", read_name),
+            y_label=read("y_label", read_name),
+            width=read("width", _read_centimetres, Plot.width),
+            height=read("height", _read_centimetres, Plot.height),
+            name=read("name", _read_file_name, str(int(path[1]) + 1)),
+            log=read("log", choice_reader("x", "y", "xy")),
+            kind=kind,
+            x=next(iter(columns["x"]), ""),
+            y=columns["y"],
+            by=columns["by"],
+            value=next(iter(columns["value"]), "verdict"),
+            where=dict(where),
         )
 
     def _check_plot_names(self, plots: list[Plot]) -> None:
@@ -360,30 +375,29 @@ class PlanReader:
             if name in names[:n]:
                 self.errors.note(("plot", n, "name"), f"two plots have the name {name}")
 
-    # values
+    # ── values ──
 
     def _read_tables(self, key: str) -> list[dict[str, Any]]:
         """The tables of this name."""
         given = self.data.get(key, [])
-        tables = _tables(given)
-        if len(tables) < (len(given) if isinstance(given, list | tuple) else 1):
-            self.errors.note((key,), "this is a table", f"write [[{key}]] above its keys")
+        tables = _as_tables(given)
+        entries = len(given) if isinstance(given, list | tuple) else 1
+        if len(tables) < entries:
+            self.errors.note((key,), "expected a table", f"write [[{key}]] above its keys")
         return tables
 
-    def _check_keys(
-        self, at: tuple[Any, ...], table: Mapping[str, Any], allowed: Iterable[str]
-    ) -> None:
+    def _check_keys(self, path: KeyPath, table: Mapping[str, Any], allowed: Iterable[str]) -> None:
         allowed = list(allowed)
         for key in table:
             if key not in allowed:
                 self.errors.note(
-                    (*at, str(key)),
-                    "there is no such key",
-                    suggest_name(str(key), allowed) or f"there are {', '.join(allowed)}",
+                    (*path, str(key)),
+                    "unknown key",
+                    suggest_name(str(key), allowed) or f"valid keys: {', '.join(allowed)}",
                 )
 
     def _read_value(
-        self, at: tuple[Any, ...], table: Mapping[str, Any], key: str, read: Any, default: Any
+        self, path: KeyPath, table: Mapping[str, Any], key: str, read: Any, default: Any
     ) -> Any:
         """The value of a key, validated by `read`; `default` if it is missing or invalid.
 
@@ -393,35 +407,35 @@ class PlanReader:
             return default
         try:
             return read(table[key])
-        except UsageError as why:
-            self.errors.note((*at, key), why.text, why.hint)
+        except UsageError as error:
+            self.errors.note((*path, key), error.text, error.hint)
             return default
 
-    def _read_axis(self, at: tuple[Any, ...], given: Any, read: Any) -> list[Any]:
+    def _read_axis(self, path: KeyPath, given: Any, read: Any) -> list[Any]:
         """All values of a setting: one, a list, or a range."""
         distinct: dict[tuple[type, Any], None] = {}  # keyed by type too, because True == 1
-        wrong = 0
+        invalid = 0
         for value in _flatten(given):
-            if wrong == MAX_WRONG:
+            if invalid == MAX_INVALID:
                 break
             try:
                 if isinstance(value, UsageError):
                     raise value
                 value = read(value)
                 distinct[type(value), value] = None
-            except Error as why:
-                wrong += 1
-                hint = re.sub(r"-D (\w+)=", r"\1 = ", why.hint) if why.hint else None
-                if isinstance(value, str) and (
-                    ends := re.fullmatch(r"\s*(\d+)\s*(?:-|:|\.+|…|–|to)\s*(\d+)\s*", value)
-                ):
+            except Error as error:
+                invalid += 1
+                # The validators name flags, and a sweep file has keys instead.
+                hint = re.sub(r"-D (\w+)=", r"\1 = ", error.hint) if error.hint else None
+                ends = MISSPELT_RANGE.fullmatch(value) if isinstance(value, str) else None
+                if ends:
                     hint = f'a range is written "{ends[1]}..{ends[2]}"'
-                self.errors.note(at, re.sub(r"^(-D|--\w+) ", "", why.text), hint)
+                self.errors.note(path, re.sub(r"^(-D|--\w+) ", "", error.text), hint)
         if not distinct and given in ([], ()):
-            self.errors.note(at, "an empty list: nothing would run")
+            self.errors.note(path, "an empty list: nothing would run")
         return [value for _, value in distinct]
 
-    def _read_columns(self, at: tuple[Any, ...], given: Any, allowed: Iterable[str]) -> list[str]:
+    def _read_columns(self, path: KeyPath, given: Any, allowed: Iterable[str]) -> list[str]:
         """The valid column names in `given`, a name or a list.
 
         Notes an error for each other one.
@@ -429,27 +443,27 @@ class PlanReader:
         names = [given] if isinstance(given, str) else given
         allowed = list(allowed)
         if not isinstance(names, list | tuple) or not all(isinstance(x, str) for x in names):
-            self.errors.note(at, f"{quote_value(given)} is neither a name nor a list of names")
+            self.errors.note(path, f"{quote_value(given)} is neither a name nor a list of names")
             return []
         for name in names:
             if name not in allowed:
                 self.errors.note(
-                    at,
+                    path,
                     f"there is no column `{name}`",
-                    suggest_name(name, allowed) or f"there are {', '.join(allowed)}",
+                    suggest_name(name, allowed) or f"valid columns: {', '.join(allowed)}",
                 )
         return [name for name in names if name in allowed]
 
 
-def _texts(model: Model) -> list[str]:
+def _collect_texts(model: Model) -> list[str]:
     """The texts of a spec, its imported modules, its run file, and the specs that it refines."""
-    beside = run_file(model.source.name)
-    return [
-        model.source.text,
-        *(module.text for module in model.source.imported),
-        *([read_toml(beside)] if beside else []),
-        *(t for r in model.refinements for t in _texts(r.spec)),
-    ]
+    texts = [model.source.text]
+    texts += [module.text for module in model.source.imported]
+    if file := run_file(model.source.name):
+        texts.append(read_toml(file))
+    for refinement in model.refinements:
+        texts += _collect_texts(refinement.spec)
+    return texts
 
 
 def _combinations(axes: Mapping[str, list[Any]]) -> list[dict[str, Any]]:
@@ -457,7 +471,7 @@ def _combinations(axes: Mapping[str, list[Any]]) -> list[dict[str, Any]]:
     return [dict(zip(axes, values)) for values in product(*axes.values())]
 
 
-def _tables(given: Any) -> list[dict[str, Any]]:
+def _as_tables(given: Any) -> list[dict[str, Any]]:
     listed = given if isinstance(given, list | tuple) else [given]
     return [dict(t) for t in listed if isinstance(t, Mapping)]
 
@@ -474,9 +488,7 @@ def _flatten(given: Any) -> Iterator[Any]:
             return
         for item in given:
             yield from _flatten(item)
-    elif isinstance(given, str) and (
-        ends := re.fullmatch(r"\s*(-?\d{1,18})\s*\.\.\s*(-?\d{1,18})\s*", given)
-    ):
+    elif isinstance(given, str) and (ends := RANGE.fullmatch(given)):
         first = int(ends[1])
         last = int(ends[2])
         if first > last:
@@ -496,9 +508,9 @@ def _read_centimetres(value: Any) -> float:
 def _read_file_name(value: Any) -> str:
     if not re.fullmatch(r"[\w-]{1,60}", str(value)):
         raise UsageError(
-            f"{quote_value(value)} cannot be a part of a file name", "use letters, digits, - and _"
+            f"{quote_value(value)} cannot be part of a file name", "use letters, digits, - and _"
         )
     return str(value)
 
 
-__all__ = ["Plot", "SweepPlan", "key_of", "kind_of", "read_plan"]
+__all__ = ["Plot", "SweepPlan", "figures_of_commands", "key_of", "kind_of", "read_plan"]

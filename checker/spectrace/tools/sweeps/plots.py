@@ -1,5 +1,7 @@
-"""Plots of a sweep, fit for print in greyscale: lines differ in dashes and markers, and grid cells
-are labelled.
+"""Plots of a sweep.
+
+They are fit for print in greyscale: lines differ in dashes and markers, and grid cells are
+labelled.
 """
 
 from __future__ import annotations
@@ -13,11 +15,18 @@ from importlib.util import find_spec
 from typing import Any
 
 from spectrace.base.errors import UsageError
-from spectrace.tools.sweeps.kind import Figure, Row, find_figure, format_label
-from spectrace.tools.sweeps.plan import Plot, kind_of
-from spectrace.tools.sweeps.table import Mean, axes_of, choose_scale, compute_mean, format_number
+from spectrace.tools.sweeps.kind import Figure, Row, format_label
+from spectrace.tools.sweeps.plan import Plot, figures_of_commands
+from spectrace.tools.sweeps.table import (
+    Mean,
+    axes_of,
+    choose_scale,
+    compute_mean,
+    format_number,
+    select_figures,
+)
 
-MARKS = "osD^vPX*<>"
+MARKERS = "osD^vPX*<>"
 DASHES = ("-", (0, (5, 2)), (0, (1, 1.5)), (0, (5, 1.5, 1, 1.5)))
 HATCHES = ("", "////", "....", "xxxx", "\\\\\\\\", "++++")
 MAX_TICKS = 10  # up to this many x values, each gets a tick on a logarithmic axis
@@ -65,17 +74,18 @@ def draw(plot: Plot, rows: Sequence[Row], ending: str) -> bytes:
     from matplotlib.backends.backend_agg import FigureCanvasAgg
     from matplotlib.figure import Figure as Canvas
 
-    chosen = [row for row in rows if all(row.get(k) in _list(v) for k, v in plot.where.items())]
+    chosen = [row for row in rows if _matches(row, plot.where)]
     with _STYLE_LOCK, rc_context(STYLE):
         canvas = Canvas(figsize=(plot.width / 2.54, plot.height / 2.54), layout="constrained")
         FigureCanvasAgg(canvas)
         if plot.kind == "grid":
-            _grid(canvas, plot, chosen)
+            _draw_grids(canvas, plot, chosen)
         else:
-            _series(canvas, plot, chosen)
+            _draw_series(canvas, plot, chosen)
         if plot.title:
             canvas.suptitle(plot.title, fontsize=10)
         file = io.BytesIO()
+        # Without a date, the same data give the same file.
         date = {"svg": {"Date": None}, "pdf": {"CreationDate": None}}.get(ending, {})
         canvas.savefig(
             file,
@@ -87,19 +97,20 @@ def draw(plot: Plot, rows: Sequence[Row], ending: str) -> bytes:
     return file.getvalue()
 
 
-# lines and bars
+# ── lines and bars ──
 
 
-def _series(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
+def _draw_series(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
     from matplotlib.ticker import MaxNLocator
 
     axes = canvas.add_subplot()
-    figures = _figures(rows)
+    figures = _figures_of_rows(rows)
     lines = {name: points for name, points in collect_series(plot, rows).items() if points}
     means = [m for points in lines.values() for m in points.values()]
     if not means:
-        return _empty(axes)
-    xs = _order(x for points in lines.values() for x in points)
+        _draw_placeholder(axes)
+        return
+    xs = _sort_values(x for points in lines.values() for x in points)
     numeric = plot.kind == "line" and all(_is_number(x) for x in xs)
     logs = plot.log if min(m.value for m in means) > 0 else plot.log.replace("y", "")
     units = {figures[y].unit for y in plot.y if y in figures}
@@ -108,26 +119,17 @@ def _series(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
     if unit == "s" and "y" in logs:
         largest = min(largest, 1.0)  # powers of ten of a second, not of an hour
     factor, unit_name = choose_scale(largest, unit)
-    for n, (name, points) in enumerate(lines.items()):
-        at = [x if numeric else xs.index(x) for x in points]
-        _add(
-            axes,
-            plot.kind,
-            name,
-            (n, len(lines)),
-            at,
-            [m.scaled(factor) for m in points.values()],
-            "y" in logs,
-        )
-    _scales(axes, logs, xs, numeric, round(CHARACTERS_PER_CM * plot.width))
+    for index, (name, points) in enumerate(lines.items()):
+        positions = {x if numeric else xs.index(x): m.scaled(factor) for x, m in points.items()}
+        _add_series(axes, plot.kind, name, index, len(lines), positions, "y" in logs)
+    _set_scales(axes, logs, xs, numeric, round(CHARACTERS_PER_CM * plot.width))
     if "y" not in logs and all(float(m.value).is_integer() for m in means) and factor == 1:
         axes.yaxis.set_major_locator(MaxNLocator(integer=True, steps=[1, 2, 5, 10]))
-    axes.set_xlabel(plot.x_label or _label(plot.x, figures))
-    label = (
-        _label(plot.y[0], figures)
-        if len(plot.y) == 1
-        else {"s": "time", "B": "memory"}.get(unit, "number")
-    )
+    axes.set_xlabel(plot.x_label or _label_of(plot.x, figures))
+    if len(plot.y) == 1:
+        label = _label_of(plot.y[0], figures)
+    else:
+        label = {"s": "time", "B": "memory"}.get(unit, "number")
     axes.set_ylabel((plot.y_label or label) + (f" ({unit_name})" if unit_name else ""))
     if len(lines) > MAX_IN_PLOT:
         canvas.legend(fontsize=7, loc="outside right upper")
@@ -135,68 +137,52 @@ def _series(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
         axes.legend(fontsize=8)
     counts = {m.count for m in means}
     if max(counts) > 1:
-        text = f"mean and standard deviation of {'up to ' * (len(counts) > 1)}{max(counts)} runs"
+        runs = f"up to {max(counts)}" if len(counts) > 1 else str(max(counts))
+        text = f"mean and standard deviation of {runs} runs"
         axes.annotate(text, (1, 1.01), xycoords="axes fraction", ha="right", fontsize=6.5)
-    return None
 
 
-def _add(
-    axes: Any,
-    kind: str,
-    name: str,
-    which: tuple[int, int],
-    at: list[Any],
-    means: list[Mean],
-    log: bool,
+def _add_series(
+    axes: Any, kind: str, name: str, index: int, count: int, points: Mapping[Any, Mean], log: bool
 ) -> None:
-    """Draws one line, or one set of bars.
-
-    which: its index, and the number of lines. at: the x values.
-    """
-    n, of = which
-    at, means = map(
-        list, zip(*sorted(zip(at, means, strict=True), key=lambda point: point[0]), strict=True)
-    )
-    values = [m.value for m in means]
-    spread = [m.deviation or 0.0 for m in means]
-    # a logarithmic axis has no zero
-    low = [min(s, v * 0.999) if log else s for s, v in zip(spread, values, strict=True)]
-    bars = [low, spread] if any(spread) else None
+    """Draws one of `count` lines, or sets of bars. log: the y axis is logarithmic."""
+    xs = sorted(points)
+    values = [points[x].value for x in xs]
+    above = [points[x].deviation or 0.0 for x in xs]
+    below = above
+    if log:  # an error bar must not reach zero
+        below = [min(error, value * 0.999) for error, value in zip(above, values, strict=True)]
+    errors = [below, above] if any(above) else None
+    colour = _choose_colour(index, count)
     if kind == "bar":
-        width = 0.8 / of
-        look = {
-            "color": _colour(n, of),
-            "edgecolor": "white",
-            "hatch": HATCHES[n % len(HATCHES)],
-            "linewidth": 0.5,
-        }
-        shifted = [x + (n - (of - 1) / 2) * width for x in at]
+        width = 0.8 / count
+        offset = (index - (count - 1) / 2) * width
         axes.bar(
-            shifted,
+            [x + offset for x in xs],
             values,
             width,
-            yerr=bars,
+            yerr=errors,
+            label=name,
+            color=colour,
+            edgecolor="white",
+            hatch=HATCHES[index % len(HATCHES)],
+            linewidth=0.5,
             capsize=2,
             error_kw={"elinewidth": 0.8},
-            label=name,
-            **look,
         )
     else:
-        look = {
-            "color": _colour(n, of),
-            "marker": MARKS[n % len(MARKS)],
-            "linestyle": DASHES[n % len(DASHES)],
-        }
         axes.errorbar(
-            at,
+            xs,
             values,
-            bars,
+            errors,
+            label=name,
+            color=colour,
+            marker=MARKERS[index % len(MARKERS)],
+            markersize=4.5,
+            linestyle=DASHES[index % len(DASHES)],
+            linewidth=1.3,
             capsize=2,
             elinewidth=0.8,
-            linewidth=1.3,
-            markersize=4.5,
-            label=name,
-            **look,
         )
 
 
@@ -206,14 +192,15 @@ def collect_series(plot: Plot, rows: Sequence[Row]) -> dict[str, dict[Any, Mean]
     Rows that differ in anything else are on different lines.
     """
     series: dict[str, dict[Any, list[Any]]] = {}
-    figures = _figures(rows)
+    figures = _figures_of_rows(rows)
     for y in plot.y:
         complete = [row for row in rows if row.get(y) is not None and row.get(plot.x) is not None]
-        by = [*plot.by, *(name for name in _differing(complete, plot) if name not in plot.by)]
+        distinguishing = _find_distinguishing_columns(complete, plot)
+        by = [*plot.by, *(name for name in distinguishing if name not in plot.by)]
         for row in complete:
-            names = [_value(row, name) for name in by if row.get(name) is not None]
+            names = [_format_legend_entry(row, name) for name in by if row.get(name) is not None]
             if len(plot.y) > 1 or not by:
-                names.insert(0, _label(y, figures))
+                names.insert(0, _label_of(y, figures))
             series.setdefault(", ".join(names), {}).setdefault(row[plot.x], []).append(row[y])
     means = {
         name: {x: compute_mean(values) for x, values in points.items()}
@@ -222,7 +209,7 @@ def collect_series(plot: Plot, rows: Sequence[Row]) -> dict[str, dict[Any, Mean]
     return {name: {x: m for x, m in points.items() if m} for name, points in means.items()}
 
 
-def _differing(rows: Sequence[Row], plot: Plot) -> list[str]:
+def _find_distinguishing_columns(rows: Sequence[Row], plot: Plot) -> list[str]:
     """The columns that distinguish rows which would otherwise be averaged into one point."""
     points: dict[tuple[str, ...], list[Row]] = {}
     for row in rows:
@@ -235,8 +222,11 @@ def _differing(rows: Sequence[Row], plot: Plot) -> list[str]:
     ]
 
 
-def _scales(axes: Any, logs: str, xs: list[Any], numeric: bool, room: int) -> None:
-    """Sets the scales and ticks of both axes. room: how many characters fit below the x axis."""
+def _set_scales(axes: Any, logs: str, xs: list[Any], numeric: bool, max_characters: int) -> None:
+    """Sets the scales and ticks of both axes.
+
+    max_characters: how many characters of labels fit below the x axis.
+    """
     from matplotlib.ticker import MaxNLocator, NullLocator
 
     if "y" in logs:
@@ -254,12 +244,12 @@ def _scales(axes: Any, logs: str, xs: list[Any], numeric: bool, room: int) -> No
     elif numeric and all(float(x).is_integer() for x in xs):
         axes.xaxis.set_major_locator(MaxNLocator(integer=True, steps=[1, 2, 5, 10]))
     elif not numeric:
-        step = -(-len(xs) // MAX_LABELS)
+        step = math.ceil(len(xs) / MAX_LABELS)
         labels = [format_label(x) for x in xs[::step]]
-        if sum(map(len, labels)) > room:
+        if sum(map(len, labels)) > max_characters:
             labels = [re.sub(r",\s*", ",\n", label) for label in labels]
         widths = [max(map(len, label.split("\n"))) for label in labels]
-        slanted = {"rotation": 25, "ha": "right"} if sum(widths) > room else {}
+        slanted = {"rotation": 25, "ha": "right"} if sum(widths) > max_characters else {}
         axes.set_xticks(range(0, len(xs), step), labels, **slanted)
 
 
@@ -270,53 +260,52 @@ def _label_powers(axis: Any) -> None:
     """
     from matplotlib.ticker import LogFormatter
 
-    class Powers(LogFormatter):  # type: ignore[misc, unused-ignore]  # matplotlib may not be installed
+    class Powers(LogFormatter):  # type: ignore[misc, unused-ignore]
         def __call__(self, value: float, position: int | None = None) -> str:
-            return _power(value) if super().__call__(value, position) else ""
+            return _format_power(value) if super().__call__(value, position) else ""
 
     axis.set_major_formatter(Powers())
     axis.set_minor_formatter(Powers(minor_thresholds=(1, 0.4)))
 
 
-def _power(value: float) -> str:
-    """`200`, `10⁴`, `2×10⁴`"""
+def _format_power(value: float) -> str:
+    """A tick label such as `200`, `10⁴` or `2×10⁴`."""
     power = math.floor(math.log10(value) + 1e-9)
     if -3 <= power <= 3:
         return f"{value:.4g}"
-    times = value / 10.0**power
-    raised = str(power).translate(str.maketrans("-0123456789", "⁻⁰¹²³⁴⁵⁶⁷⁸⁹"))
-    return f"10{raised}" if abs(times - 1) < 1e-6 else f"{times:.3g}×10{raised}"
+    mantissa = value / 10.0**power
+    exponent = str(power).translate(str.maketrans("-0123456789", "⁻⁰¹²³⁴⁵⁶⁷⁸⁹"))
+    return f"10{exponent}" if abs(mantissa - 1) < 1e-6 else f"{mantissa:.3g}×10{exponent}"
 
 
-# grids
+# ── grids ──
 
 
-def _grid(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
+def _draw_grids(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
     """Draws a cell with its value for each x and y, and one such grid for each value of `by`."""
     parts: dict[str, list[Row]] = {}
     for row in rows:
-        if (
-            row["verdict"] != "impossible"
-            and row.get(plot.x) is not None
-            and row.get(plot.y[0]) is not None
-        ):
-            parts.setdefault(", ".join(_value(row, name) for name in plot.by), []).append(row)
+        has_position = row.get(plot.x) is not None and row.get(plot.y[0]) is not None
+        if has_position and row["verdict"] != "impossible":
+            title = ", ".join(_format_legend_entry(row, name) for name in plot.by)
+            parts.setdefault(title, []).append(row)
     if not parts:
-        return _empty(canvas.add_subplot())
-    figures = _figures(rows)
+        _draw_placeholder(canvas.add_subplot())
+        return
+    figures = _figures_of_rows(rows)
     sizes = [len({row[plot.x] for row in part}) for part in parts.values()]
-    across = canvas.subplots(1, len(parts), squeeze=False, width_ratios=sizes)[0]
-    for axes, (title, part) in zip(across, parts.items(), strict=True):
-        xs = _order(row[plot.x] for row in part)
-        ys = _order(row[plot.y[0]] for row in part)
-        fields: dict[tuple[Any, Any], list[Any]] = {}
+    all_axes = canvas.subplots(1, len(parts), squeeze=False, width_ratios=sizes)[0]
+    for axes, (title, part) in zip(all_axes, parts.items(), strict=True):
+        xs = _sort_values(row[plot.x] for row in part)
+        ys = _sort_values(row[plot.y[0]] for row in part)
+        cells: dict[tuple[Any, Any], list[Any]] = {}
         for row in part:
-            fields.setdefault((row[plot.x], row[plot.y[0]]), []).append(row.get(plot.value))
-        numbers = [m.value for values in fields.values() if (m := compute_mean(values))]
-        for (x, y), values in fields.items():
-            text, shade = _field(values, numbers, figures.get(plot.value))
+            cells.setdefault((row[plot.x], row[plot.y[0]]), []).append(row.get(plot.value))
+        numbers = [m.value for values in cells.values() if (m := compute_mean(values))]
+        for (x, y), values in cells.items():
+            text, shade = _format_cell(values, numbers, figures.get(plot.value))
             at = xs.index(x), ys.index(y)
-            axes.add_patch(_square(at, shade))
+            axes.add_patch(_make_square(at, shade))
             colour = "white" if float(shade) < 0.5 else "black"
             axes.text(*at, text, ha="center", va="center", fontsize=7, color=colour)
         axes.set_xlim(-0.5, len(xs) - 0.5)
@@ -328,12 +317,11 @@ def _grid(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
         axes.spines[:].set_visible(False)
         axes.tick_params(length=0)
         axes.set_title(title, fontsize=9)
-        axes.set_xlabel(plot.x_label or _label(plot.x, figures))
-    across[0].set_ylabel(plot.y_label or _label(plot.y[0], figures))
-    return None
+        axes.set_xlabel(plot.x_label or _label_of(plot.x, figures))
+    all_axes[0].set_ylabel(plot.y_label or _label_of(plot.y[0], figures))
 
 
-def _square(at: tuple[int, int], shade: str) -> Any:
+def _make_square(at: tuple[int, int], shade: str) -> Any:
     from matplotlib.patches import Rectangle
 
     return Rectangle(
@@ -341,52 +329,49 @@ def _square(at: tuple[int, int], shade: str) -> Any:
     )
 
 
-def _field(values: list[Any], numbers: list[float], figure: Figure | None) -> tuple[str, str]:
+def _format_cell(values: list[Any], numbers: list[float], figure: Figure | None) -> tuple[str, str]:
     """The text of a cell, and its grey level."""
     if mean := compute_mean(values):
         factor, unit = choose_scale(mean.value, figure.unit if figure else "")
-        least = min(numbers)
-        most = max(numbers)
-        high = math.log1p(mean.value - least) / math.log1p(most - least) if most > least else 0.0
-        return format_number(mean.value / factor) + (
-            f"\n{unit}" if unit else ""
-        ), f"{0.95 - 0.7 * high:.3f}"
+        lowest = min(numbers)
+        span = max(numbers) - lowest
+        darkness = math.log1p(mean.value - lowest) / math.log1p(span) if span else 0.0
+        text = format_number(mean.value / factor)
+        if unit:
+            text += f"\n{unit}"
+        return text, f"{0.95 - 0.7 * darkness:.3f}"
     words = [format_label(v) for v in dict.fromkeys(values) if v is not None]
     if not words:
         return "", "1"
-    shade = (
-        VERDICT_SHADES.get(words[0], SHADES[sum(map(ord, words[0])) % len(SHADES)])
-        if len(words) == 1
-        else "0.7"
-    )
+    if len(words) > 1:
+        shade = "0.7"
+    elif words[0] in VERDICT_SHADES:
+        shade = VERDICT_SHADES[words[0]]
+    else:
+        shade = SHADES[sum(map(ord, words[0])) % len(SHADES)]  # the same word, the same shade
     return "\n".join(words).replace("_", "\n"), shade
 
 
-# names and values
+# ── names and values ──
 
 
-def _figures(rows: Sequence[Row]) -> Mapping[str, Figure]:
-    by_name = {
-        f.name: f for c in dict.fromkeys(row["command"] for row in rows) for f in kind_of(c).figures
-    }
-    return by_name | {
-        name: f
-        for name in dict.fromkeys(n for row in rows for n in row)
-        if (f := find_figure(name, by_name))
-    }
+def _figures_of_rows(rows: Sequence[Row]) -> Mapping[str, Figure]:
+    available = figures_of_commands(row["command"] for row in rows)
+    columns = dict.fromkeys(name for row in rows for name in row)
+    return available | select_figures(columns, available)
 
 
-def _label(name: str, figures: Mapping[str, Figure]) -> str:
+def _label_of(name: str, figures: Mapping[str, Figure]) -> str:
     return figures[name].label if name in figures else name
 
 
-def _value(row: Row, name: str) -> str:
+def _format_legend_entry(row: Row, name: str) -> str:
     """A legend entry: a string by itself, any other value as `name = value`."""
     value = row.get(name)
     return value if isinstance(value, str) and value else f"{name} = {format_label(value)}"
 
 
-def _order(values: Iterable[Any]) -> list[Any]:
+def _sort_values(values: Iterable[Any]) -> list[Any]:
     """The distinct values: numbers in ascending order, then the others in their given order."""
     distinct = list(dict.fromkeys(values))
     return sorted(filter(_is_number, distinct)) + [v for v in distinct if not _is_number(v)]
@@ -396,17 +381,23 @@ def _is_number(value: Any) -> bool:
     return isinstance(value, int | float) and not isinstance(value, bool)
 
 
-def _list(value: Any) -> list[Any]:
+def _matches(row: Row, where: Mapping[str, Any]) -> bool:
+    """Does the row have one of the wanted values in each of these columns?"""
+    return all(row.get(column) in _as_list(wanted) for column, wanted in where.items())
+
+
+def _as_list(value: Any) -> list[Any]:
     return list(value) if isinstance(value, list | tuple) else [value]
 
 
-def _colour(n: int, of: int) -> Any:
+def _choose_colour(index: int, count: int) -> Any:
     import matplotlib
 
-    return matplotlib.colormaps["viridis"](DARKEST + (LIGHTEST - DARKEST) * n / max(1, of - 1))
+    lightness = DARKEST + (LIGHTEST - DARKEST) * index / max(1, count - 1)
+    return matplotlib.colormaps["viridis"](lightness)
 
 
-def _empty(axes: Any) -> None:
+def _draw_placeholder(axes: Any) -> None:
     axes.set_axis_off()
     axes.text(0.5, 0.5, "there are no runs to show", ha="center", va="center")
 

@@ -30,7 +30,8 @@ main()
 GRACE = 10.0  # a worker is killed this many seconds after 1.1 times the time limit of its run
 POLL_INTERVAL = 0.5  # seconds between checks of the time limits
 MEMORY_SHARE = 0.8  # fraction of the free memory shared among runs without a limit of their own
-Task = tuple[str, SweepRun]
+Task = tuple[str, SweepRun]  # the key of a run, and the run
+FinishedRun = tuple[str, SweepRun, Row]  # a task with its measurements
 
 
 @dataclass(eq=False)
@@ -47,15 +48,15 @@ class WorkerProcess:
     data: bytes = b""
 
     def send(self, message: Any) -> None:
-        """Raises BrokenPipeError if the process is dead.
+        """Sends a message; raises BrokenPipeError if the process is dead.
 
-        The caller may ignore it: the next read sees end of file.
+        The caller may ignore that error: the next read sees end of file.
         """
         assert self.process.stdin
         self.process.stdin.write(msgspec.json.encode(message) + b"\n")
         self.process.stdin.flush()
 
-    def end(self) -> None:
+    def kill(self) -> None:
         """Kills the process and its children."""
         with contextlib.suppress(ProcessLookupError, PermissionError):
             os.killpg(self.process.pid, signal.SIGKILL)
@@ -76,7 +77,7 @@ class WorkerPool:
         self.selector = selectors.DefaultSelector()
         self.workers: list[WorkerProcess] = []
 
-    def run(self, tasks: Iterable[Task]) -> Generator[tuple[str, SweepRun, Row]]:
+    def run(self, tasks: Iterable[Task]) -> Generator[FinishedRun]:
         """Yields each run with its measurements, in order of completion."""
         waiting = deque(tasks)
         try:
@@ -93,7 +94,7 @@ class WorkerPool:
                     yield from self._check_time(worker)
         finally:
             for worker in self.workers:
-                worker.end()
+                worker.kill()
             self.selector.close()
 
     def _start(self) -> None:
@@ -124,7 +125,7 @@ class WorkerPool:
         except BrokenPipeError:
             pass
 
-    def _read(self, worker: WorkerProcess) -> Iterator[tuple[str, SweepRun, Row]]:
+    def _read(self, worker: WorkerProcess) -> Iterator[FinishedRun]:
         """Reads from a worker, and yields the result if its run has finished."""
         assert worker.process.stdout
         data = os.read(worker.process.stdout.fileno(), 1 << 16)
@@ -139,41 +140,39 @@ class WorkerPool:
             worker.data = b""
             yield key, run, reply
         elif not data:
-            yield from self._remove(worker, "")
+            yield from self._remove(worker, timed_out=False)
 
-    def _check_time(self, worker: WorkerProcess) -> Iterator[tuple[str, SweepRun, Row]]:
+    def _check_time(self, worker: WorkerProcess) -> Iterator[FinishedRun]:
         """Ends a worker whose run exceeds its time limit."""
         limit = worker.task[1].time_limit if worker.task else None
         if limit is not None and time.monotonic() - worker.since > limit * 1.1 + GRACE:
-            yield from self._remove(worker, "time")
+            yield from self._remove(worker, timed_out=True)
 
-    def _remove(
-        self, worker: WorkerProcess, stopped_by: str
-    ) -> Iterator[tuple[str, SweepRun, Row]]:
+    def _remove(self, worker: WorkerProcess, timed_out: bool) -> Iterator[FinishedRun]:
         """Removes a worker that died or hangs, and yields its run as failed."""
         assert worker.process.stdout
         self.selector.unregister(worker.process.stdout)
         self.workers.remove(worker)
-        worker.end()
+        worker.kill()
         if not worker.ready:
             raise UsageError(
-                f"a worker process cannot start: {_reason(worker)}",
+                f"a worker process cannot start: {_describe_exit(worker)}",
                 "SPECTRACE_DEBUG=1 shows why",
             )
         if worker.task:
-            if stopped_by:
+            if timed_out:
                 reason = "it did not end at the time limit"
             else:
-                reason = f"its process ended: {_reason(worker)}"
+                reason = f"its process ended: {_describe_exit(worker)}"
             key, run = worker.task
             seconds = time.monotonic() - worker.since
-            yield key, run, make_failure_row(seconds, bool(stopped_by), reason)
+            yield key, run, make_failure_row(seconds, timed_out, reason)
 
 
-def make_failure_row(seconds: float, late: bool, why: str) -> Row:
-    """The row stored for a run without a result. late: the run overran its time limit."""
-    verdict, code = ("unknown", Exit.UNKNOWN) if late else ("crashed", Exit.BUG)
-    stopped_by = "time" if late else None
+def make_failure_row(seconds: float, timed_out: bool, why: str) -> Row:
+    """The row stored for a run that has no result."""
+    verdict, code = ("unknown", Exit.UNKNOWN) if timed_out else ("crashed", Exit.BUG)
+    stopped_by = "time" if timed_out else None
     return {
         "seconds": seconds,
         "started": None,
@@ -184,7 +183,7 @@ def make_failure_row(seconds: float, late: bool, why: str) -> Row:
     }
 
 
-def _reason(worker: WorkerProcess) -> str:
+def _describe_exit(worker: WorkerProcess) -> str:
     code = worker.process.returncode
     if code == -signal.SIGKILL:
         return "killed, perhaps because it ran out of memory"

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import sys
-from types import TracebackType
 
 from rich.console import Console
 from rich.markup import escape
@@ -19,9 +18,7 @@ from rich.table import Column
 
 
 class ProgressBar:
-    """A callback that takes the number of finished runs, the total, and a description of the latest
-    run.
-    """
+    """A progress callback: takes the finished runs, the total, and the title of the last run."""
 
     def __init__(self, title: str) -> None:
         self.done = 0
@@ -43,17 +40,12 @@ class ProgressBar:
         self.progress.start()
         return self
 
-    def __exit__(
-        self,
-        kind: type[BaseException] | None,
-        why: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
+    def __exit__(self, *_: object) -> None:
         self.progress.stop()
 
-    def __call__(self, done: int, of: int, run: str) -> None:
+    def __call__(self, done: int, total: int, run: str) -> None:
         self.done = done
-        self.progress.update(self.task, completed=done, total=of, run=escape(run))
+        self.progress.update(self.task, completed=done, total=total, run=escape(run))
 
 
 __all__ = ["ProgressBar"]

@@ -1,4 +1,4 @@
-"""Executes the runs of a sweep on a Ray cluster, with the same interface as `pool.Pool`."""
+"""Executes the runs of a sweep on a Ray cluster, with the same interface as `WorkerPool`."""
 
 from __future__ import annotations
 
@@ -31,23 +31,21 @@ class RemotePool:
     def run(self, tasks: Iterable[Task]) -> Generator[tuple[str, SweepRun, Row]]:
         """Yields each run with its measurements, in order of completion."""
         calls = [
-            RemoteCall((key, run), _measured, (self.models[run.source], run), run.time_limit)
+            RemoteCall(
+                (key, run), _measure_remotely, (self.models[run.source], run), run.time_limit
+            )
             for key, run in tasks
         ]
-        for (key, run), found in CallPool(self.cluster, self.jobs or self.cluster.threads).results(
-            calls
-        ):
-            yield (
-                key,
-                run,
-                make_failure_row(found.seconds, found.late, found.why)
-                if isinstance(found, CallFailure)
-                else found,
-            )
+        pool = CallPool(self.cluster, self.jobs or self.cluster.threads)
+        for (key, run), reply in pool.results(calls):
+            if isinstance(reply, CallFailure):
+                yield key, run, make_failure_row(reply.seconds, reply.late, reply.why)
+            else:
+                yield key, run, reply
 
 
 @with_deep_stack
-def _measured(model: bytes, run: SweepRun) -> Row:
+def _measure_remotely(model: bytes, run: SweepRun) -> Row:
     memory = run.max_memory or int(available_memory() * MEMORY_SHARE / (os.cpu_count() or 1))
     return {
         **measure_run(deserialize(model), replace(run, max_memory=memory)),

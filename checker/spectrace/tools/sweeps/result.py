@@ -19,8 +19,8 @@ from spectrace.tools.sweeps.plan import SweepPlan
 
 MAX_LINES = 60  # of a table in the terminal
 MAX_REASONS = 5  # distinct failure messages shown
-PICTURES = (".svg", ".png", ".pdf")
-ENDINGS = (".csv", ".json", ".parquet", ".html", *PICTURES)
+IMAGE_FORMATS = (".svg", ".png", ".pdf")
+FORMATS = (".csv", ".json", ".parquet", ".html", *IMAGE_FORMATS)
 
 
 @dataclass
@@ -67,9 +67,16 @@ class Sweep(CommandResult):
         reasons = {row["message"]: row for row in reversed(failed)}
         for text, row in list(reversed(reasons.items()))[:MAX_REASONS]:
             lines += ["", f"{row['verdict']}: {text}", f"  {row['repeated_by']}"]
-        runs = format_count(len(self.rows), "run") + (f", {len(failed):,} failed" if failed else "")
-        stored = len(self.rows) - self.ran
-        return [*lines, "", runs + (f", {stored:,} of them stored before" if stored else "")]
+        totals = self._format_totals()
+        if stored := len(self.rows) - self.ran:
+            totals += f", {stored:,} of them from the store"
+        return [*lines, "", totals]
+
+    def _format_totals(self) -> str:
+        """The number of runs, and of those that failed."""
+        runs = format_count(len(self.rows), "run")
+        failed = sum(row["verdict"] in FAILED for row in self.rows)
+        return f"{runs}, {failed:,} failed" if failed else runs
 
     def data(self) -> dict[str, Any]:
         columns = self.columns
@@ -92,8 +99,6 @@ class Sweep(CommandResult):
 
         return render_results(self.plan, self.rows, self.tables(), plots=is_installed())
 
-    # files
-
     def save(self, output: str | Path) -> list[str]:
         """Writes a file in the format of its extension: csv, json, parquet, html, svg, png or pdf.
 
@@ -101,7 +106,7 @@ class Sweep(CommandResult):
         the files. Raises UsageError.
         """
         path = validate_output(output, self.plan)
-        if path.suffix in PICTURES:
+        if path.suffix in IMAGE_FORMATS:
             from spectrace.tools.sweeps.plots import draw
 
             several = len(self.plan.plots) > 1
@@ -134,16 +139,16 @@ def validate_output(output: str | Path, plan: SweepPlan) -> Path:
     path = Path(output)
     if not path.parent.is_dir():
         raise UsageError(f"cannot write {output}: there is no folder {path.parent}")
-    if path.suffix not in ENDINGS and str(path) != "-":
+    if path.suffix not in FORMATS and str(path) != "-":
         raise UsageError(
-            f"{output}: the file extension must name a known format", f"one of {', '.join(ENDINGS)}"
+            f"{output}: the file extension must name a known format", f"one of {', '.join(FORMATS)}"
         )
-    if path.suffix in PICTURES and not plan.plots:
+    if path.suffix in IMAGE_FORMATS and not plan.plots:
         raise UsageError(
             f"{output}: the sweep describes no plot",
             "begin one with [[plot]], and name its columns x and y",
         )
-    if path.suffix in PICTURES or (path.suffix == ".html" and plan.plots):
+    if path.suffix in IMAGE_FORMATS or (path.suffix == ".html" and plan.plots):
         from spectrace.tools.sweeps.plots import check_installed
 
         check_installed()

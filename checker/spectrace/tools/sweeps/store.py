@@ -14,7 +14,6 @@ from collections.abc import Iterable, Iterator
 from importlib import import_module
 from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
-from types import TracebackType
 
 from spectrace.base.errors import UsageError
 from spectrace.tools.sweeps.kind import FAILED, Row, SweepRun
@@ -44,16 +43,18 @@ COLUMNS = {
     "machine": "TEXT",
     "repeated_by": "TEXT",  # the command line that reproduces this run
 }
-FREE_COMMIT_SECONDS = 1.0  # commits may take this long in all, and beyond that
-COMMIT_SHARE = 0.05  # this fraction of the time
+RESULT_COLUMNS = ("verdict", "property", "message", "stopped_by", "exit", "seconds", "started")
+# Commits are batched once they take over FREE_COMMIT_SECONDS plus COMMIT_SHARE of the total time.
+FREE_COMMIT_SECONDS = 1.0
+COMMIT_SHARE = 0.05
 COMMIT_DELAY = 0.2  # seconds until a postponed commit
 
 
 class RunStore:
-    """The stored runs. Each is committed when it is added, so a sweep that is killed loses none.
+    """The stored runs.
 
-    Only if runs end so fast that commits would slow the sweep down, a timer commits them
-    together.
+    Each is committed when it is added, so a sweep that is killed loses none. If runs finish so fast
+    that commits would slow the sweep down, a timer commits them in batches.
     """
 
     def __init__(self, path: Path | None) -> None:
@@ -64,99 +65,83 @@ class RunStore:
         self._pending: list[Row] = []
         self._timer: threading.Timer | None = None
         self._failed = False
-        self._base_lock = threading.RLock()
+        self._lock = threading.RLock()
         with (
             self._reporting_errors("use", "--store names another file"),
-            contextlib.ExitStack() as held,
+            contextlib.ExitStack() as cleanup,
         ):
             if path is not None:
-                held.enter_context(_locked(path))
+                cleanup.enter_context(_lock_store(path))
                 # SQLite would not say why it fails
                 os.close(os.open(path, os.O_RDWR | os.O_CREAT, 0o666))
-            self.base = sqlite3.connect(
+            self.db = sqlite3.connect(
                 ":memory:" if path is None else path,
                 isolation_level=None,
                 timeout=30,
                 check_same_thread=False,
             )
-            held.callback(self.base.close)
+            cleanup.callback(self.db.close)
             self._prepare()
-            self._held = held.pop_all()
+            self._cleanup = cleanup.pop_all()
         self.versions = get_versions()
         self.machine = describe_machine()
 
     def __enter__(self) -> RunStore:
         return self
 
-    def __exit__(
-        self,
-        kind: type[BaseException] | None,
-        why: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        with self._base_lock, self._held:
+    def __exit__(self, *_: object) -> None:
+        with self._lock, self._cleanup:
             self.commit()
 
     @contextlib.contextmanager
     def _reporting_errors(self, verb: str, hint: str) -> Iterator[None]:
-        """Turns errors of SQLite and of the system into Mistakes."""
+        """Turns errors of SQLite and of the system into UsageError."""
         try:
             yield
-        except (sqlite3.Error, OSError) as why:
-            text = why.strerror if isinstance(why, OSError) and why.strerror else str(why)
+        except (sqlite3.Error, OSError) as error:
+            text = getattr(error, "strerror", None) or str(error)
             raise UsageError(f"cannot {verb} {self.path}: {text.lower()}", hint) from None
 
     def _prepare(self) -> None:
-        (stored_format,) = self.base.execute("PRAGMA user_version").fetchone()
-        tables = [name for (name,) in self.base.execute("SELECT name FROM sqlite_master")]
+        (stored_format,) = self.db.execute("PRAGMA user_version").fetchone()
+        tables = [name for (name,) in self.db.execute("SELECT name FROM sqlite_master")]
         if stored_format not in (0, FORMAT) or (tables and not stored_format):
             raise sqlite3.DatabaseError(
                 "it was written by another program, or by a later version of spectrace"
             )
         if not stored_format:
             columns = ", ".join(f"{name} {kind}" for name, kind in COLUMNS.items())
-            self.base.execute("BEGIN IMMEDIATE")
-            self.base.execute(f"CREATE TABLE runs ({columns})")
-            self.base.execute(f"PRAGMA user_version = {FORMAT}")
-            self.base.execute("COMMIT")
+            self.db.execute("BEGIN IMMEDIATE")
+            self.db.execute(f"CREATE TABLE runs ({columns})")
+            self.db.execute(f"PRAGMA user_version = {FORMAT}")
+            self.db.execute("COMMIT")
 
     def rows(self, keys: Iterable[str]) -> dict[str, Row]:
         """The stored runs with these keys."""
         wanted = set(keys)
-        found = {}
-        with self._base_lock, self._reporting_errors("read", "--store names another file"):
+        rows = {}
+        with self._lock, self._reporting_errors("read", "--store names another file"):
             self.commit()
-            stored = self.base.execute(f"SELECT {', '.join(COLUMNS)} FROM runs").fetchall()
+            stored = self.db.execute(f"SELECT {', '.join(COLUMNS)} FROM runs").fetchall()
         for values in stored:
             row = dict(zip(COLUMNS, values, strict=True))
             if row["key"] in wanted:
-                found[row["key"]] = row | {
+                rows[row["key"]] = row | {
                     name: json.loads(row[name]) for name in ("sizes", "settings", "figures")
                 }
-        return found
+        return rows
 
-    def add(self, key: str, run: SweepRun, spec: str, found: Row, repeated_by: str) -> None:
+    def add(self, key: str, run: SweepRun, spec: str, measured: Row, repeated_by: str) -> None:
         """Stores a finished run. Raises UsageError."""
-        figures = {name: value for name, value in found.items() if name not in COLUMNS}
+        figures = {name: value for name, value in measured.items() if name not in COLUMNS}
         row = {
-            **{
-                name: found.get(name)
-                for name in (
-                    "verdict",
-                    "property",
-                    "message",
-                    "stopped_by",
-                    "exit",
-                    "seconds",
-                    "started",
-                )
-            },
+            **{name: measured.get(name) for name in RESULT_COLUMNS},
             "key": key,
             "command": run.command,
             "spec": spec,
             "source": run.source,
             "instance": run.instance,
-            "sizes": json.dumps({**run.sizes, **found.get("sizes", {})}),
+            "sizes": json.dumps({**run.sizes, **measured.get("sizes", {})}),
             "settings": json.dumps(run.settings),
             "seed": run.settings.get("seed"),
             "repetition": run.repetition,
@@ -164,10 +149,10 @@ class RunStore:
             "max_memory": run.max_memory,
             "figures": json.dumps(figures),
             "versions": self.versions,
-            "machine": found.get("machine", self.machine),
+            "machine": measured.get("machine", self.machine),
             "repeated_by": repeated_by,
         }
-        with self._base_lock:
+        with self._lock:
             self._pending.append(row)
             allowed = FREE_COMMIT_SECONDS + COMMIT_SHARE * (time.monotonic() - self._opened)
             if self._commit_seconds < allowed or self._failed:
@@ -178,7 +163,7 @@ class RunStore:
 
     def commit(self) -> None:
         """Writes the pending runs. Raises UsageError."""
-        with self._base_lock:
+        with self._lock:
             if self._timer is not None:
                 self._timer.cancel()
                 self._timer = None
@@ -188,9 +173,9 @@ class RunStore:
             names = ", ".join(f":{name}" for name in COLUMNS)
             insert = f"INSERT OR REPLACE INTO runs ({', '.join(COLUMNS)}) VALUES ({names})"
             hint = "the stored runs are kept; once there is space, the same command resumes"
-            with self._reporting_errors("write", hint), self.base:
-                self.base.execute("BEGIN IMMEDIATE")
-                self.base.executemany(insert, self._pending)
+            with self._reporting_errors("write", hint), self.db:
+                self.db.execute("BEGIN IMMEDIATE")
+                self.db.executemany(insert, self._pending)
             self._pending.clear()
             self._commit_seconds += time.monotonic() - started
 
@@ -202,43 +187,49 @@ class RunStore:
 
 
 def is_done(run: SweepRun, row: Row | None, retry: bool) -> bool:
-    """Can the stored row be reused for this run? Not if it hit a limit that has since been raised,
-    nor, with `retry`, if it failed.
+    """Can the stored row be reused for this run?
+
+    Not if it hit a limit that has since been raised, nor, with `retry`, if it failed.
     """
     if row is None or (retry and row["verdict"] in FAILED):
         return False
-    limit, before = {
-        "time": (run.time_limit, row["time_limit"]),
-        "memory": (run.max_memory, row["max_memory"]),
-    }.get(row["stopped_by"], (0, 0))
-    return before is None or (limit is not None and limit <= before)
+    if row["stopped_by"] == "time":
+        return not _is_raised(row["time_limit"], run.time_limit)
+    if row["stopped_by"] == "memory":
+        return not _is_raised(row["max_memory"], run.max_memory)
+    return True
+
+
+def _is_raised(old_limit: float | None, new_limit: float | None) -> bool:
+    """Is the new limit higher than the old one? None means no limit."""
+    return old_limit is not None and (new_limit is None or new_limit > old_limit)
 
 
 @contextlib.contextmanager
-def _locked(path: Path) -> Iterator[None]:
-    """Locks a store against other sweeps, by a file beside it that exists meanwhile.
+def _lock_store(path: Path) -> Iterator[None]:
+    """Locks a store against other sweeps, with a temporary lock file beside it.
 
     On macOS, BSD and NFS a lock on the database itself would block SQLite's own locks."""
     store = Path(os.path.realpath(path))
     lock = store.parent / f".{store.name[:200]}.lock"
-    with contextlib.ExitStack() as held:
+    with contextlib.ExitStack() as cleanup:
         # In a read-only folder, or without locks, only SQLite protects the store.
         with contextlib.suppress(OSError):
-            while not _try_lock(lock, held):
-                held.close()
-            held.callback(lock.unlink, missing_ok=True)
+            while not _try_lock(lock, cleanup):
+                cleanup.close()
+            cleanup.callback(lock.unlink, missing_ok=True)
         yield
 
 
-def _try_lock(lock: Path, held: contextlib.ExitStack) -> bool:
-    """Locks a file until `held` closes. False if its last owner has deleted it meanwhile."""
-    number = os.open(lock, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW, 0o666)
-    held.callback(os.close, number)
+def _try_lock(lock: Path, cleanup: contextlib.ExitStack) -> bool:
+    """Locks a file until `cleanup` closes. False if its last owner has deleted it meanwhile."""
+    descriptor = os.open(lock, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW, 0o666)
+    cleanup.callback(os.close, descriptor)
     try:
-        fcntl.flock(number, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except BlockingIOError:
         raise sqlite3.OperationalError("another sweep is writing to it") from None
-    return lock.exists() and os.path.samestat(os.fstat(number), lock.stat())
+    return lock.exists() and os.path.samestat(os.fstat(descriptor), lock.stat())
 
 
 def get_versions() -> str:

@@ -11,15 +11,15 @@ from typing import Any
 
 from spectrace.base.errors import UsageError
 from spectrace.tools.sweeps.kind import (
-    AFTER,
-    BASE,
+    LEADING_COLUMNS,
+    TRAILING_COLUMNS,
     Figure,
     Row,
     find_figure,
     format_label,
     format_value,
 )
-from spectrace.tools.sweeps.plan import SweepPlan, kind_of
+from spectrace.tools.sweeps.plan import SweepPlan, figures_of_commands, kind_of
 
 REPEATED = ("seed", "repetition")  # runs that differ only in these are repetitions
 # a spreadsheet reads a cell that starts with one of these as a formula
@@ -33,82 +33,62 @@ UNITS = {
 def flatten_row(stored: Mapping[str, Any]) -> Row:
     """A stored run as one row."""
     kind = kind_of(stored["command"])
-    column = kind.column
-    settings = {n: value for n, value in stored["settings"].items() if kind.keys[n].flag}
-    sizes = {column(name): value for name, value in stored["sizes"].items()}
-    first = {name: stored[name] for name in ("command", "spec", "instance")}
-    answer = {
-        name: stored[name]
-        for name in ("repetition", "verdict", "property", "message", "stopped_by")
-    }
-    return {
-        **first,
-        **sizes,
-        **settings,
-        **answer,
-        **stored["figures"],
-        **{name: stored[name] for name in AFTER},
-    }
+    row = {name: stored[name] for name in ("command", "spec", "instance")}
+    row |= {kind.column(name): value for name, value in stored["sizes"].items()}
+    row |= {name: value for name, value in stored["settings"].items() if kind.keys[name].flag}
+    for name in ("repetition", "verdict", "property", "message", "stopped_by"):
+        row[name] = stored[name]
+    row |= stored["figures"]
+    row |= {name: stored[name] for name in TRAILING_COLUMNS}
+    return row
 
 
 def figures_of(plan: SweepPlan) -> dict[str, Figure]:
     """The figures that the plan asks for; by default all that its commands can measure."""
-    by_name = {
-        f.name: f
-        for c in dict.fromkeys(run.command for run in plan.runs.values())
-        for f in kind_of(c).figures
-    }
-    return (
-        {name: f for name in plan.measure if (f := find_figure(name, by_name))}
-        if plan.measure
-        else by_name
-    )
+    available = figures_of_commands(run.command for run in plan.runs.values())
+    if not plan.measure:
+        return available
+    return select_figures(plan.measure, available)
 
 
-def to_columns(rows: Sequence[Row], figures: Iterable[str], wanted: bool) -> dict[str, list[Any]]:
+def select_figures(names: Iterable[str], available: Mapping[str, Figure]) -> dict[str, Figure]:
+    """The figures with these names. Names of other columns are skipped."""
+    return {name: figure for name in names if (figure := find_figure(name, available))}
+
+
+def to_columns(
+    rows: Sequence[Row], figures: Iterable[str], only_these: bool
+) -> dict[str, list[Any]]:
     """The rows as columns of equal length, each of one type.
 
-    wanted: if true, only the figures in `figures` are kept.
+    only_these: drop the figures that are not in `figures`.
     """
-    named: dict[str, None] = {}
-    for row in rows:
-        named |= dict.fromkeys(row)
-    head = [name for name in named if name not in AFTER]
-    if wanted:
-        kinds = [kind_of(c) for c in {row["command"] for row in rows}]
-        wanted_names = set(figures)
+    present = dict.fromkeys(name for row in rows for name in row)
+    names = [name for name in present if name not in TRAILING_COLUMNS]
+    if only_these:
+        kinds = [kind_of(command) for command in {row["command"] for row in rows}]
         settings = {name for row in rows for name in kind_of(row["command"]).keys if name in row}
-        head = [
-            n
-            for n in head
-            if n in settings or n in wanted_names or not any(kind.figure(n) for kind in kinds)
-        ]
-    return {
-        name: _uniform([row.get(name) for row in rows])
-        for name in [*head, *(name for name in AFTER if name in named)]
-    }
+        kept = {*figures, *settings}
+        names = [n for n in names if n in kept or not any(kind.figure(n) for kind in kinds)]
+    names += [name for name in TRAILING_COLUMNS if name in present]
+    return {name: _unify_types([row.get(name) for row in rows]) for name in names}
 
 
-# repetitions
+# ── repetitions ──
 
 
 @dataclass(frozen=True)
 class Mean:
-    """The mean of a figure, its standard deviation (None for a single value), and the number of
-    values.
-    """
+    """The mean of a figure over repetitions."""
 
     value: float
-    deviation: float | None = None
-    count: int = 1
+    deviation: float | None = None  # the standard deviation; None for a single value
+    count: int = 1  # the number of values
 
     def scaled(self, factor: float) -> Mean:
         """The mean and the deviation divided by `factor`."""
-        return Mean(
-            self.value / factor,
-            None if self.deviation is None else self.deviation / factor,
-            self.count,
-        )
+        deviation = None if self.deviation is None else self.deviation / factor
+        return Mean(self.value / factor, deviation, self.count)
 
 
 def compute_mean(values: Sequence[Any]) -> Mean | None:
@@ -122,36 +102,38 @@ def compute_mean(values: Sequence[Any]) -> Mean | None:
 
 def choose_scale(largest: float, unit: str) -> tuple[float, str]:
     """A factor and its unit, so that numbers up to `largest` are easy to read."""
-    fitting = [
-        (factor, name) for factor, name in UNITS.get(unit, ((1.0, unit),)) if abs(largest) >= factor
-    ]
-    return fitting[-1] if fitting else UNITS.get(unit, ((1.0, unit),))[0]
+    scales = UNITS.get(unit, ((1.0, unit),))
+    fitting = [(factor, name) for factor, name in scales if abs(largest) >= factor]
+    return fitting[-1] if fitting else scales[0]
 
 
-def format_quantity(found: Mean, unit: str) -> str:
+def format_quantity(mean: Mean, unit: str) -> str:
     """A mean as text, with its deviation and unit: `1,145`, `12.3 ± 0.4 ms`."""
-    factor, name = choose_scale(found.value, unit)
-    scaled = found.scaled(factor)
-    text = format_number(scaled.value) + (
-        f" ± {format_number(float(f'{scaled.deviation:.2g}'))}" if scaled.deviation else ""
-    )
-    return f"{text} {name}" if name else text
+    factor, unit_name = choose_scale(mean.value, unit)
+    scaled = mean.scaled(factor)
+    text = format_number(scaled.value)
+    if scaled.deviation:
+        two_digits = float(f"{scaled.deviation:.2g}")
+        text += f" ± {format_number(two_digits)}"
+    return f"{text} {unit_name}" if unit_name else text
 
 
 def axes_of(rows: Sequence[Row]) -> list[str]:
-    """The columns that identify what was run: instance, sizes and settings, except seed and
-    repetition.
+    """The columns that identify what was run: instance, sizes and settings.
+
+    Seed and repetition are left out.
     """
     present = dict.fromkeys(name for row in rows for name in row)
-    others = {*AFTER, *BASE, *REPEATED} - {"instance"}
-    return [name for name in present if name not in others and not _measured(name, rows)]
+    others = {*TRAILING_COLUMNS, *LEADING_COLUMNS, *REPEATED} - {"instance"}
+    return [name for name in present if name not in others and not _is_figure(name, rows)]
 
 
-def _measured(name: str, rows: Sequence[Row]) -> bool:
+def _is_figure(name: str, rows: Sequence[Row]) -> bool:
     """Is this column a measured figure rather than a size or setting?"""
-    return all(
-        name not in kind_of(c).keys for c in {row["command"] for row in rows if name in row}
-    ) and any(kind_of(c).figure(name) for c in {row["command"] for row in rows})
+    commands_with_column = {row["command"] for row in rows if name in row}
+    if any(name in kind_of(command).keys for command in commands_with_column):
+        return False
+    return any(kind_of(command).figure(name) for command in {row["command"] for row in rows})
 
 
 def format_number(value: float) -> str:
@@ -161,121 +143,115 @@ def format_number(value: float) -> str:
     return f"{value:,.0f}" if abs(value) >= 1000 else f"{value:.3g}"
 
 
-# as text
+# ── text ──
 
 
 def build_tables(
     rows: Sequence[Row], figures: Mapping[str, Figure]
 ) -> list[tuple[str, list[list[str]]]]:
-    """One table for each command and spec: a title with the values that all its runs share, and the
-    cells, header row first.
+    """One table for each command and spec, as a title and cells.
+
+    The title has the values that all runs share. The first row of the cells is the header.
     """
     parts: dict[tuple[str, str], list[Row]] = {}
     for row in rows:
         parts.setdefault((row["command"], row["spec"]), []).append(row)
-    return [_table(command, spec, part, figures) for (command, spec), part in parts.items()]
+    return [_build_table(command, spec, part, figures) for (command, spec), part in parts.items()]
 
 
-def _table(
+def _build_table(
     command: str, spec: str, rows: list[Row], figures: Mapping[str, Figure]
 ) -> tuple[str, list[list[str]]]:
+    shared = {}
+    varied = []
+    for name in axes_of(rows):
+        values = [row[name] for row in rows if row.get(name) is not None]
+        if len(set(map(str, values))) > 1:
+            varied.append(name)
+        elif values:
+            shared[name] = values[0]
+
     kind = kind_of(command)
-    axes = axes_of(rows)
-    shared = [
-        name
-        for name in axes
-        if len({str(row[name]) for row in rows if row.get(name) is not None}) < 2
-    ]
-    varied = [name for name in axes if name not in shared]
     measured = [
-        f
-        for name, f in figures.items()
+        figure
+        for name, figure in figures.items()
         if kind.figure(name) and any(row.get(name) is not None for row in rows)
     ]
-    same: dict[tuple[str, ...], list[Row]] = {}
+    groups: dict[tuple[str, ...], list[Row]] = {}
     for row in rows:
-        same.setdefault(tuple(format_label(row.get(name)) for name in varied), []).append(row)
-    cells = [[*varied, "verdict", *(f.name for f in measured)]]
-    for key, part in same.items():
-        means = [(compute_mean([row.get(f.name) for row in part]), f.unit) for f in measured]
-        cells.append(
-            [
-                *key,
-                _answers(part),
-                *(format_quantity(found, unit) if found else "" for found, unit in means),
-            ]
-        )
-    values = {
-        name: next((row[name] for row in rows if row.get(name) is not None), None)
-        for name in shared
-    }
-    title = f"{command} {spec}" + (f" · {values['instance']}" if values.get("instance") else "")
-    given = [
-        f"{name} = {format_label(value)}"
-        for name, value in values.items()
-        if value is not None and name != "instance"
-    ]
-    return title + (f": {', '.join(given)}" if given else ""), cells
+        groups.setdefault(tuple(format_label(row.get(name)) for name in varied), []).append(row)
+    cells = [[*varied, "verdict", *(figure.name for figure in measured)]]
+    for labels, repetitions in groups.items():
+        line = [*labels, _format_verdicts(repetitions)]
+        for figure in measured:
+            mean = compute_mean([row.get(figure.name) for row in repetitions])
+            line.append(format_quantity(mean, figure.unit) if mean else "")
+        cells.append(line)
+
+    title = f"{command} {spec}"
+    if instance := shared.pop("instance", None):
+        title += f" · {instance}"
+    if shared:
+        title += ": " + ", ".join(f"{name} = {format_label(v)}" for name, v in shared.items())
+    return title, cells
 
 
-def _answers(rows: list[Row]) -> str:
+def _format_verdicts(rows: list[Row]) -> str:
     """The verdicts of repetitions: `holds`, `violated Agreement 3 of 10`"""
     counts: dict[str, int] = {}
     for row in rows:
         why = row.get("property") or row.get("stopped_by")
         text = str(row["verdict"]).replace("_", " ") + (f" {why}" if why else "")
         counts[text] = counts.get(text, 0) + 1
-    return (
-        next(iter(counts))
-        if len(counts) == 1
-        else ", ".join(f"{text} {n} of {len(rows)}" for text, n in counts.items())
-    )
+    if len(counts) == 1:
+        return next(iter(counts))
+    return ", ".join(f"{text} {n} of {len(rows)}" for text, n in counts.items())
 
 
 def align_table(cells: list[list[str]]) -> list[str]:
     """The lines of a table. Columns of numbers are aligned on the right."""
-    widths = [max(map(len, column)) for column in zip(*cells, strict=True)]
-    right = [
-        all(not x or x[0].isdigit() or x[0] == "-" for x in column[1:])
-        for column in zip(*cells, strict=True)
-    ]
-    return [
-        "  ".join(
-            x.rjust(w) if r else x.ljust(w) for x, w, r in zip(line, widths, right, strict=True)
-        ).rstrip()
-        for line in cells
-    ]
+    columns = []
+    for column in zip(*cells, strict=True):
+        width = max(map(len, column))
+        is_numeric = all(not cell or cell[0].isdigit() or cell[0] == "-" for cell in column[1:])
+        pad = str.rjust if is_numeric else str.ljust
+        columns.append([pad(cell, width) for cell in column])
+    return ["  ".join(line).rstrip() for line in zip(*columns, strict=True)]
 
 
-# as files
+# ── files ──
 
 
-def to_csv(found: Mapping[str, list[Any]]) -> str:
+def to_csv(columns: Mapping[str, list[Any]]) -> str:
     """The columns as CSV.
 
     Strings that a spreadsheet would read as formulas are prefixed with an apostrophe.
     """
     file = io.StringIO()
     writer = csv.writer(file, lineterminator="\n")
-    writer.writerow(found)
-    writer.writerows([_plain(value) for value in row] for row in zip(*found.values(), strict=True))
+    writer.writerow(columns)
+    writer.writerows(
+        [_to_csv_cell(value) for value in row] for row in zip(*columns.values(), strict=True)
+    )
     return file.getvalue()
 
 
-def _plain(value: Any) -> Any:
+def _to_csv_cell(value: Any) -> Any:
     if isinstance(value, str):
         return f"'{value}" if value.startswith(FORMULA) else value
-    return "" if value is None else str(value).lower() if isinstance(value, bool) else value
+    if isinstance(value, bool):
+        return format_value(value)
+    return "" if value is None else value
 
 
-def to_parquet(found: Mapping[str, list[Any]]) -> bytes:
+def to_parquet(columns: Mapping[str, list[Any]]) -> bytes:
     """The columns as a Parquet file, written by pyarrow or Polars. Raises UsageError."""
     file = io.BytesIO()
     try:
         import pyarrow
         import pyarrow.parquet
 
-        pyarrow.parquet.write_table(pyarrow.table(dict(found)), file)
+        pyarrow.parquet.write_table(pyarrow.table(dict(columns)), file)
     except ImportError:
         try:
             import polars
@@ -284,20 +260,22 @@ def to_parquet(found: Mapping[str, list[Any]]) -> bytes:
                 "writing Parquet needs pyarrow or polars",
                 "python -m pip install 'spectrace[sweep]'",
             ) from None
-        polars.DataFrame(found).write_parquet(file)
+        polars.DataFrame(columns).write_parquet(file)
     return file.getvalue()
 
 
-def _uniform(values: list[Any]) -> list[Any]:
+def _unify_types(values: list[Any]) -> list[Any]:
     """Converts the values of a column to a single type."""
-    types = {type(v) for v in values if v is not None}
-    if types <= {int, float} and all(abs(v) < 1 << 63 for v in values if v is not None):
-        return [None if v is None else float(v) for v in values] if float in types else values
-    return (
-        values
-        if len(types) < 2 and int not in types
-        else [None if v is None else format_value(v) for v in values]
-    )
+    present = [value for value in values if value is not None]
+    types = set(map(type, present))
+    if types <= {int, float} and all(abs(value) < 1 << 63 for value in present):
+        if float not in types:
+            return values
+        return [None if value is None else float(value) for value in values]
+    if len(types) < 2 and int not in types:
+        return values
+    # Mixed types, or integers beyond 64 bits, become text.
+    return [None if value is None else format_value(value) for value in values]
 
 
 __all__ = [
@@ -311,6 +289,7 @@ __all__ = [
     "flatten_row",
     "format_number",
     "format_quantity",
+    "select_figures",
     "to_columns",
     "to_csv",
     "to_parquet",
