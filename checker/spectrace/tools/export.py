@@ -72,7 +72,8 @@ def _deep_enough(instance: Instance) -> tuple[Instance, bool]:
 def export_tla(instance: Instance, warnings: list[str] | None = None) -> Files:
     """A module and its configuration for TLC.
 
-    Appends to `warnings` where TLC may fail. Raises UsageError if TLC cannot represent the instance.
+    Appends the reasons why TLC may fail to `warnings`.
+    Raises UsageError if TLC cannot represent the instance.
     """
     from spectrace.report.tla import Exporter
 

@@ -17,6 +17,7 @@ from spectrace.core.typed import ir
 from spectrace.core.typed.operators import CALLS
 from spectrace.core.typed.types import Record, Set, Type, Unknown
 from spectrace.language import syntax as s
+from spectrace.language.comprehensions import BOUND_NAME
 from spectrace.language.infer import Infer
 from spectrace.language.instances import COUNTS, FAULTS, VERDICTS
 from spectrace.language.names import Names, Process, Report
@@ -27,7 +28,7 @@ from spectrace.language.scope import LocalName, Scope, element
 from spectrace.language.typenames import TypeReader
 from spectrace.language.uses import NOWHERE, Uses
 from spectrace.language.wording import KIND, describe
-from spectrace.tools.lsp.document import Document
+from spectrace.tools.lsp.document import Document, indent_of
 from spectrace.tools.lsp.positions import Place
 from spectrace.tools.lsp.words import word
 
@@ -65,7 +66,6 @@ INSTANCE_KEYWORDS = (
     "unfair",
     *COUNTS,
 )
-# in `steps`
 STEPS_KEYWORDS = (
     "action",
     "on",
@@ -80,8 +80,11 @@ STEPS_KEYWORDS = (
 )
 NAMED_TYPES = ("sort", "enum", "type", "record", "quorum")
 STATEMENT_BLOCK_HEADS = {"action", "on", "if", "elif", "else", "for", "fair", "strongly", "jointly"}
+TYPED_DECLARATIONS = ("param", "var", "durable", "ghost", "record", "message", "action", "def")
+# `forall a, b: TYPE` or `for x in DOMAIN`. The groups are the names, the type and the domain.
 BINDERS = re.compile(
-    r"\b(?:forall|exists|for)\s+(\w+(?:\s*,\s*\w+)*)\s*(?::\s*(\w+)|in\s+([^.]+?)(?=\.\s|\bif\b|[}\])]|$))"
+    r"\b(?:forall|exists|for)\s+(\w+(?:\s*,\s*\w+)*)\s*"
+    r"(?::\s*(\w+)|in\s+([^.]+?)(?=\.\s|\bif\b|[}\])]|$))"
 )
 
 
@@ -100,14 +103,12 @@ class Item:
 
 @dataclass
 class CursorContext:
-    """The cursor's context: the line's text before it, the enclosing process, and the first word of
-    the enclosing block.
-    """
+    """Where in a spec the cursor is."""
 
     line: int
-    before: str
-    process: Process | None
-    block: str
+    before: str  # the text of the line before the cursor
+    process: Process | None  # the enclosing process
+    block: str  # the first word of the enclosing block
     start: int  # the first line of the enclosing declaration or member
 
     def with_text(self, before: str) -> CursorContext:
@@ -120,18 +121,19 @@ def cursor_context(document: Document, place: Place) -> tuple[Document, CursorCo
     An action with an empty or broken block may not parse, so the cursor's line is then replaced by
     `pass`.
     """
-    at = _context_at(document, place)
-    if at.block in STATEMENT_BLOCK_HEADS and any(
-        d.code.startswith("E1") and at.start <= d.span.line <= at.line for d in document.problems
-    ):
+    cursor = _context_at(document, place)
+    has_syntax_error = any(
+        problem.code.startswith("E1") and cursor.start <= problem.span.line <= cursor.line
+        for problem in document.problems
+    )
+    if cursor.block in STATEMENT_BLOCK_HEADS and has_syntax_error:
         lines = list(document.source.lines)
-        lines[at.line - 1] = " " * (len(at.before) - len(at.before.lstrip())) + "pass"
+        lines[cursor.line - 1] = " " * indent_of(cursor.before) + "pass"
         repaired = Document(document.path, "\n".join(lines), load=None)
         if repaired.reading:
-            return repaired, _context_at(repaired, Place(at.line - 1, len(at.before))).with_text(
-                at.before
-            )
-    return document, at
+            place = Place(cursor.line - 1, len(cursor.before))
+            return repaired, _context_at(repaired, place).with_text(cursor.before)
+    return document, cursor
 
 
 def _context_at(document: Document, place: Place) -> CursorContext:
@@ -139,13 +141,13 @@ def _context_at(document: Document, place: Place) -> CursorContext:
     number, column = document.places.parsed(place)
     line = document.source.line(number)
     before = line[: column - 1]
-    indent = len(line) - len(line.lstrip()) if line.strip() else len(before)
+    indent = indent_of(line) if line.strip() else len(before)
     block = ""
     process = None
     start = number
     for above in range(number - 1, 0, -1):
         text = code(document.source.line(above))
-        line_indent = len(text) - len(text.lstrip())
+        line_indent = indent_of(text)
         if indent and text.strip() and line_indent < indent:
             words = text.split()
             indent = line_indent
@@ -161,59 +163,53 @@ def complete(document: Document, place: Place) -> list[Item]:
     """The completions at a position. The editor filters them by the typed prefix."""
     if document.reading is None:
         return []
-    document, at = cursor_context(document, place)
+    document, cursor = cursor_context(document, place)
     assert document.reading is not None
-    if code(at.before + "x") != at.before + "x":  # in a comment
+    if code(cursor.before + "x") != cursor.before + "x":  # in a comment
         return []
     names = document.reading.names
-    base = _before_dot(at.before)
+    base = _before_dot(cursor.before)
     if base is not None:
-        return [*_module_members(document, at, base), *_members(document, at, base)]
-    words = re.findall(r"[\w.]+|[^\w\s]+", re.sub(r"\w+$", "", at.before))
+        return [*_module_members(document, cursor, base), *_member_items(document, cursor, base)]
+    words = re.findall(r"[\w.]+|[^\w\s]+", re.sub(r"\w+$", "", cursor.before))
     first, last = (words[0], words[-1]) if words else ("", "")
     if not words:
-        keywords = list(_line_keywords(names, at))
-        return (
-            [*keywords, *_procedures(document, at), *_values(document, at)]
-            if at.block in STATEMENT_BLOCK_HEADS
-            else keywords
-        )
+        keywords = list(_line_keywords(names, cursor))
+        if cursor.block not in STATEMENT_BLOCK_HEADS:
+            return keywords
+        return [*keywords, *_procedure_items(document, cursor), *_value_items(document, cursor)]
     if last in ("send", "sent") or (last == "on" and first != "instance"):
-        return [_message(names, name) for name in names.messages]
+        return [_message_item(names, name) for name in names.messages]
     if last == "network":
         return [Item(n, "keyword") for n in NETWORKS]
     if first == last == "import":
         return [Item(name, "spec") for name in spec_files.shipped_modules()]
-    if first == "refines" and last == "refines":
+    if first == last == "refines":
         return [Item(name, "spec") for name in spec_files.shipped_specs() if "/" not in name]
-    if (first == "instance" or at.block == "instance") and last in ("view", "bound"):
-        return list(_values(document, at))
-    if first == "instance" or (at.block == "instance" and first != "view"):
-        return list(_instance_items(names, at, last))
-    if _wants_type(first, last, at.before):
+    if (first == "instance" or cursor.block == "instance") and last in ("view", "bound"):
+        return list(_value_items(document, cursor))
+    if first == "instance" or (cursor.block == "instance" and first != "view"):
+        return list(_instance_items(names, cursor, last))
+    if _expects_type(first, last, cursor.before):
         return [
             *(Item(t, "keyword", documentation=word(t)) for t in TYPE_KEYWORDS),
-            *_globals(names, NAMED_TYPES),
+            *_global_items(names, NAMED_TYPES),
         ]
-    return list(_values(document, at))
+    return list(_value_items(document, cursor))
 
 
-def _wants_type(first: str, last: str, before: str) -> bool:
+def _expects_type(first: str, last: str, before: str) -> bool:
     """Is a type expected here: after the colon of a declaration or quantifier, or within a type?"""
-    if first in ("type", "quorum") and last in ("=", "of", ",", "[", "->"):
+    if last == "->":
         return True
-    declared = (
-        first in ("param", "var", "durable", "ghost", "record", "message", "action", "def")
-        and "=" not in before
-    )
-    return (
-        last == "->"
-        or (last in (":", "[", "(", ",") and declared)
-        or bool(re.search(r"\b(forall|exists)\s+[\w, ]+:\s*\w*$", before))
-    )
+    if first in ("type", "quorum") and last in ("=", "of", ",", "["):
+        return True
+    if first in TYPED_DECLARATIONS and "=" not in before and last in (":", "[", "(", ","):
+        return True
+    return bool(re.search(r"\b(forall|exists)\s+[\w, ]+:\s*\w*$", before))
 
 
-def _line_keywords(names: Names, at: CursorContext) -> Iterator[Item]:
+def _line_keywords(names: Names, cursor: CursorContext) -> Iterator[Item]:
     """The keywords that can begin this line."""
     by_block = {
         "": s.DECLARATIONS,
@@ -224,15 +220,15 @@ def _line_keywords(names: Names, at: CursorContext) -> Iterator[Item]:
         "import": (),
     }
     by_block |= dict.fromkeys(("steps", "while", "either", "or"), STEPS_KEYWORDS)
-    for text in dict.fromkeys(by_block.get(at.block, s.STATEMENTS)):
+    for text in dict.fromkeys(by_block.get(cursor.block, s.STATEMENTS)):
         yield Item(text, "keyword", documentation=word(text))
-    if at.block == "instance":
-        yield from _globals(names, ("sort", "param"))
+    if cursor.block == "instance":
+        yield from _global_items(names, ("sort", "param"))
 
 
-def _instance_items(names: Names, at: CursorContext, last: str) -> Iterator[Item]:
+def _instance_items(names: Names, cursor: CursorContext, last: str) -> Iterator[Item]:
     """The completions inside an instance."""
-    if last == "violates" or last == "asks":
+    if last in ("violates", "asks"):
         yield from (Item(name, "property") for name in names.properties)
     elif last == "expect":
         yield from (Item(v, "keyword", documentation=word("expect")) for v in VERDICTS)
@@ -240,7 +236,7 @@ def _instance_items(names: Names, at: CursorContext, last: str) -> Iterator[Item
         yield from (Item(f, "keyword", documentation=word("fault")) for f in FAULTS)
     elif last == "(":
         yield from (Item(p, "process") for p in names.processes)
-        yield from (_message(names, name) for name in names.messages)
+        yield from (_message_item(names, name) for name in names.messages)
     elif last == "hide":
         yield from (Item(v.name, "ghost") for v in names.all_vars() if v.ghost)
     elif last in ("volatile", "durable"):
@@ -250,79 +246,80 @@ def _instance_items(names: Names, at: CursorContext, last: str) -> Iterator[Item
     elif last in ("fair", "unfair"):
         yield from (Item(name, "action") for name in (*names.actions, *names.processes))
     else:
-        yield from _globals(names, ("sort", "param"))
+        yield from _global_items(names, ("sort", "param"))
         yield from (Item(text, "keyword", documentation=word(text)) for text in INSTANCE_KEYWORDS)
 
 
-def _globals(names: Names, kinds: Iterable[str]) -> Iterator[Item]:
+def _global_items(names: Names, kinds: Iterable[str]) -> Iterator[Item]:
     for symbol in names.symbols.values():
-        if symbol.kind in kinds and symbol.name not in names.vars and symbol.name not in names.defs:
-            t = (
-                names.params.get(symbol.name)
-                or names.members.get(symbol.name)
-                or names.types.get(symbol.name)
-            )
-            yield Item(
-                symbol.name,
-                KIND[symbol.kind],
-                describe(t) if t and describe(t) != symbol.name else "",
-            )
+        name = symbol.name
+        if symbol.kind not in kinds or name in names.vars or name in names.defs:
+            continue
+        t = names.params.get(name) or names.members.get(name) or names.types.get(name)
+        detail = describe(t) if t else ""
+        yield Item(name, KIND[symbol.kind], "" if detail == name else detail)
 
 
-def _message(names: Names, name: str) -> Item:
-    return Item(
-        name,
-        "message",
-        f"({', '.join(f'{n}: {describe(t)}' for n, t in names.messages[name].fields)})",
-    )
+def _message_item(names: Names, name: str) -> Item:
+    fields = _format_fields(names.messages[name].fields)
+    return Item(name, "message", f"({', '.join(fields)})")
 
 
-def _procedures(document: Document, at: CursorContext) -> Iterator[Item]:
+def _format_fields(fields: Iterable[tuple[str, Type]]) -> list[str]:
+    return [f"{name}: {describe(t)}" for name, t in fields]
+
+
+def _format_params(params: Iterable[tuple[s.Ident, Type]]) -> list[str]:
+    return _format_fields((ident.name, t) for ident, t in params)
+
+
+def _comment_at(document: Document, line: int) -> str:
+    """The comment of a declaration, unless that is in an imported module."""
+    return document.comment(line) if line < LINES_PER_MODULE else ""
+
+
+def _procedure_items(document: Document, cursor: CursorContext) -> Iterator[Item]:
     """The procedures (definitions whose body is a block of statements) that can be called here."""
     assert document.reading is not None
-    for d in (at.process.procedures if at.process else document.reading.names.procedures).values():
-        if " " not in d.name:  # skip those that `steps` generates
-            params = ", ".join(f"{n.name}: {describe(t)}" for n, t in d.params)
-            yield Item(
-                d.name,
-                "function",
-                f"({params})",
-                document.comment(d.decl.span.line) if d.decl.span.line < LINES_PER_MODULE else "",
-            )
+    owner = cursor.process or document.reading.names
+    for procedure in owner.procedures.values():
+        if " " not in procedure.name:  # skip those that `steps` generates
+            params = ", ".join(_format_params(procedure.params))
+            comment = _comment_at(document, procedure.decl.span.line)
+            yield Item(procedure.name, "function", f"({params})", comment)
 
 
-def _module_members(document: Document, at: CursorContext, base: str) -> Iterator[Item]:
+def _module_members(document: Document, cursor: CursorContext, base: str) -> Iterator[Item]:
     """The completions after `module.`: the names that the module declares."""
-    items = [*_procedures(document, at), *(_values(document, at) if document.reading else [])]
+    items = [*_procedure_items(document, cursor), *_value_items(document, cursor)]
     for item in items:
         if item.label.startswith(f"{base}."):
             yield replace(item, label=item.label.removeprefix(f"{base}."))
 
 
-def _values(document: Document, at: CursorContext) -> Iterator[Item]:
+def _value_items(document: Document, cursor: CursorContext) -> Iterator[Item]:
     """Everything that can be part of an expression."""
     assert document.reading is not None
     names = document.reading.names
-    own = at.process
-    for name, t in local_names(document, at).items():
+    process = cursor.process
+    for name, t in local_names(document, cursor).items():
         yield Item(name, "local", describe(t))
-    for v in (
-        *(own.vars if own else {}).values(),
-        *names.vars.values(),
-        *([] if own else names.all_vars()),
-    ):
-        yield Item(
-            v.name, "variable", describe(v.cell if v.process and v.process is own else v.type)
-        )
-    for d in (*(own.defs if own else {}).values(), *names.defs.values()):
-        params = (
-            f"({', '.join(f'{n.name}: {describe(t)}' for n, t in d.params)})"
-            if d.decl.params is not None
-            else ""
-        )
-        comment = document.comment(d.decl.span.line) if d.decl.span.line < LINES_PER_MODULE else ""
-        yield Item(d.name, "function", f"{params}: {describe(d.type)}", comment)
-    yield from _globals(names, KIND)
+    if process:
+        variables = [*process.vars.values(), *names.vars.values()]
+        definitions = [*process.defs.values(), *names.defs.values()]
+    else:
+        variables = [*names.vars.values(), *names.all_vars()]
+        definitions = list(names.defs.values())
+    for var in variables:
+        is_own = process is not None and var.process is process
+        yield Item(var.name, "variable", describe(var.cell if is_own else var.type))
+    for definition in definitions:
+        detail = f": {describe(definition.type)}"
+        if definition.decl.params is not None:
+            detail = f"({', '.join(_format_params(definition.params))}){detail}"
+        comment = _comment_at(document, definition.decl.span.line)
+        yield Item(definition.name, "function", detail, comment)
+    yield from _global_items(names, KIND)
     for name in sorted(BUILT_IN):
         if not names.declares(name):
             rows = CALLS.get(name, [])
@@ -335,48 +332,46 @@ def _values(document: Document, at: CursorContext) -> Iterator[Item]:
 # ── names that are bound here ──
 
 
-def local_names(document: Document, at: CursorContext) -> dict[str, Type]:
+def local_names(document: Document, cursor: CursorContext) -> dict[str, Type]:
     """Parameters, names of `let`, `choose` and `for`, and what the line binds before the cursor."""
     assert document.reading is not None
-    indent = len(at.before) - len(at.before.lstrip())
+    indent = indent_of(cursor.before)
     local_types: dict[str, Type] = {}
     for span, bound in document.reading.names.uses.bound.items():
-        if at.start <= span.line < at.line:
+        if cursor.start <= span.line < cursor.line:
             line = document.source.line(span.line)
-            line_indent = len(line) - len(line.lstrip())
-            if line_indent <= indent and (bound.what != "the bound name"):
+            line_indent = indent_of(line)
+            if line_indent <= indent and bound.what != BOUND_NAME:
                 local_types[document.source.snippet(span)] = bound.type
-        elif span.line == at.line and span.column <= len(at.before):
+        elif span.line == cursor.line and span.column <= len(cursor.before):
             local_types[document.source.snippet(span)] = bound.type
-    for binder in BINDERS.finditer(at.before):
+    for binder in BINDERS.finditer(cursor.before):
         names = document.reading.names
-        t: Type = names.types.get(binder[2] or "", Unknown())
-        if binder[2] in names.quorums:
-            t = Set(names.types.get(names.quorums[binder[2]].sort.name, Unknown()))
-        elif binder[3]:
-            t = element(_type_of(document, at, binder[3].strip(), local_types))
-        for name in re.split(r"\s*,\s*", binder[1]):
+        bound_names, type_name, domain = binder.groups()
+        t: Type = names.types.get(type_name or "", Unknown())
+        if type_name in names.quorums:
+            t = Set(names.types.get(names.quorums[type_name].sort.name, Unknown()))
+        elif domain:
+            t = element(_type_of(document, cursor, domain.strip(), local_types))
+        for name in re.split(r"\s*,\s*", bound_names):
             local_types.setdefault(name, t)
     return local_types
 
 
-def _type_of(document: Document, at: CursorContext, text: str, bound: dict[str, Type]) -> Type:
+def _type_of(document: Document, cursor: CursorContext, text: str, bound: dict[str, Type]) -> Type:
     """The type of the expression `text` in the cursor's scope."""
     assert document.reading is not None
     source = Source("here", text)
     names = replace(document.reading.names, report=Report(source), uses=Uses())
     scope = Scope(
-        "process" if at.process else "property",
-        at.process,
-        self_type=at.process.ident if at.process else None,
+        "process" if cursor.process else "property",
+        cursor.process,
+        self_type=cursor.process.ident if cursor.process else None,
     )
     scope.locals = {name: LocalName(ir.Local(t, name), "", NOWHERE) for name, t in bound.items()}
+    infer = Infer(names, TypeReader(names, document.reading.types.decls), scope)
     try:
-        return (
-            Infer(names, TypeReader(names, document.reading.types.decls), scope)
-            .expr(parse_expression(source))
-            .type
-        )
+        return infer.expr(parse_expression(source)).type
     except SpecErrors:
         return Unknown()
 
@@ -386,10 +381,10 @@ def _before_dot(before: str) -> str | None:
     dot = re.search(r"(?<!\.)\.\w*$", before)
     if not dot:
         return None
-    end = at = dot.start()
+    end = start = dot.start()
     depth = 0
-    while at > 0:
-        char = before[at - 1]
+    while start > 0:
+        char = before[start - 1]
         if char in ")]}":
             depth += 1
         elif char in "([{":
@@ -398,22 +393,22 @@ def _before_dot(before: str) -> str | None:
             depth -= 1
         elif depth == 0 and not (char.isalnum() or char in "_.'"):
             break
-        at -= 1
-    text = before[at:end]
+        start -= 1
+    text = before[start:end]
     return text if text and not text[0].isdigit() else None
 
 
-def _members(document: Document, at: CursorContext, base: str) -> Iterator[Item]:
+def _member_items(document: Document, cursor: CursorContext, base: str) -> Iterator[Item]:
     """The fields of a record, or what a process declares."""
     assert document.reading is not None
     names = document.reading.names
-    bound = local_names(document, at)
+    bound = local_names(document, cursor)
     if base in names.processes and base not in bound:
         process = names.processes[base]
         yield from (Item(v.name, "variable", describe(v.type)) for v in process.vars.values())
         yield from (Item(d.name, "function", describe(d.type)) for d in process.defs.values())
         return
-    t = _type_of(document, at, base, bound)
+    t = _type_of(document, cursor, base, bound)
     if isinstance(t, Record):
         yield from (Item(n, "field", describe(f)) for n, f in t.fields)
 
@@ -435,12 +430,12 @@ def signature(document: Document, place: Place) -> Signature | None:
     """The signature of the call around a position."""
     if document.reading is None:
         return None
-    document, at = cursor_context(document, place)
+    document, cursor = cursor_context(document, place)
     assert document.reading is not None
     names = document.reading.names
     depth = commas = 0
-    for i in range(len(at.before) - 1, -1, -1):
-        char = at.before[i]
+    for i in range(len(cursor.before) - 1, -1, -1):
+        char = cursor.before[i]
         if char in ")]}":
             depth += 1
         elif char in "([{" and depth:
@@ -448,27 +443,23 @@ def signature(document: Document, place: Place) -> Signature | None:
         elif char == "," and not depth:
             commas += 1
         elif char in "([{":
-            called = re.search(r"(\w[\w.]*)$", at.before[:i])
+            called = re.search(r"(\w[\w.]*)$", cursor.before[:i])
             if char != "(" or called is None:
                 return None
-            return _signature(names, at.process, called[1], commas)
+            return _find_signature(names, cursor.process, called[1], commas)
     return None
 
 
-def _signature(names: Names, own: Process | None, name: str, active: int) -> Signature | None:
-    definition = (own.defs.get(name) if own else None) or names.defs.get(name)
-    block = (own.procedures if own else names.procedures).get(name)
-    if block:
-        return Signature(name, [f"{n.name}: {describe(t)}" for n, t in block.params], active)
-    if definition:
-        return Signature(name, [f"{n.name}: {describe(t)}" for n, t in definition.params], active)
-    fields = (
-        names.messages[name].fields
-        if name in names.messages
-        else getattr(names.types.get(name), "fields", None)
-    )
-    if fields:
-        return Signature(name, [f"{n}: {describe(t)}" for n, t in fields], active)
+def _find_signature(
+    names: Names, process: Process | None, name: str, active: int
+) -> Signature | None:
+    definition = (process.defs.get(name) if process else None) or names.defs.get(name)
+    called = (process or names).procedures.get(name) or definition
+    if called:
+        return Signature(name, _format_params(called.params), active)
+    record = names.messages.get(name) or names.types.get(name)
+    if fields := getattr(record, "fields", None):
+        return Signature(name, _format_fields(fields), active)
     rows = CALLS.get(name, [])
     row = next((r for r in rows if len(r.params) > active), None)
     return Signature(name, row.params, active, row.doc) if row else None

@@ -65,7 +65,7 @@ class Document:
 
     @property
     def model(self) -> Model | None:
-        """The model, if nothing is wrong with the text."""
+        """The model, unless the text has errors."""
         return self.reading.model if self.reading and not self.reading.errors else None
 
     @property
@@ -79,11 +79,12 @@ class Document:
     @cached_property
     def by_span(self) -> dict[Span, Declared]:
         """Every declaration, by the span of its name."""
-        return {
-            d.name.span: d
-            for top in self.declared
-            for d in (top, *top.parts, *(x for p in top.parts for x in p.parts))
-        }
+        by_span = {}
+        for top in self.declared:
+            grandchildren = (inner for part in top.parts for inner in part.parts)
+            for declaration in (top, *top.parts, *grandchildren):
+                by_span[declaration.name.span] = declaration
+        return by_span
 
     # ── names ──
 
@@ -97,34 +98,31 @@ class Document:
                 by_line[span.line].append(span)
         return by_line
 
+    def all_names(self) -> list[Span]:
+        """The spans of all resolved names, in the order of the text."""
+        spans = [span for line in self.names.values() for span in line]
+        return sorted(spans, key=lambda span: (span.line, span.column))
+
     def name_at(self, place: Place) -> Span | None:
         """The name at an editor position, or right before it."""
         line, column = self.places.parsed(place)
-        return next(
-            (span for span in self.names.get(line, []) if span.column <= column <= span.end_column),
-            None,
-        )
+        for span in self.names.get(line, []):
+            if span.column <= column <= span.end_column:
+                return span
+        return None
 
     def declaration_of(self, name: Span) -> Span | ExternalDecl:
         """The span of this name's declaration, or an ExternalDecl if that is in another file."""
         references = self.reading.names.uses.references if self.reading else {}
         seen = {name}
-        while isinstance(to := references.get(name), Span) and to not in seen:
-            seen.add(to)
-            name = to
-        return to if isinstance(to, ExternalDecl) else name
+        while isinstance(target := references.get(name), Span) and target not in seen:
+            seen.add(target)
+            name = target
+        return target if isinstance(target, ExternalDecl) else name
 
     def uses(self, declared: Span | ExternalDecl) -> list[Span]:
         """The spans of all references to a declaration, including its own name."""
-        return sorted(
-            (
-                span
-                for row in self.names.values()
-                for span in row
-                if self.declaration_of(span) == declared
-            ),
-            key=lambda span: (span.line, span.column),
-        )
+        return [name for name in self.all_names() if self.declaration_of(name) == declared]
 
     def global_place(self, name: str) -> Span | None:
         """The declaration of a name that another spec refers to.
@@ -142,11 +140,9 @@ class Document:
         variable = next((v for v in names.all_vars() if name in (v.key, v.name)), None)
         if variable:
             return variable.decl.name.span
-        return (
-            next((d.name.span for d in self.decls if isinstance(d, s.Protocol)), None)
-            if not name
-            else None
-        )
+        if name:
+            return None
+        return next((d.name.span for d in self.decls if isinstance(d, s.Protocol)), None)
 
     def local_declaration_of(self, name: Span) -> Span | None:
         declaration = self.declaration_of(name)
@@ -157,14 +153,11 @@ class Document:
     def block(self, line: int) -> list[str]:
         """This line and the following ones that are indented deeper or close its brackets."""
         lines = self.source.lines
-        indent = _indent(lines[line - 1])
+        indent = indent_of(lines[line - 1])
         block_lines = [lines[line - 1]]
         for text in lines[line:]:
-            if (
-                text.strip()
-                and _indent(text) <= indent
-                and not text.strip().startswith((")", "]", "}"))
-            ):
+            code = text.strip()
+            if code and indent_of(text) <= indent and not code.startswith((")", "]", "}")):
                 break
             block_lines.append(text)
         return block_lines
@@ -178,10 +171,12 @@ class Document:
             comments.insert(0, lines[above].strip())
             above -= 1
         trailing = re.match(r'(?:"[^"]*"|[^"#])*(#.*)', lines[line - 1])
-        return "\n".join(x.lstrip("# ") for x in [*comments, *([trailing[1]] if trailing else [])])
+        if trailing:
+            comments.append(trailing[1])
+        return "\n".join(comment.lstrip("# ") for comment in comments)
 
 
-def _indent(line: str) -> int:
+def indent_of(line: str) -> int:
     return len(line) - len(line.lstrip())
 
 

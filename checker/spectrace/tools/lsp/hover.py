@@ -1,6 +1,4 @@
-"""Hover text for the word at a position: a declaration with its type and comment, an operator, or a
-keyword.
-"""
+"""Hover text: a declaration with its type and comment, an operator, or a keyword."""
 
 from __future__ import annotations
 
@@ -28,27 +26,27 @@ def hover(specs: Specs, document: Document, place: Place) -> tuple[str, Span] | 
         return None
     name = document.name_at(place)
     if name is not None:
-        return _name(specs, document, name), name
+        return _describe_name(specs, document, name), name
     line, column = document.places.parsed(place)
     text = document.source.line(line)
     symbol = next((m for m in SYMBOLS.finditer(text) if m.start() < column <= m.end() + 1), None)
     if symbol is None or "#" in re.sub(r'"[^"]*"', "", text[: symbol.start()]):
         return None
-    at = Span(line, symbol.start() + 1, line, symbol.end() + 1)
-    row = _operator(document, at, symbol[0])
+    span = Span(line, symbol.start() + 1, line, symbol.end() + 1)
+    row = _find_operator(document, span, symbol[0])
     description = row.reference if row else word(symbol[0])
-    return (description, at) if description else None
+    return (description, span) if description else None
 
 
-def _name(specs: Specs, document: Document, name: Span) -> str:
+def _describe_name(specs: Specs, document: Document, name: Span) -> str:
     assert document.reading is not None
     text = document.source.snippet(name)
-    there, declared = specs.origin(document, name) or (document, name)
+    owner, declared = specs.origin(document, name) or (document, name)
     uses = document.reading.names.uses
-    bound = there.reading.names.uses.bound.get(declared) if there.reading else None
+    bound = owner.reading.names.uses.bound.get(declared) if owner.reading else None
     t = uses.types.get(name) or (bound.type if bound else None)
     if t is None:
-        t = declared_type(there, declared)
+        t = declared_type(owner, declared)
     parts = []
     if bound:
         parts += [
@@ -56,15 +54,16 @@ def _name(specs: Specs, document: Document, name: Span) -> str:
             f"{bound.what} of line {declared.line}",
         ]
     else:
-        block = there.block(declared.line)
-        lines = [*block[:MAX_LINES], *(["    …"] if len(block) > MAX_LINES else [])]
-        shown = dedent("\n".join(lines)).rstrip()
+        block = owner.block(declared.line)
+        if len(block) > MAX_LINES:
+            block[MAX_LINES:] = ["    …"]
+        shown = dedent("\n".join(block)).rstrip()
         parts += [f"```spectrace\n{shown}\n```"]
         if t is not None and describe(t) != text:
             parts.append(f"`{text}`: `{describe(t)}`")
-        if there is not document:
-            parts.append(f"declared in {there.path}")
-        parts += [there.comment(declared.line)]
+        if owner is not document:
+            parts.append(f"declared in {owner.path}")
+        parts += [owner.comment(declared.line)]
     return "\n\n".join(filter(None, parts))
 
 
@@ -81,7 +80,7 @@ def declared_type(document: Document, declared: Span) -> Type | None:
     return next((t for n, t in names.params.items() if names.symbols[n].span == declared), None)
 
 
-def _operator(document: Document, at: Span, text: str) -> OperatorRow | None:
+def _find_operator(document: Document, at: Span, text: str) -> OperatorRow | None:
     """The binary operator at a span, if there is one.
 
     Overloads are resolved by the types of the operands.

@@ -42,10 +42,10 @@ class Shift:
         return _map_offset(offset, self.before, self.after)
 
 
-def _map_offset(offset: int, here: list[int], there: list[int]) -> int:
-    i = bisect_right(here, offset) - 1
-    moved = there[i] + offset - here[i]
-    return min(moved, there[i + 1]) if i + 1 < len(there) else moved
+def _map_offset(offset: int, source: list[int], target: list[int]) -> int:
+    i = bisect_right(source, offset) - 1
+    moved = target[i] + offset - source[i]
+    return min(moved, target[i + 1]) if i + 1 < len(target) else moved
 
 
 def apply_replacements(text: str, changes: Iterable[tuple[int, int, str]]) -> tuple[str, Shift]:
@@ -67,7 +67,7 @@ def apply_replacements(text: str, changes: Iterable[tuple[int, int, str]]) -> tu
     return "".join([*parts, text[at:]]), shift
 
 
-def _tabs(text: str) -> Iterator[tuple[int, int, str]]:
+def _expand_tabs(text: str) -> Iterator[tuple[int, int, str]]:
     """The replacements that `expandtabs` would make."""
     start = grown = 0
     for match in re.finditer(r"[\t\n]", text):
@@ -92,7 +92,7 @@ class PositionConverter:
         if not text.isascii() or re.search(r"[\r\x0b\x0c\t]", text):
             self._replace((m.start(), m.end(), "\n") for m in LINE_ENDS.finditer(text))
             self._replace((m.start(), m.end(), replacement(m)) for m in PASTED.finditer(self.read))
-            self._replace(_tabs(self.read))
+            self._replace(_expand_tabs(self.read))
         self.lines = [0, *(m.end() for m in re.finditer("\n", self.read))]
 
     def _replace(self, changes: Iterable[tuple[int, int, str]]) -> None:
@@ -113,7 +113,7 @@ class PositionConverter:
     def at(self, offset: int) -> Place:
         """The editor position for an offset."""
         number = bisect_right(self.starts, offset) - 1
-        return Place(number, self._units(self.text[self.starts[number] : offset]))
+        return Place(number, self._count_units(self.text[self.starts[number] : offset]))
 
     def range(self, span: Span) -> tuple[Place, Place]:
         return self.place(span.line, span.column), self.place(span.end_line, span.end_column)
@@ -123,25 +123,25 @@ class PositionConverter:
         number = min(place.line, len(self.starts) - 1)
         end = self.starts[number + 1] if number + 1 < len(self.starts) else len(self.text)
         line = EDITOR_LINE_ENDS.sub("", self.text[self.starts[number] : end])
-        offset = self.starts[number] + self._characters(line, place.character)
+        offset = self.starts[number] + self._count_characters(line, place.character)
         for shift in self.shifts:
             offset = shift.new(offset)
         row = bisect_right(self.lines, offset)
         return row, offset - self.lines[row - 1] + 1
 
-    def _units(self, text: str) -> int:
+    def _count_units(self, text: str) -> int:
         if self.encoding == "utf-8":
             return len(text.encode("utf-8", "surrogatepass"))
-        return len(text) + (
-            0 if self.encoding == "utf-32" or text.isascii() else sum(c > "\uffff" for c in text)
-        )
+        if self.encoding == "utf-32" or text.isascii():
+            return len(text)
+        return len(text) + sum(char > "\uffff" for char in text)  # surrogate pairs
 
-    def _characters(self, line: str, units: int) -> int:
+    def _count_characters(self, line: str, units: int) -> int:
         """The number of characters in the first `units` code units of a line."""
         if line.isascii() or self.encoding == "utf-32":
             return min(units, len(line))
         for i, char in enumerate(line):
-            units -= self._units(char)
+            units -= self._count_units(char)
             if units < 0:
                 return i
         return len(line)

@@ -26,24 +26,20 @@ class TextChange:
     text: str
 
 
-def renamable(specs: Specs, document: Document, name: Span) -> tuple[Document, Span]:
+def find_renamable(specs: Specs, document: Document, name: Span) -> tuple[Document, Span]:
     """The declaration that would be renamed. Raises UsageError."""
     text = document.source.snippet(name)
     origin = specs.origin(document, name)
     if origin is None or not re.fullmatch(r"[A-Za-z_]\w*", text) or text == "restart":
         raise UsageError(f"`{text}` cannot be renamed here")
-    there, declared = origin
-    if there.source.snippet(declared) != text or (
-        _is_protocol(there, declared) and document is not there
-    ):
+    owner, declared = origin
+    is_other_protocol = _is_protocol(owner, declared) and document is not owner
+    if is_other_protocol or owner.source.snippet(declared) != text:
         raise UsageError(f"`{text}` is the name of a file")
     root = spec_files.shipped_folder()
-    if (
-        root
-        and there.path != document.path
-        and root.resolve() in Path(there.path).resolve().parents
-    ):
-        raise UsageError(f"`{text}` is declared in {there.path}, which is shipped with spectrace")
+    is_shipped = root and root.resolve() in Path(owner.path).resolve().parents
+    if is_shipped and owner.path != document.path:
+        raise UsageError(f"`{text}` is declared in {owner.path}, which is shipped with spectrace")
     return origin
 
 
@@ -52,8 +48,8 @@ def rename(specs: Specs, document: Document, name: Span, new: str) -> dict[str, 
 
     Raises UsageError if the new name would change what the specs mean.
     """
-    there, declared = renamable(specs, document, name)
-    old = there.source.snippet(declared)
+    owner, declared = find_renamable(specs, document, name)
+    old = owner.source.snippet(declared)
     if not re.fullmatch(r"[A-Za-z_][A-Za-z0-9_]*", new) or new in RESERVED or new == "_":
         raise UsageError(
             f"`{new}` cannot be a name",
@@ -61,13 +57,13 @@ def rename(specs: Specs, document: Document, name: Span, new: str) -> dict[str, 
         )
     if new == old:
         return {}
-    if _is_protocol(there, declared):  # other specs refer to it by its file name
-        return {there.path: [TextChange(declared, new)]}
+    if _is_protocol(owner, declared):  # other specs refer to it by its file name
+        return {owner.path: [TextChange(declared, new)]}
     edits = {
         path: [TextChange(span, new) for span in spans]
-        for path, spans in specs.references(there, declared).items()
+        for path, spans in specs.references(owner, declared).items()
     }
-    for path, line in _added_mappings(specs, there, declared, old, new):
+    for path, line in _added_mappings(specs, owner, declared, old, new):
         edits.setdefault(path, []).append(line)
     _verify(specs, {path: changes for path, changes in edits.items() if changes}, new)
     return edits
@@ -78,20 +74,18 @@ def _is_protocol(document: Document, declared: Span) -> bool:
 
 
 def _added_mappings(
-    specs: Specs, there: Document, declared: Span, old: str, new: str
+    specs: Specs, owner: Document, declared: Span, old: str, new: str
 ) -> list[tuple[str, TextChange]]:
-    """The mapping lines to add below `refines` where the rename breaks an implicit mapping by equal
-    names.
-    """
+    """The lines to add below `refines` where the rename breaks an implicit mapping by name."""
     additions = [
-        (there.path, _line_below(there, d.span.line, f"{old} = {new}"))
-        for d, name in implicit_mappings(there)
-        if name == old and there.global_place(name) == declared
+        (owner.path, _line_below(owner, d.span.line, f"{old} = {new}"))
+        for d, name in implicit_mappings(owner)
+        if name == old and owner.global_place(name) == declared
     ]
-    for other in specs.refining(there.path):
-        imported_as = specs.abstract(other).get(Path(there.path).resolve())
+    for other in specs.refining(owner.path):
+        imported_as = specs.abstract(other).get(Path(owner.path).resolve())
         for d, name in implicit_mappings(other):
-            if (d.written, name) == (imported_as, old) and there.global_place(name) == declared:
+            if (d.written, name) == (imported_as, old) and owner.global_place(name) == declared:
                 additions.append((other.path, _line_below(other, d.span.line, f"{new} = {old}")))
     return additions
 
@@ -113,24 +107,23 @@ def apply_edits(text: str, edits: list[TextChange]) -> str:
 
 
 def _span_after_edits(span: Span, edits: list[TextChange]) -> Span:
-    """Where a name stands after the edits."""
-    down = sum(e.text.count("\n") for e in edits if e.span.line < span.line)
-    before = [
-        e
-        for e in edits
-        if e.span.line == span.line and e.span.end_column <= span.column and "\n" not in e.text
-    ]
-    right = sum(len(e.text) - (e.span.end_column - e.span.column) for e in before)
-    own = next(
-        (len(e.text) - (e.span.end_column - e.span.column) for e in edits if e.span == span), 0
-    )
-    return Span(
-        span.line + down, span.column + right, span.end_line + down, span.end_column + right + own
-    )
+    """The span of a name after the edits."""
+    down = right = longer = 0
+    for edit in edits:
+        growth = len(edit.text) - (edit.span.end_column - edit.span.column)
+        is_earlier = edit.span.line == span.line and edit.span.end_column <= span.column
+        if edit.span == span:
+            longer = growth
+        elif edit.span.line < span.line:
+            down += edit.text.count("\n")
+        elif is_earlier and "\n" not in edit.text:
+            right += growth
+    end_column = span.end_column + right + longer
+    return Span(span.line + down, span.column + right, span.end_line + down, end_column)
 
 
 def _verify(specs: Specs, edits: dict[str, list[TextChange]], new: str) -> None:
-    """Raises UsageError unless each name stands for the same declaration as before."""
+    """Raises UsageError unless each name refers to the same declaration as before."""
     trial = Specs(specs.encoding)
     trial.folders = specs.folders
     trial.texts = specs.texts | {
@@ -145,20 +138,17 @@ def _verify(specs: Specs, edits: dict[str, list[TextChange]], new: str) -> None:
             d for d in after.problems if d.severity == "error" and d.message not in old_messages
         ]
         if new_errors and len(_errors(after)) > len(_errors(before)):
-            raise UsageError(f"`{new}` cannot be the name: {new_errors[0].message}")
-        for row in before.names.values():
-            for span in row:
-                was = specs.origin(before, span)
-                now = trial.origin(after, _span_after_edits(span, edits[path]))
-                if was and (
-                    now is None
-                    or (now[0].path, now[1])
-                    != (was[0].path, _span_after_edits(was[1], edits.get(was[0].path, [])))
-                ):
-                    raise UsageError(
-                        f"`{new}` cannot be the name: it stands for something else in line "
-                        f"{span.line} of {path}"
-                    )
+            raise UsageError(f"cannot rename to `{new}`: {new_errors[0].message}")
+        for span in before.all_names():
+            old_origin = specs.origin(before, span)
+            if old_origin is None:
+                continue
+            owner, declared = old_origin
+            expected = owner.path, _span_after_edits(declared, edits.get(owner.path, []))
+            origin = trial.origin(after, _span_after_edits(span, edits[path]))
+            if origin is None or (origin[0].path, origin[1]) != expected:
+                conflict = f"it means something else in line {span.line} of {path}"
+                raise UsageError(f"cannot rename to `{new}`: {conflict}")
 
 
 def _errors(document: Document) -> list[Diagnostic]:

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import asyncio
-import difflib
 import logging
 import os
 import sys
 import tempfile
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from importlib import import_module
 from pathlib import Path
@@ -19,52 +18,26 @@ from pygls.exceptions import FeatureRequestError, JsonRpcInvalidParams
 from pygls.lsp.server import LanguageServer
 from pygls.uris import from_fs_path, to_fs_path
 
-from spectrace.base.errors import Diagnostic, SpecErrors, UsageError
-from spectrace.base.source import Source, Span
+from spectrace.base.errors import UsageError
+from spectrace.base.source import Span
 from spectrace.language import syntax as s
-from spectrace.language.fixes import suggest_fixes
-from spectrace.language.format import format_text
 from spectrace.tools.lsp import completion, hover, renaming
-from spectrace.tools.lsp.document import Declared, Document
-from spectrace.tools.lsp.positions import Place
+from spectrace.tools.lsp.conversions import (
+    find_format_edits,
+    find_quick_fixes,
+    to_completions,
+    to_diagnostic,
+    to_markdown,
+    to_place,
+    to_range,
+    to_signature_help,
+    to_symbols,
+)
+from spectrace.tools.lsp.document import Document
 from spectrace.tools.lsp.specs import Specs
-from spectrace.tools.lsp.verdicts import Verdicts
+from spectrace.tools.lsp.verdicts import Key, Verdicts
 
 DEBOUNCE_SECONDS = 0.1  # seconds without typing before diagnostics are published
-UNUSED_CODES = ("W601", "W603")
-SYMBOL_KINDS = {
-    "protocol": lsp.SymbolKind.Module,
-    "sort": lsp.SymbolKind.Class,
-    "type": lsp.SymbolKind.Class,
-    "enum": lsp.SymbolKind.Enum,
-    "member": lsp.SymbolKind.EnumMember,
-    "record": lsp.SymbolKind.Struct,
-    "message": lsp.SymbolKind.Event,
-    "field": lsp.SymbolKind.Field,
-    "param": lsp.SymbolKind.Constant,
-    "quorum": lsp.SymbolKind.Interface,
-    "process": lsp.SymbolKind.Class,
-    "action": lsp.SymbolKind.Method,
-    "on": lsp.SymbolKind.Method,
-    "def": lsp.SymbolKind.Function,
-    "instance": lsp.SymbolKind.Object,
-    "var": lsp.SymbolKind.Variable,
-    "durable": lsp.SymbolKind.Variable,
-    "ghost": lsp.SymbolKind.Variable,
-}  # the others are properties
-COMPLETION_KINDS = {
-    "keyword": lsp.CompletionItemKind.Keyword,
-    "function": lsp.CompletionItemKind.Function,
-    "field": lsp.CompletionItemKind.Field,
-    "variable": lsp.CompletionItemKind.Variable,
-    "local": lsp.CompletionItemKind.Variable,
-    "message": lsp.CompletionItemKind.Event,
-    "parameter": lsp.CompletionItemKind.Constant,
-    "member of an enum": lsp.CompletionItemKind.EnumMember,
-    "enum": lsp.CompletionItemKind.Enum,
-    "record": lsp.CompletionItemKind.Struct,
-    "property": lsp.CompletionItemKind.Property,
-}  # the others are classes
 
 
 class SpecServer(LanguageServer):
@@ -111,6 +84,9 @@ class SpecServer(LanguageServer):
         except UsageError as why:  # drop its hint, which is for the command line
             raise JsonRpcInvalidParams(why.text) from None
 
+    def locate(self, path: str, span: Span) -> lsp.Location:
+        return lsp.Location(self.uri(path), to_range(self.specs.document(path), span))
+
     def update_text(self, uri: str, text: str) -> None:
         """Stores a new text, and publishes its diagnostics once typing pauses."""
         path = self.path(uri)
@@ -130,23 +106,41 @@ class SpecServer(LanguageServer):
             )
 
     def diagnose(self, path: str) -> None:
-        """Publishes the diagnostics of an open file, and of the open files that refine or import
-        it.
-        """
+        """Publishes the diagnostics of an open file, and of the open files that depend on it."""
         self.pending_diagnostics.pop(path, None)
-        others = [
+        dependents = [
             name
             for name in self.specs.texts
             if name != path and Path(path) in self.specs.abstract(self.specs.document(name))
         ]
-        for name in (path, *others):
-            if name in self.specs.texts:
-                published = diagnostics(self, self.specs.document(name))
-                # the editor has gone; the server stops when stdin closes
-                with suppress(BrokenPipeError):
-                    self.text_document_publish_diagnostics(
-                        lsp.PublishDiagnosticsParams(uri=self.uri(name), diagnostics=published)
-                    )
+        for name in (path, *dependents):
+            if name not in self.specs.texts:
+                continue
+            diagnostics = self._list_diagnostics(self.specs.document(name))
+            # If the editor has gone, the server stops when stdin closes.
+            with suppress(BrokenPipeError):
+                self.text_document_publish_diagnostics(
+                    lsp.PublishDiagnosticsParams(uri=self.uri(name), diagnostics=diagnostics)
+                )
+
+    def _list_diagnostics(self, document: Document) -> list[lsp.Diagnostic]:
+        """The errors and warnings of a text.
+
+        Those in another file are shown at the first `refines` line, or else at the start.
+        """
+        refines = (decl.spec.span for decl in document.decls if isinstance(decl, s.RefinesDecl))
+        fallback = next(refines, Span(1, 1, 1, 1))
+        diagnostics = []
+        for problem in document.problems:
+            if problem.source.name == document.path:
+                diagnostic = to_diagnostic(document, problem, problem.span)
+            else:
+                diagnostic = to_diagnostic(document, problem, fallback)
+                origin = self.locate(problem.source.name, problem.span)
+                related = lsp.DiagnosticRelatedInformation(origin, problem.message)
+                diagnostic.related_information = [related]
+            diagnostics.append(diagnostic)
+        return diagnostics
 
     def close_document(self, uri: str) -> None:
         path = self.path(uri)
@@ -166,127 +160,17 @@ class SpecServer(LanguageServer):
             self.workspace_code_lens_refresh(None)
 
 
-# ── conversions ──
-
-
-def position(place: Place) -> lsp.Position:
-    return lsp.Position(*place)
-
-
-def place(at: lsp.Position) -> Place:
-    return Place(at.line, at.character)
-
-
-def span_range(document: Document, span: Span) -> lsp.Range:
-    return lsp.Range(*map(position, document.places.range(span)))
-
-
-def diagnostics(server: SpecServer, document: Document) -> list[lsp.Diagnostic]:
-    """The errors and warnings of a text. Those in another file are shown at the first `refines`
-    line, or else at the start of the text.
-    """
-    converted = []
-    for d in document.problems:
-        if d.source.name == document.path:
-            converted.append(_diagnostic(document, d, d.span))
-        else:
-            at = next(
-                (x.spec.span for x in document.decls if isinstance(x, s.RefinesDecl)),
-                Span(1, 1, 1, 1),
-            )
-            there = lsp.Location(
-                server.uri(d.source.name), span_range(server.specs.document(d.source.name), d.span)
-            )
-            shown = _diagnostic(document, d, at)
-            shown.related_information = [lsp.DiagnosticRelatedInformation(there, d.message)]
-            converted.append(shown)
-    return converted
-
-
-def _diagnostic(document: Document, d: Diagnostic, span: Span) -> lsp.Diagnostic:
-    lines = [d.message]
-    if d.expected:
-        lines.append(f"expected: {d.expected}")
-    if d.hint:
-        lines.append(f"hint: {d.hint}")
-    severity = (
-        lsp.DiagnosticSeverity.Warning if d.severity == "warning" else lsp.DiagnosticSeverity.Error
-    )
-    tags = [lsp.DiagnosticTag.Unnecessary] if d.code in UNUSED_CODES else None
-    return lsp.Diagnostic(
-        span_range(document, span),
-        "\n".join(lines),
-        severity,
-        d.code,
-        source="spectrace",
-        tags=tags,
-    )
-
-
-def symbols(
-    document: Document, declarations: Iterable[Declared], end: int
-) -> list[lsp.DocumentSymbol]:
-    """The outline. end: the last line of the enclosing declaration."""
-    rows = list(declarations)
-    outline = []
-    for i, d in enumerate(rows):
-        later = next(
-            (x.node.span.line for x in rows[i + 1 :] if x.node.span.line > d.node.span.line),
-            end + 1,
-        )
-        last = later - 1
-        while last > d.node.span.line and not document.source.line(last).split("#")[0].strip():
-            last -= 1
-        whole = Span(d.node.span.line, 1, last, len(document.source.line(last)) + 1)
-        kind = SYMBOL_KINDS.get(d.kind, lsp.SymbolKind.Property)
-        at = span_range(document, d.name.span)
-        around = span_range(
-            document, whole if d.node.span.line <= d.name.span.line <= last else d.name.span
-        )
-        label = f"on {d.name.name}" if d.kind == "on" else d.name.name
-        outline.append(
-            lsp.DocumentSymbol(
-                label, kind, around, at, d.kind, children=symbols(document, d.parts, last)
-            )
-        )
-    return outline
-
-
-def format_edits(document: Document) -> list[lsp.TextEdit]:
-    """The edits that `spectrace fmt` would make; none if the text does not parse."""
-    try:
-        new = format_text(Source(document.path, document.text))
-    except SpecErrors:
-        return []
-    new = new.replace("\n", "\r\n") if "\r\n" in document.text else new
-    old = document.text.splitlines(keepends=True)
-    lines = new.splitlines(keepends=True)
-    starts = [0]
-    for line in old:
-        starts.append(starts[-1] + len(line))
-    return [
-        lsp.TextEdit(
-            lsp.Range(*(position(document.places.at(starts[i])) for i in (a, b))),
-            "".join(lines[c:d]),
-        )
-        for kind, a, b, c, d in difflib.SequenceMatcher(
-            None, old, lines, autojunk=False
-        ).get_opcodes()
-        if kind != "equal"
-    ]
-
-
 # ── requests ──
 
 
 def serve(seconds: float) -> int:
     """Answers an editor on stdin and stdout until it ends. Returns the exit code."""
     server = SpecServer(seconds)
-    register(server)
+    register_handlers(server)
     logging.getLogger("pygls.protocol.json_rpc").addFilter(is_worth_logging)
-    answers = os.fdopen(os.dup(1), "wb")
+    responses = os.fdopen(os.dup(1), "wb")
     os.dup2(2, 1)  # keeps stray prints out of the protocol stream
-    server.start_io(stdout=answers)
+    server.start_io(stdout=responses)
     return server.exit_code
 
 
@@ -298,7 +182,7 @@ def is_worth_logging(record: logging.LogRecord) -> bool:
     )
 
 
-def register(server: SpecServer) -> None:
+def register_handlers(server: SpecServer) -> None:
     """Registers the request handlers."""
     feature = server.feature
     specs = server.specs
@@ -332,36 +216,35 @@ def register(server: SpecServer) -> None:
         server.end()
 
     @feature(lsp.EXIT)
-    def leave(*_: Any) -> None:
+    def on_exit(*_: Any) -> None:
         server.exit_code = 0 if server.was_shut_down else 1  # as the protocol says
         server.end()
 
     @feature(lsp.TEXT_DOCUMENT_HOVER)
     def on_hover(params: lsp.HoverParams) -> lsp.Hover | None:
         document = server.document(params.text_document.uri)
-        result = hover.hover(specs, document, place(params.position))
+        result = hover.hover(specs, document, to_place(params.position))
         if result is None:
             return None
-        return lsp.Hover(
-            lsp.MarkupContent(lsp.MarkupKind.Markdown, result[0]), span_range(document, result[1])
-        )
+        text, span = result
+        return lsp.Hover(to_markdown(text), to_range(document, span))
 
     @feature(lsp.TEXT_DOCUMENT_DEFINITION)
     def definition(params: lsp.DefinitionParams) -> lsp.Location | None:
         document = server.document(params.text_document.uri)
-        name = document.name_at(place(params.position))
+        name = document.name_at(to_place(params.position))
         origin = specs.origin(document, name) if name else None
-        return lsp.Location(server.uri(origin[0].path), span_range(*origin)) if origin else None
+        return lsp.Location(server.uri(origin[0].path), to_range(*origin)) if origin else None
 
     @feature(lsp.TEXT_DOCUMENT_REFERENCES)
     def references(params: lsp.ReferenceParams) -> list[lsp.Location]:
         document = server.document(params.text_document.uri)
-        name = document.name_at(place(params.position))
+        name = document.name_at(to_place(params.position))
         origin = specs.origin(document, name) if name else None
         if origin is None:
             return []
         return [
-            lsp.Location(server.uri(path), span_range(specs.document(path), span))
+            server.locate(path, span)
             for path, spans in specs.references(*origin).items()
             for span in spans
             if params.context.include_declaration or (path, span) != (origin[0].path, origin[1])
@@ -370,31 +253,31 @@ def register(server: SpecServer) -> None:
     @feature(lsp.TEXT_DOCUMENT_DOCUMENT_HIGHLIGHT)
     def highlight(params: lsp.DocumentHighlightParams) -> list[lsp.DocumentHighlight]:
         document = server.document(params.text_document.uri)
-        name = document.name_at(place(params.position))
+        name = document.name_at(to_place(params.position))
         spans = document.uses(document.declaration_of(name)) if name else []
-        return [lsp.DocumentHighlight(span_range(document, span)) for span in spans]
+        return [lsp.DocumentHighlight(to_range(document, span)) for span in spans]
 
     @feature(lsp.TEXT_DOCUMENT_PREPARE_RENAME)
     def prepare_rename(params: lsp.PrepareRenameParams) -> lsp.Range | None:
         document = server.document(params.text_document.uri)
-        name = document.name_at(place(params.position))
+        name = document.name_at(to_place(params.position))
         if name is None:
             return None
         with usage_errors_as_responses():
-            renaming.renamable(specs, document, name)
-        return span_range(document, name)
+            renaming.find_renamable(specs, document, name)
+        return to_range(document, name)
 
     @feature(lsp.TEXT_DOCUMENT_RENAME)
     def rename(params: lsp.RenameParams) -> lsp.WorkspaceEdit | None:
         document = server.document(params.text_document.uri)
-        name = document.name_at(place(params.position))
+        name = document.name_at(to_place(params.position))
         if name is None:
             return None
         with usage_errors_as_responses():
             edits = renaming.rename(specs, document, name, params.new_name)
         changes = {
             server.uri(path): [
-                lsp.TextEdit(span_range(specs.document(path), e.span), e.text) for e in file_edits
+                lsp.TextEdit(to_range(specs.document(path), e.span), e.text) for e in file_edits
             ]
             for path, file_edits in edits.items()
         }
@@ -406,82 +289,33 @@ def register(server: SpecServer) -> None:
     )
     def code_action(params: lsp.CodeActionParams) -> list[lsp.CodeAction]:
         document = server.document(params.text_document.uri)
-        first, last = (
-            document.places.parsed(place(at))[0] for at in (params.range.start, params.range.end)
-        )
-        here = [
-            d
-            for d in document.problems
-            if d.source.name == document.path and first <= d.span.line <= last
-        ]
-        return [
-            lsp.CodeAction(
-                f"Replace `{d.source.snippet(d.span)}` by `{text.strip()}`"
-                if text
-                else f"Delete `{d.source.snippet(d.span)}`",
-                kind=lsp.CodeActionKind.QuickFix,
-                diagnostics=[_diagnostic(document, d, d.span)],
-                is_preferred=True,
-                edit=lsp.WorkspaceEdit(
-                    {params.text_document.uri: [lsp.TextEdit(span_range(document, d.span), text)]}
-                ),
-            )
-            for d, text in zip(here, suggest_fixes(here), strict=True)
-            if text is not None
-        ]
+        return find_quick_fixes(document, params.text_document.uri, params.range)
 
     @feature(lsp.TEXT_DOCUMENT_FORMATTING)
     def formatting(params: lsp.DocumentFormattingParams) -> list[lsp.TextEdit]:
-        return format_edits(server.document(params.text_document.uri))
+        return find_format_edits(server.document(params.text_document.uri))
 
     @feature(lsp.TEXT_DOCUMENT_DOCUMENT_SYMBOL)
     def document_symbol(params: lsp.DocumentSymbolParams) -> list[lsp.DocumentSymbol]:
         document = server.document(params.text_document.uri)
-        return symbols(document, document.declared, len(document.source.lines))
+        return to_symbols(document, document.declared, len(document.source.lines))
 
     @feature(lsp.TEXT_DOCUMENT_COMPLETION, lsp.CompletionOptions(trigger_characters=["."]))
     def on_completion(params: lsp.CompletionParams) -> list[lsp.CompletionItem]:
         document = server.document(params.text_document.uri)
-        items = {
-            item.label: item
-            for item in reversed(completion.complete(document, place(params.position)))
-        }
-        return [
-            lsp.CompletionItem(
-                item.label,
-                kind=COMPLETION_KINDS.get(item.kind, lsp.CompletionItemKind.Class),
-                detail=item.detail or None,
-                sort_text=f"{rank:04}",
-                documentation=lsp.MarkupContent(lsp.MarkupKind.Markdown, item.documentation)
-                if item.documentation
-                else None,
-            )
-            for rank, item in enumerate(reversed(items.values()))
-        ]
+        return to_completions(completion.complete(document, to_place(params.position)))
 
     @feature(
         lsp.TEXT_DOCUMENT_SIGNATURE_HELP, lsp.SignatureHelpOptions(trigger_characters=["(", ","])
     )
     def signature_help(params: lsp.SignatureHelpParams) -> lsp.SignatureHelp | None:
-        signature = completion.signature(
-            server.document(params.text_document.uri), place(params.position)
-        )
-        if signature is None:
-            return None
-        parameters = [lsp.ParameterInformation(p) for p in signature.params]
-        label = f"{signature.name}({', '.join(signature.params)})"
-        return lsp.SignatureHelp(
-            [
-                lsp.SignatureInformation(
-                    label, signature.documentation or None, parameters, signature.active
-                )
-            ],
-            0,
-        )
+        document = server.document(params.text_document.uri)
+        signature = completion.signature(document, to_place(params.position))
+        return to_signature_help(signature) if signature else None
 
     @feature(lsp.TEXT_DOCUMENT_CODE_LENS)
     def code_lens(params: lsp.CodeLensParams) -> list[lsp.CodeLens]:
-        return lenses(server, params.text_document.uri)
+        return list_code_lenses(server, params.text_document.uri)
 
     @server.command("spectrace.check")
     def check(uri: str, instance: str) -> None:
@@ -514,27 +348,30 @@ def usage_errors_as_responses() -> Iterator[None]:
         raise JsonRpcInvalidParams(f"{why.text}: {why.hint}" if why.hint else why.text) from None
 
 
-def lenses(server: SpecServer, uri: str) -> list[lsp.CodeLens]:
+def list_code_lenses(server: SpecServer, uri: str) -> list[lsp.CodeLens]:
     """The code lenses above each instance: its verdict and the available commands."""
     document = server.document(uri)
-    code_lenses = []
-    for d in document.decls:
-        if isinstance(d, s.InstanceDecl):
-            at = span_range(document, d.name.span)
-            key = (document.path, d.name.name)
-            last_verdict = server.verdicts.title(key)
-            commands = [("check", "spectrace.check")]
-            if key in server.verdicts.running:
-                commands = [("checking … (stop)", "spectrace.stop")]
-            elif last_verdict:
-                commands = [(last_verdict[0], "spectrace.check")]
-                if last_verdict[1] and server.verdicts.known[key].result["found"] not in (
-                    "holds",
-                    "unknown",
-                ):
-                    commands.append(("show the counterexample", "spectrace.show"))
-            code_lenses += [
-                lsp.CodeLens(at, lsp.Command(title, name, arguments=[uri, d.name.name]))
-                for title, name in commands
-            ]
-    return code_lenses
+    lenses = []
+    for decl in document.decls:
+        if not isinstance(decl, s.InstanceDecl):
+            continue
+        instance = decl.name.name
+        name_range = to_range(document, decl.name.span)
+        for title, command in _list_commands(server.verdicts, (document.path, instance)):
+            action = lsp.Command(title, command, arguments=[uri, instance])
+            lenses.append(lsp.CodeLens(name_range, action))
+    return lenses
+
+
+def _list_commands(verdicts: Verdicts, key: Key) -> list[tuple[str, str]]:
+    """The titles and names of the commands that an instance offers now."""
+    if key in verdicts.running:
+        return [("checking … (stop)", "spectrace.stop")]
+    verdict = verdicts.latest.get(key)
+    if verdict is None:
+        return [("check", "spectrace.check")]
+    is_current = verdicts.is_current(key)
+    commands = [(verdict.title(is_current), "spectrace.check")]
+    if is_current and verdict.result["found"] not in ("holds", "unknown"):
+        commands.append(("show the counterexample", "spectrace.show"))
+    return commands

@@ -100,41 +100,37 @@ class Specs:
                 yield file.resolve(), written
 
     def refining(self, path: str) -> list[Document]:
-        """The specs that refine or import this one, among the open files and below its folder and
-        the workspace folders.
+        """The specs that refine or import this one.
+
+        Searches the open files, the folder of `path`, and the workspace folders.
         """
         wanted = Path(path).resolve()
         documents = list[Document]()
-        for name in self._nearby(path):
+        for name in self._list_nearby(path):
             try:
                 text = self.text(name)
             except UsageError:
                 continue
-            if ("refines" in text or "import" in text) and any(
-                file == wanted for file, _ in self._dependencies(name, text)
-            ):
+            if "refines" not in text and "import" not in text:
+                continue
+            if any(file == wanted for file, _ in self._dependencies(name, text)):
                 documents.append(self.document(name))
         return documents
 
-    def _nearby(self, path: str) -> list[str]:
+    def _list_nearby(self, path: str) -> list[str]:
         """The open files, and the specs below the folder of `path` and the workspace folders."""
         folders = (str(Path(path).parent), *map(str, self.folders))
-        if (
-            folders not in self.nearby
-            or time.monotonic() - self.nearby[folders][0] > LISTING_SECONDS
-        ):
-            self.nearby[folders] = (
-                time.monotonic(),
-                [str(file) for folder in folders for file in specs_below(folder)],
-            )
-        return list(dict.fromkeys([*self.texts, *self.nearby[folders][1]]))
+        listed_at, files = self.nearby.get(folders, (float("-inf"), []))
+        now = time.monotonic()
+        if now - listed_at > LISTING_SECONDS:
+            files = [str(file) for folder in folders for file in specs_below(folder)]
+            self.nearby[folders] = now, files
+        return list(dict.fromkeys([*self.texts, *files]))
 
     # ── names across files ──
 
     def origin(self, document: Document, name: Span) -> tuple[Document, Span] | None:
-        """The declaration that a name stands for, perhaps in a spec that the document refines or
-        imports.
-        """
+        """The declaration that a name refers to, which may be in another spec."""
         declaration = document.declaration_of(name)
         for _ in range(MAX_SEARCHED):
             if isinstance(declaration, Span):
@@ -153,26 +149,23 @@ class Specs:
         """All references to a declaration of the document, by file."""
         by_file = {document.path: document.uses(declared)}
         for other in self.refining(document.path):
-            if other.path != document.path and (
-                there := self._references_in(other, document, declared)
-            ):
-                by_file[other.path] = there
+            if other.path == document.path:
+                continue
+            if spans := self._references_in(other, document, declared):
+                by_file[other.path] = spans
         return by_file
 
     def _references_in(self, other: Document, document: Document, declared: Span) -> list[Span]:
         """The references to the declaration in `other`, which refines or imports the document."""
         imported_as = self.abstract(other).get(Path(document.path).resolve())
-        return sorted(
-            (
-                span
-                for row in other.names.values()
-                for span in row
-                if isinstance(to := other.declaration_of(span), ExternalDecl)
-                and to.spec == imported_as
-                and document.global_place(to.name) == declared
-            ),
-            key=lambda span: (span.line, span.column),
-        )
+        spans = []
+        for span in other.all_names():
+            target = other.declaration_of(span)
+            if not isinstance(target, ExternalDecl) or target.spec != imported_as:
+                continue
+            if document.global_place(target.name) == declared:
+                spans.append(span)
+        return spans
 
 
 def specs_below(folder: str) -> Iterator[Path]:
@@ -180,21 +173,21 @@ def specs_below(folder: str) -> Iterator[Path]:
 
     Skips hidden folders and those in spec_files.SKIPPED_FOLDERS.
     """
-    todo = [Path(folder)]
-    for seen, here in enumerate(todo):
+    queue = [Path(folder)]
+    for seen, current in enumerate(queue):
         if seen >= MAX_SEARCHED:
             return
         try:
-            inside = sorted(os.scandir(here), key=lambda entry: entry.name)
+            entries = sorted(os.scandir(current), key=lambda entry: entry.name)
         except OSError:  # no permission, for example
             continue
-        for entry in inside:
+        for entry in entries:
             if entry.name.startswith(".") or entry.name in spec_files.SKIPPED_FOLDERS:
                 continue
             if entry.is_dir(follow_symlinks=False):
-                todo.append(here / entry.name)
+                queue.append(current / entry.name)
             elif spec_files.is_named_spec(Path(entry.name)):
-                yield here / entry.name
+                yield current / entry.name
 
 
 def implicit_mappings(document: Document) -> Iterator[tuple[s.RefinesDecl, str]]:

@@ -19,9 +19,7 @@ Key = tuple[str, str]  # the path of a spec, and an instance
 
 @dataclass(frozen=True)
 class InstanceVerdict:
-    """A check's result, with the texts of the spec and its abstract specs that it was computed
-    from.
-    """
+    """The result of a check, with the texts that it was computed from."""
 
     texts: tuple[str, ...]
     result: dict[str, Any]
@@ -43,42 +41,38 @@ class InstanceVerdict:
 
 
 class Verdicts:
-    """Checks instances of open specs, one at a time. seconds: the time limit of a check. changed:
-    called when there is something new to show.
+    """Checks instances of open specs, one at a time.
+
+    seconds: the time limit of a check.
+    changed: called when there is something new to show.
     """
 
     def __init__(self, specs: Specs, seconds: float, changed: Callable[[], None]) -> None:
         self.specs = specs
         self.seconds = seconds
         self.changed = changed
-        self.known: dict[Key, InstanceVerdict] = {}
+        self.latest: dict[Key, InstanceVerdict] = {}
         self.running: dict[Key, asyncio.Task[None]] = {}
         self.one_at_a_time = asyncio.Semaphore(1)
 
     def texts(self, path: str) -> tuple[str, ...]:
-        """The texts that a verdict depends on: the spec, and transitively what it refines or
-        imports.
-        """
+        """The texts of a spec and, transitively, of everything that it refines or imports."""
         by_path = dict[str, str]()
-        todo = [path]
-        while todo:
-            name = todo.pop()
+        pending = [path]
+        while pending:
+            name = pending.pop()
             with contextlib.suppress(UsageError):
                 if name not in by_path:
                     by_path[name] = self.specs.text(name)
-                    todo += map(str, self.specs.abstract(self.specs.document(name)))
+                    pending += map(str, self.specs.abstract(self.specs.document(name)))
         return tuple(by_path.values())
 
-    def title(self, key: Key) -> tuple[str, bool] | None:
-        """The title of an instance's last verdict, and whether that is up to date."""
-        verdict = self.known.get(key)
-        if verdict is None:
-            return None
-        current = verdict.texts == self.texts(key[0])
-        return verdict.title(current), current
+    def is_current(self, key: Key) -> bool:
+        """Are the texts unchanged since the latest verdict of this instance?"""
+        return self.latest[key].texts == self.texts(key[0])
 
     def check(self, path: str, instance: str) -> None:
-        """Starts a check, unless it runs already."""
+        """Starts a check, unless it is already running."""
         key = (path, instance)
         if key not in self.running:
             self.running[key] = asyncio.create_task(self._check(key))
@@ -86,12 +80,12 @@ class Verdicts:
 
     def recheck(self, path: str) -> None:
         """Reruns the checks of a spec whose verdicts are out of date."""
-        for key, verdict in self.known.items():
-            if key[0] == path and verdict.texts != self.texts(path):
+        for key in self.latest:
+            if key[0] == path and not self.is_current(key):
                 self.check(*key)
 
     def stop(self, path: str | None = None, instance: str | None = None) -> None:
-        """Ends the checks of an instance, of a spec, or all."""
+        """Cancels the check of an instance, the checks of a spec, or all checks."""
         for key, task in list(self.running.items()):
             if path in (None, key[0]) and instance in (None, key[1]):
                 task.cancel()
@@ -103,14 +97,14 @@ class Verdicts:
         try:
             async with self.one_at_a_time:
                 result = await self.ask(key)
-            self.known[key] = InstanceVerdict(texts, result)
+            self.latest[key] = InstanceVerdict(texts, result)
         finally:
             if self.running.get(key) is asyncio.current_task():
                 del self.running[key]
         self.changed()
 
     async def ask(self, key: Key, page: bool = False) -> dict[str, Any]:
-        """Checks an instance in a worker process, and returns its answer.
+        """Checks an instance in a worker process, and returns its result.
 
         page: ask for the counterexample as HTML.
         """

@@ -23,13 +23,13 @@ def main() -> None:
     """Answers one request."""
     output = os.dup(1)
     devnull = os.open(os.devnull, os.O_WRONLY)
-    os.dup2(devnull, 1)  # keeps stray prints out of the answer
-    response = json.dumps(answer(json.load(sys.stdin))).encode()
+    os.dup2(devnull, 1)  # keeps stray prints out of the response
+    response = json.dumps(handle_request(json.load(sys.stdin))).encode()
     while response:
         response = response[os.write(output, response) :]
 
 
-def answer(request: dict[str, Any]) -> dict[str, Any]:
+def handle_request(request: dict[str, Any]) -> dict[str, Any]:
     """The verdict of an instance, or with `page` its counterexample as a page."""
     specs = Specs()
     path = request["path"]
@@ -46,4 +46,4 @@ def answer(request: dict[str, Any]) -> dict[str, Any]:
     return run_case(model, model.instances[request["instance"]], slow=True, limits=limits).data()
 
 
-__all__ = ["answer", "main"]
+__all__ = ["handle_request", "main"]
