@@ -1,10 +1,9 @@
-"""Simulated cluster runs in a sweep: the settings of `run --simulate` and `compare`, and the
-figures of a run.
-"""
+"""The sweep commands `run --simulate` and `compare`: their settings and figures."""
 
 from __future__ import annotations
 
 import time
+from collections import Counter
 from collections.abc import Sequence
 from statistics import fmean, median, quantiles
 from typing import Any
@@ -54,26 +53,29 @@ TIMES = {
     "latency": "time until a client is answered",
     "leaderless": "time without a leader after its crash",
 }
-PARTS = {"median": " (median)", "mean": " (mean)", "99": " (99th percentile)", "most": " (longest)"}
+STATISTICS = {
+    "median": " (median)",
+    "mean": " (mean)",
+    "99": " (99th percentile)",
+    "most": " (longest)",
+}
 
 
-def _faults(value: Any) -> str:
+def _read_faults(value: Any) -> str:
     """Validates a value of --faults."""
     make_fault_rates(parse_rates(read_name(value) if value != "" else ""))
     return str(value)
 
 
-def _timers(value: Any) -> str:
+def _read_timers(value: Any) -> str:
     """Validates a value of --timers."""
     parse_timers(read_text(value))
     return str(value)
 
 
-def _fit_timers(model: Model, value: str) -> None:
-    """Raises UsageError if a timer in `value` names a handler, or an action that the spec does not
-    have.
-    """
-    actions = [a.name for a in model.actions if not a.receive]
+def _check_timer_actions(model: Model, value: str) -> None:
+    """Raises UsageError unless each timer in `value` names an action that is not a handler."""
+    actions = [action.name for action in model.actions if not action.receive]
     for name in parse_timers(value):
         if name not in actions:
             raise UsageError(
@@ -82,12 +84,12 @@ def _fit_timers(model: Model, value: str) -> None:
             )
 
 
-def _bug(value: Any) -> str:
+def _read_bug(value: Any) -> str:
     simulator_class(read_name(value))
     return str(value)
 
 
-def _measure(model: Model, run: SweepRun) -> Row:
+def _measure_run(model: Model, run: SweepRun) -> Row:
     settings = {
         "duration": 60.0,
         **run.settings,
@@ -97,44 +99,44 @@ def _measure(model: Model, run: SweepRun) -> Row:
     started = time.perf_counter()
     end = None if run.time_limit is None else started + run.time_limit
     with enforce_limits(end, memory_limit(run.max_memory)):
-        a = run_cluster(model, run.instance, run.sizes, **settings)
-    sizes = sizes_of(a.plan.nodes.instance)
-    counts = a.outcome.counts
-    received = dict[str, int]()
-    for name, message in {
-        x.name: x.receive.message for x in a.plan.nodes.instance.actions if x.receive
-    }.items():
-        received[message] = received.get(message, 0) + counts[name]
+        result = run_cluster(model, run.instance, run.sizes, **settings)
+    sizes = sizes_of(result.plan.nodes.instance)
+    counts = result.outcome.counts
+    actions = result.plan.nodes.instance.actions
+    handlers = {action.name: action.receive.message for action in actions if action.receive}
+    received = Counter[str]()
+    for handler, message in handlers.items():
+        received[message] += counts[handler]
     return {
-        "verdict": a.verdict,
-        "property": a.property,
-        "message": a.message,
-        "exit": int(a.exit),
+        "verdict": result.verdict,
+        "property": result.property,
+        "message": result.message,
+        "exit": int(result.exit),
         # Omit the sizes that the protocol makes unbounded
         "sizes": {
-            n: v for n, v in sizes.items() if n in run.sizes or n not in a.plan.protocol.sizes
+            n: v for n, v in sizes.items() if n in run.sizes or n not in result.plan.protocol.sizes
         },
-        "steps": a.outcome.steps,
+        "steps": result.outcome.steps,
         **message_figures("messages", received),
-        "simulated_seconds": a.outcome.seconds,
+        "simulated_seconds": result.outcome.seconds,
         "run_seconds": time.perf_counter() - started,
-        "length": a.outcome.steps if a.exit else None,
+        "length": result.outcome.steps if result.exit else None,
         **{name: counts[event] for name, (event, _) in EVENTS.items()},
-        **_times("latency", a.outcome.latencies),
-        **_times("leaderless", a.outcome.leaderless),
+        **_summarize_times("latency", result.outcome.latencies),
+        **_summarize_times("leaderless", result.outcome.leaderless),
     }
 
 
-def _times(name: str, found: Sequence[float]) -> Row:
+def _summarize_times(name: str, times: Sequence[float]) -> Row:
     """Simulated seconds: median, mean, 99th percentile and maximum."""
-    if not found:
+    if not times:
         return {}
-    percentile_99 = quantiles(found, n=100, method="inclusive")[-1] if len(found) > 1 else found[0]
+    percentile_99 = quantiles(times, n=100, method="inclusive")[-1] if len(times) > 1 else times[0]
     return {
-        f"{name}_median": median(found),
-        f"{name}_mean": fmean(found),
+        f"{name}_median": median(times),
+        f"{name}_mean": fmean(times),
         f"{name}_99": percentile_99,
-        f"{name}_most": max(found),
+        f"{name}_most": max(times),
     }
 
 
@@ -143,12 +145,12 @@ RUN = RunKind(
     {
         "nodes": SweepSetting("--nodes", integer_reader(1)),
         "seed": SweepSetting("--seed", integer_reader(0)),
-        "faults": SweepSetting("--faults", _faults),
-        "timers": SweepSetting("--timers", _timers, fits=_fit_timers),
+        "faults": SweepSetting("--faults", _read_faults),
+        "timers": SweepSetting("--timers", _read_timers, fits=_check_timer_actions),
         "duration": SweepSetting("--duration", read_seconds),
         "clients": SweepSetting("--clients", integer_reader(0)),
         "workload": SweepSetting("--workload", choice_reader(*WORKLOADS)),
-        "bug": SweepSetting("--bug", _bug),
+        "bug": SweepSetting("--bug", _read_bug),
         "check": SweepSetting("--no-check", read_bool, False),
     },
     (
@@ -159,16 +161,16 @@ RUN = RunKind(
         Figure("run_seconds", "time of the simulation", "s"),
         *(Figure(name, label) for name, (_, label) in EVENTS.items()),
         *(
-            Figure(f"{name}_{part}", f"{label}{of}", "s")
+            Figure(f"{name}_{statistic}", f"{label}{suffix}", "s")
             for name, label in TIMES.items()
-            for part, of in PARTS.items()
+            for statistic, suffix in STATISTICS.items()
         ),
     ),
-    _measure,
+    _measure_run,
     has_limits=False,
 )
 
-# compare
+# ── compare ──
 
 
 # cache: compiling a plan takes a quarter of a run's time
@@ -176,7 +178,7 @@ PLANS: dict[tuple[str, ...], ClusterPlan] = {}
 MAX_PLANS = 16
 
 
-def _planned(model: Model, run: SweepRun, nodes: int | None) -> ClusterPlan:
+def _get_plan(model: Model, run: SweepRun, nodes: int | None) -> ClusterPlan:
     key = run.source or model.source.text, str(run.instance), str(nodes), repr(run.sizes)
     if key not in PLANS:
         if len(PLANS) >= MAX_PLANS:
@@ -185,7 +187,7 @@ def _planned(model: Model, run: SweepRun, nodes: int | None) -> ClusterPlan:
     return PLANS[key]
 
 
-def _compare(model: Model, run: SweepRun) -> Row:
+def _measure_comparison(model: Model, run: SweepRun) -> Row:
     """Measures one run under a condition; for the condition SPEC, the spec itself."""
     settings = {"nodes": None, "seed": 0, "condition": "normal", **run.settings}
     if settings["condition"] == SPEC:
@@ -195,7 +197,7 @@ def _compare(model: Model, run: SweepRun) -> Row:
             "sizes": run.sizes,
             **measure(model, run.instance),
         }
-    plan = _planned(model, run, settings["nodes"])
+    plan = _get_plan(model, run, settings["nodes"])
     figures, cluster = measure_protocol(plan, settings["seed"], settings["condition"])
     outcome = cluster.outcome
     result = result_of(plan, outcome, None, None, None)
@@ -204,7 +206,7 @@ def _compare(model: Model, run: SweepRun) -> Row:
     return {
         "verdict": "unknown" if silent else result.verdict,
         "property": result.property,
-        "message": "nobody got an answer" if silent else result.message,
+        "message": "no client got a reply" if silent else result.message,
         "exit": int(Exit.UNKNOWN if silent else result.exit),
         "sizes": run.sizes,
         **figures,
@@ -219,7 +221,7 @@ COMPARE = RunKind(
         "condition": SweepSetting("--condition", choice_reader(*CONDITIONS, SPEC)),
     },
     FIGURES,
-    _compare,
+    _measure_comparison,
     has_limits=False,
 )
 

@@ -47,16 +47,20 @@ def compare(
     """Measures protocols under the same load, on the same simulated machines, network and disks.
 
         conditions = ["normal", "leader_stops"]
-        found = spectrace.compare("raft", "zab", seed=range(2), condition=conditions)
-        print(found)
+        comparison = spectrace.compare("raft", "zab", seed=range(2), condition=conditions)
+        print(comparison)
 
-    protocols: names or paths of specs, optionally with an instance (`raft:small`). instance: the
-    instance of the protocols that name none (default: the first). nodes: the number of nodes of
-    each kind of process (default: 3). seed: one or more seeds; each gives one run under each
-    condition. condition: the conditions to measure, named as for `--condition` (default: all).
-    sizes: values of sorts and parameters, for the protocols that have them. jobs: how many runs at
-    the same time (default: one for each core). store: a SQLite file that keeps the runs.
-    progress: as for `sweep`. Raises UsageError.
+    protocols: names or paths of specs, optionally with an instance (`raft:small`).
+    instance: the instance of the protocols that name none (default: the first).
+    nodes: the number of nodes of each kind of process (default: 3).
+    seed: one or more seeds; each gives one run under each condition.
+    condition: the conditions to measure, named as for `--condition` (default: all).
+    sizes: values of sorts and parameters, for the protocols that have them.
+    jobs: the number of parallel runs (default: one per core).
+    store: a SQLite file that keeps the runs.
+    progress: as for `sweep`.
+
+    Raises UsageError.
     """
     arguments.check_numbers(1, arguments.MAX_NODES, nodes=nodes)
     arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
@@ -83,14 +87,10 @@ class Candidate:
     @property
     def nodes(self) -> int | None:
         """The default number of nodes of each kind; None if the given sizes determine it."""
-        return (
-            None
-            if any(
-                size_name_of(p.ident, self.model) in self.sizes
-                for p in self.model.processes.values()
-            )
-            else NODES
+        counts = (
+            size_name_of(process.ident, self.model) for process in self.model.processes.values()
         )
+        return None if any(name in self.sizes for name in counts) else NODES
 
 
 def load_candidate(given: str, instance: str | None, sizes: Mapping[str, Size]) -> Candidate:
@@ -99,7 +99,8 @@ def load_candidate(given: str, instance: str | None, sizes: Mapping[str, Size]) 
     if not colon or not name.isidentifier() or Path(given).exists():
         spec = given
         name = ""
-    if not (name or instance or Path(spec).is_file()) and (other := protocol_of(spec).compared_as):
+    is_bare_name = not (name or instance or Path(spec).is_file())
+    if is_bare_name and (other := protocol_of(spec).compared_as):
         given = f"{spec} (as {other})"
         spec = other
     model = model_of(spec)
@@ -120,52 +121,58 @@ def plan_comparison(
         raise UsageError("there is nothing to compare", "for example `spectrace compare raft zab`")
     for name in conditions:
         arguments.check_choices([*CONDITIONS, SPEC], condition=name)
-    entries = [load_candidate(given, instance, sizes) for given in dict.fromkeys(protocols)]
-    validate_sizes(
-        entries[0].model, {n: v for n, v in sizes.items() if not any(n in e.sizes for e in entries)}
-    )
-    node_counts = {e: nodes or e.nodes for e in entries}
-    families = {
-        e: family_of(plan_cluster(e.model, e.instance, node_counts[e], e.sizes)) for e in entries
-    }
+    candidates = [load_candidate(given, instance, sizes) for given in dict.fromkeys(protocols)]
+    used_sizes = {name for candidate in candidates for name in candidate.sizes}
+    unknown_sizes = {name: value for name, value in sizes.items() if name not in used_sizes}
+    validate_sizes(candidates[0].model, unknown_sizes)  # raises if there are any
+    families = {}
+    for candidate in candidates:
+        count = nodes or candidate.nodes
+        cluster = plan_cluster(candidate.model, candidate.instance, count, candidate.sizes)
+        families[candidate] = family_of(cluster)
+
     runs = []
-    # slowest first
-    for name in [n for n in (SPEC, *CONDITIONS) if n in conditions or not conditions]:
-        for e in entries:
-            run = {"command": "compare", "spec": e.spec, "sizes": e.sizes, "condition": name}
-            run |= {"instance": e.instance} if e.instance else {}
-            if name not in families[e].without:
-                run |= (
-                    {}
-                    if name == SPEC
-                    else {"seed": seeds, **({"nodes": node_counts[e]} if node_counts[e] else {})}
-                )
-                runs.append(run)
+    for condition in (SPEC, *CONDITIONS):  # slowest first
+        if conditions and condition not in conditions:
+            continue
+        for candidate in candidates:
+            if condition not in families[candidate].without:
+                runs.append(_make_run_table(candidate, condition, nodes, seeds))
     if not runs:
-        raise UsageError(
-            f"--condition {', '.join(conditions)}: that does not apply to {' and '.join(protocols)}"
-        )
+        names = " and ".join(protocols)
+        raise UsageError(f"--condition {', '.join(conditions)} does not apply to {names}")
     try:
         read_plan({"run": runs[-1]})  # validate one run, so that a wrong setting is reported once
-    except UsageError as why:
-        raise UsageError(f"--{why.text.removeprefix('run 1, ')}", why.hint) from None
-    drawn = [
-        p
-        for p in PLOTS
-        if p["y"] != "silence" or any(family.silence for family in families.values())
-    ]
+    except UsageError as error:
+        raise UsageError(f"--{error.text.removeprefix('run 1, ')}", error.hint) from None
+
+    has_silence = any(family.silence for family in families.values())
     plots = [
-        {"x": "condition", "by": "spec", "kind": "bar", "name": p["y"], "width": 18, **p}
-        for p in drawn
+        {"x": "condition", "by": "spec", "kind": "bar", "name": plot["y"], "width": 18, **plot}
+        for plot in PLOTS
+        if plot["y"] != "silence" or has_silence
     ]
-    return read_plan(
-        {
-            "title": ", ".join(e.given for e in entries),
-            "about": " ".join(NOTE),
-            "run": runs,
-            "plot": plots,
-        }
-    )
+    title = ", ".join(candidate.given for candidate in candidates)
+    return read_plan({"title": title, "about": " ".join(NOTE), "run": runs, "plot": plots})
+
+
+def _make_run_table(
+    candidate: Candidate, condition: str, nodes: int | None, seeds: Any
+) -> dict[str, Any]:
+    """The [[run]] table of a sweep that measures one protocol under one condition."""
+    table: dict[str, Any] = {
+        "command": "compare",
+        "spec": candidate.spec,
+        "sizes": candidate.sizes,
+        "condition": condition,
+    }
+    if candidate.instance:
+        table["instance"] = candidate.instance
+    if condition != SPEC:
+        table["seed"] = seeds
+        if count := nodes or candidate.nodes:
+            table["nodes"] = count
+    return table
 
 
 def run_comparison(
@@ -174,28 +181,24 @@ def run_comparison(
     store: Path | None,
     progress: Callable[[int, int, str], None] | None,
 ) -> Comparison:
+    """Executes the sweep that `plan_comparison` has made."""
     from spectrace_impl.compare.result import Comparison
 
     started = time.perf_counter()
     sweep = run_plan(plan, jobs, store, False, progress)
-    names = _names(plan)
-    answer = Comparison(
-        [{**row, "spec": names[_column_key(plan.runs[row["key"]])]} for row in sweep.rows],
-        plan,
-        sweep.ran,
-    )
-    answer.total = time.perf_counter() - started
-    return answer
+    names = _name_columns(plan)
+    rows = [{**row, "spec": names[_column_key(plan.runs[row["key"]])]} for row in sweep.rows]
+    comparison = Comparison(rows, plan, sweep.ran)
+    comparison.total = time.perf_counter() - started
+    return comparison
 
 
 def _column_key(run: SweepRun) -> tuple[str, str | None]:
     return run.source, run.instance
 
 
-def _names(plan: SweepPlan) -> dict[tuple[str, str | None], str]:
-    """A name for each column: the protocol's name, or its path or instance where that would be
-    ambiguous.
-    """
+def _name_columns(plan: SweepPlan) -> dict[tuple[str, str | None], str]:
+    """Names each column after its protocol, or its path or instance if that is ambiguous."""
     given = {_column_key(run): run.spec for run in plan.runs.values()}
     names = Counter(plan.models[source].name for source in {source for source, _ in given})
     specs = {}
@@ -205,8 +208,10 @@ def _names(plan: SweepPlan) -> dict[tuple[str, str | None], str]:
         else:
             specs[source] = next(spec for (key, _), spec in given.items() if key == source)
     instances = Counter(source for source, _ in given)
-    first = {source: next(iter(m.instances), None) for source, m in plan.models.items()}
-    return {
-        (s, i): f"{specs[s]}:{i}" if instances[s] > 1 and i != first[s] else specs[s]
-        for s, i in given
-    }
+    titles = {}
+    for source, instance in given:
+        titles[source, instance] = specs[source]
+        is_first = instance == next(iter(plan.models[source].instances), None)
+        if instances[source] > 1 and not is_first:
+            titles[source, instance] += f":{instance}"
+    return titles

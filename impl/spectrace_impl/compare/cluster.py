@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections import Counter
 from dataclasses import replace
-from statistics import median
 
 from spectrace.engines.python.node import LocalStep
 from spectrace_impl.runtime.core import Ready
@@ -50,7 +49,7 @@ class MeasuredCluster(Simulator):
 
     def __init__(self, plan: ClusterPlan, seed: int, condition: str) -> None:
         super().__init__(
-            _same_timers(plan),
+            _with_standard_timeouts(plan),
             seed,
             FaultRates(loss=LOSS if condition == "loss" else 0.0, delay=DELAY),
         )
@@ -58,7 +57,7 @@ class MeasuredCluster(Simulator):
         self.equal_delays = condition == "one_client"
         self.machines: dict[str, list[SimulatedNode]] = {}
         for node in self.nodes.values():
-            self.machines.setdefault(self._machine(node), []).append(node)
+            self.machines.setdefault(self._choose_machine(node), []).append(node)
         self.machine = {
             node.address.name: name for name, nodes in self.machines.items() for node in nodes
         }
@@ -74,7 +73,7 @@ class MeasuredCluster(Simulator):
             m.name: [t for _, t in m.payload.fields] for m in plan.nodes.instance.messages.values()
         }
 
-    def _machine(self, node: SimulatedNode) -> str:
+    def _choose_machine(self, node: SimulatedNode) -> str:
         """The machine of a node.
 
         Nodes of different processes share one if the protocol says so.
@@ -87,31 +86,27 @@ class MeasuredCluster(Simulator):
 
     # ── network and disks ──
 
-    def is_local(self, e: Envelope) -> bool:
-        return self.machine[e.source] == self.machine[e.target]
+    def is_local(self, envelope: Envelope) -> bool:
+        return self.machine[envelope.source] == self.machine[envelope.target]
 
-    def delay(self, e: Envelope | None = None) -> float:
-        return (
-            self.trip(*(self.machine[name] for name in (e.source, e.target))) if e else self.trip()
-        )
+    def delay(self, envelope: Envelope | None = None) -> float:
+        if envelope is None:
+            return self.trip()
+        return self.trip(self.machine[envelope.source], self.machine[envelope.target])
 
     def trip(self, *machines: str) -> float:
         """Seconds that a message between these machines takes."""
         if self.equal_delays:
             return DELAY
-        slower = SLOWDOWN if self.slow in machines else 1.0
-        return (
-            DELAY * slower * (FIXED_DELAY_SHARE + self.rng.expovariate(1 / (1 - FIXED_DELAY_SHARE)))
-        )
+        slowdown = SLOWDOWN if self.slow in machines else 1.0
+        jitter = self.rng.expovariate(1 / (1 - FIXED_DELAY_SHARE))
+        return DELAY * slowdown * (FIXED_DELAY_SHARE + jitter)
 
     def sync_time(self, node: SimulatedNode) -> float:
         if self.equal_delays:
             return 0.0
-        return (
-            DELAY
-            * self.rng.uniform(*SYNC)
-            * (SLOWDOWN if self.machine[node.address.name] == self.slow else 1.0)
-        )
+        slowdown = SLOWDOWN if self.machine[node.address.name] == self.slow else 1.0
+        return DELAY * self.rng.uniform(*SYNC) * slowdown
 
     # ── costs ──
 
@@ -124,54 +119,57 @@ class MeasuredCluster(Simulator):
         else:
             # A timer's step is overhead; an eager step counts like the step before it
             for_request = not work and name in self.for_request
-        (self.for_request.add if for_request else self.for_request.discard)(name)
+        if for_request:
+            self.for_request.add(name)
+        else:
+            self.for_request.discard(name)
         if self.begun is not None and for_request and ready.persist:
             self.syncs += 1
         super()._take(node, ready, work)
 
-    def send(self, e: Envelope) -> None:
-        for_request = e.source in self.for_request
+    def send(self, envelope: Envelope) -> None:
+        for_request = envelope.source in self.for_request
         if for_request:
-            self.request_messages.add(e.id)
-        if self.begun is not None and not self.is_local(e):
-            self.messages += for_request
-            self.other_messages += not for_request
-            if for_request and self.equal_delays:
-                self.handled.update((self.machine[e.source], self.machine[e.target]))
-                self.bytes += len(
-                    ENCODER.encode(
-                        [pack(v, t) for v, t in zip(e.fields, self.types[e.message], strict=True)]
-                    )
-                )
-        super().send(e)
+            self.request_messages.add(envelope.id)
+        if self.begun is not None and not self.is_local(envelope):
+            self._count_message(envelope, for_request)
+        super().send(envelope)
+
+    def _count_message(self, envelope: Envelope, for_request: bool) -> None:
+        if not for_request:
+            self.other_messages += 1
+            return
+        self.messages += 1
+        if self.equal_delays:
+            self.handled.update((self.machine[envelope.source], self.machine[envelope.target]))
+            fields = zip(envelope.fields, self.types[envelope.message], strict=True)
+            self.bytes += len(ENCODER.encode([pack(value, t) for value, t in fields]))
 
     # ── faults ──
 
     def leader(self) -> str:
         """The machine that leads. If several or none do: the one that answered last."""
         leaders = {self.machine[n.address.name] for n in self.nodes.values() if self.leads(n)}
-        return (
-            leaders.pop()
-            if len(leaders) == 1
-            else self.last_server or self.rng.choice(list(self.machines))
-        )
+        if len(leaders) == 1:
+            return leaders.pop()
+        return self.last_server or self.rng.choice(list(self.machines))
 
-    def other(self) -> str:
-        """A machine other than the leader if there is one, preferably one whose failure the spec
-        can report.
+    def choose_victim(self) -> str:
+        """The machine that a fault hits: a follower, if there is one.
+
+        Machines whose failure the spec can report are preferred.
         """
         leader = self.leader()
         followers = [m for m in self.machines if m != leader] or [leader]
-        return self.rng.choice(
-            [m for m in followers if any(map(self._reports_failure, self.machines[m]))] or followers
-        )
+        reporting = [m for m in followers if any(map(self._reports_failure, self.machines[m]))]
+        return self.rng.choice(reporting or followers)
 
     def _reports_failure(self, node: SimulatedNode) -> bool:
         """Is the action by which the spec reports a failure enabled at this node?"""
-        action = (
-            node.core.process.spontaneous.get(str(self.plan.protocol.fails)) if node.core else None
-        )
-        if not action or not node.core:
+        if not node.core:
+            return False
+        action = node.core.process.spontaneous.get(str(self.plan.protocol.fails))
+        if not action:
             return False
         return isinstance(action.first(node.core.state, node.address.identity), LocalStep)
 
@@ -183,12 +181,16 @@ class MeasuredCluster(Simulator):
     def _halt(self, node: SimulatedNode) -> None:
         """Stops a node, after the step by which the spec reports the failure, if there is one."""
         core = node.core
-        last = self.plan.protocol.fails
-        if core and node.writing and last in core.process.spontaneous:
+        if not core:
+            return
+        action = self.plan.protocol.fails
+        if action not in core.process.spontaneous:
+            self.stop(node)
+        elif node.writing:
             self.after(RETRY_DELAY, self._halt, node)
-        elif core and last in core.process.spontaneous and (ready := core.attempt(str(last))):
+        elif ready := core.attempt(str(action)):
             self._take(node, ready)
-        elif core:
+        else:
             self.stop(node)
 
     def _complete(self, node: SimulatedNode, ready: Ready, send: bool = True) -> None:
@@ -199,8 +201,10 @@ class MeasuredCluster(Simulator):
     def inject_fault(self) -> None:
         """Injects the fault of this condition."""
         match self.condition:
-            case "node_stops" | "leader_stops":
-                self.halt(self.other() if self.condition == "node_stops" else self.leader())
+            case "node_stops":
+                self.halt(self.choose_victim())
+            case "leader_stops":
+                self.halt(self.leader())
             case "partition":
                 leader = self.leader()
                 self.sides = {
@@ -208,24 +212,24 @@ class MeasuredCluster(Simulator):
                 }
                 self.after(PARTITION * DELAY, self.sides.clear)
             case "slow_node":
-                self.slow = self.other()
+                self.slow = self.choose_victim()
 
 
-def _same_timers(plan: ClusterPlan) -> ClusterPlan:
+def _with_standard_timeouts(plan: ClusterPlan) -> ClusterPlan:
     """Gives every protocol the same election timeout."""
     low, high = (t * DELAY for t in TIMEOUT)
     timers = plan.protocol.timers
-    same = {
+    timeouts = {
         name: replace(timers.get(name, Timer()), low=low, high=high)
         for name in plan.protocol.replaces_leader
     }
-    return replace(plan, protocol=replace(plan.protocol, timers={**timers, **same}))
+    return replace(plan, protocol=replace(plan.protocol, timers={**timers, **timeouts}))
 
 
-def quantile(values: list[float], part: float) -> float:
-    """The quantile `part` (from 0 to 1) of the values, without interpolation."""
+def quantile(values: list[float], fraction: float) -> float:
+    """The quantile at `fraction` (from 0 to 1) of the values, without interpolation."""
     ordered = sorted(values)
-    return ordered[min(len(ordered) - 1, int(part * len(ordered)))]
+    return ordered[min(len(ordered) - 1, int(fraction * len(ordered)))]
 
 
-__all__ = ["CONDITIONS", "DELAY", "MeasuredCluster", "median", "quantile"]
+__all__ = ["CONDITIONS", "DELAY", "MeasuredCluster", "quantile"]

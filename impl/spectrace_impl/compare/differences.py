@@ -24,32 +24,31 @@ Pair = tuple[Any, str, str]  # a row, and the protocols with the lower and with 
 def _random_splits(first: int, second: int) -> Any:
     """A 0/1 matrix in which each row selects `first` of `first + second` runs at random."""
     rng = np.random.default_rng(0)
-    return (
-        rng.random((SHUFFLES, first + second), dtype=np.float32).argsort(axis=1) < first
-    ).astype(np.float32)
+    permutations = rng.random((SHUFFLES, first + second), dtype=np.float32).argsort(axis=1)
+    return (permutations < first).astype(np.float32)
 
 
 def p_value(a: Sequence[float], b: Sequence[float]) -> float:
-    """The p-value: the probability of a difference of means at least this large, if `a` and `b`
-    have the same distribution.
+    """The p-value of the difference between the means of two samples.
+
+    That is the probability of a difference at least this large if both have the same distribution.
     """
     if len(a) < 2 or len(b) < 2:
         return 1.0
     pooled = np.array([*a, *b], dtype=np.float64)
     pooled -= pooled.mean()
-    seen = abs(pooled[: len(a)].sum())
-    width = float(np.abs(pooled).sum())
+    observed = abs(pooled[: len(a)].sum())
+    tolerance = 1e-5 * float(np.abs(pooled).sum())  # for the rounding errors of float32
     shuffled = np.abs(_random_splits(len(a), len(b)) @ pooled.astype(np.float32))
-    return float(1 + np.count_nonzero(shuffled >= seen - 1e-5 * width)) / (1 + SHUFFLES)
+    return float(1 + np.count_nonzero(shuffled >= observed - tolerance)) / (1 + SHUFFLES)
 
 
 def find_significant(rows: Mapping[Any, Mapping[str, Sequence[float]]]) -> set[Pair]:
     """The significant differences. `rows`: table row → protocol → its values, one for each run."""
     tested: list[tuple[float, Pair]] = []
     for row, values in rows.items():
-        for one, other in combinations(
-            [name for name, significant in values.items() if significant], 2
-        ):
+        measured = [name for name, samples in values.items() if samples]
+        for one, other in combinations(measured, 2):
             low, high = sorted((one, other), key=lambda name: float(np.mean(values[name])))
             tested.append((p_value(values[one], values[other]), (row, low, high)))
     significant = set[Pair]()

@@ -39,20 +39,14 @@ FAMILIES = {  # names of operations → the family of the protocols that have th
 
 def family_of(plan: ClusterPlan) -> ProtocolFamily:
     """The family of a protocol. Raises UsageError if there is nothing to measure."""
-    operations = plan.protocol.operations
-    match = next(
-        (family for names, family in FAMILIES.items() if any(n in operations for n in names)), None
-    )
     if plan.protocol.service:
         return REQUESTS
-    if match is None:
-        what = f"{plan.nodes.instance.model.name}: it defines no operation to measure"
-        raise UsageError(
-            what,
-            plan.protocol.instead
-            or "add `def decided() = …` to a process: see `spectrace docs compare`",
-        )
-    return match
+    for names, family in FAMILIES.items():
+        if any(name in plan.protocol.operations for name in names):
+            return family
+    hint = "add `def decided() = …` to a process: see `spectrace docs compare`"
+    text = f"{plan.nodes.instance.model.name}: it defines no operation to measure"
+    raise UsageError(text, plan.protocol.instead or hint)
 
 
 def measure_protocol(
@@ -66,14 +60,11 @@ def measure_protocol(
             f"{family.name}"
         )
     if family.name in ("transactions", "decisions"):
-        figures, cluster = measure_transactions(plan, seed, condition)
-        return {"family": family.name, **figures}, cluster
-    one = (
-        StoreCluster(plan, seed, condition)
-        if plan.protocol.service
-        else OperationCluster(plan, seed, condition)
-    )
-    return {"family": family.name, **one.measure()}, one
+        figures, last_run = measure_transactions(plan, seed, condition)
+        return {"family": family.name, **figures}, last_run
+    make_cluster = StoreCluster if plan.protocol.service else OperationCluster
+    cluster = make_cluster(plan, seed, condition)
+    return {"family": family.name, **cluster.measure()}, cluster
 
 
 __all__ = ["ProtocolFamily", "family_of", "measure_protocol"]

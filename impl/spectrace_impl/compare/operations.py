@@ -8,6 +8,7 @@ every protocol. A transaction is a run of its own.
 from __future__ import annotations
 
 from dataclasses import replace
+from statistics import median
 from typing import Any
 
 from spectrace_impl.compare.cluster import (
@@ -15,7 +16,6 @@ from spectrace_impl.compare.cluster import (
     DIGITS,
     INTERVAL,
     MeasuredCluster,
-    median,
     quantile,
 )
 from spectrace_impl.runtime.core import Ready
@@ -32,47 +32,47 @@ LOAD = {  # operation → bounds, in delays, of the pause before a node begins i
     "commit": (1e9, 1e9),  # `TransactionCluster` begins it
 }
 OTHER_LOAD = {"one_client": 5.0, "full_load": 0.02}  # condition → factor for these pauses
-# in delays: warm-up, measurement, and time for open operations to finish
+# in delays: warm-up, measurement, and time for pending operations to finish
 WARM_UP = 100.0
 LENGTH = 800.0
 DRAIN_TIME = 400.0
-LATENCIES = {"read": "read_latency", "write": "write_latency"}
+LATENCY_FIGURES = {"read": "read_latency", "write": "write_latency"}
 
 
 def with_standard_load(plan: ClusterPlan, condition: str) -> ClusterPlan:
     """The plan with the timers that give every protocol the same load."""
     timers = dict(plan.protocol.timers)
     for name, operation in plan.protocol.operations.items():
+        process = plan.nodes.processes[operation.process]
+        action = operation.begins[0]
         bounds = LOAD.get(name)
-        if name in LATENCIES:  # as often as clients of a store read and write
-            mean = 2 * INTERVAL * len(plan.nodes.processes[operation.process].identities)
+        if name in LATENCY_FIGURES:  # as often as clients of a store read and write
+            mean = 2 * INTERVAL * len(process.identities)
             bounds = 0.5 * mean, 1.5 * mean
-        if bounds and operation.begins[0] in plan.nodes.processes[operation.process].spontaneous:
-            factor = OTHER_LOAD.get(condition, 1.0) if name not in ("release", "commit") else 1.0
-            low, high = (t * DELAY * factor for t in bounds)
-            timers[operation.begins[0]] = replace(
-                timers.get(operation.begins[0], Timer()), low=low, high=high, eager=False
-            )
+        if bounds and action in process.spontaneous:
+            factor = 1.0 if name in ("release", "commit") else OTHER_LOAD.get(condition, 1.0)
+            low, high = (bound * DELAY * factor for bound in bounds)
+            timers[action] = replace(timers.get(action, Timer()), low=low, high=high, eager=False)
     return replace(plan, protocol=replace(plan.protocol, timers=timers))
 
 
 class OperationCluster(MeasuredCluster):
     """A cluster whose operations are timed.
 
-    `waits`: the latencies of finished operations, by kind.
+    `latencies`: the latencies of finished operations, by kind.
     """
 
     def __init__(self, plan: ClusterPlan, seed: int, condition: str) -> None:
         super().__init__(with_standard_load(plan, condition), seed, condition)
-        self.watched = plan.protocol.operations
+        self.operations = plan.protocol.operations
         self.begins = frozenset(
-            name for operation in self.watched.values() for name in operation.begins
+            name for operation in self.operations.values() for name in operation.begins
         )
-        self.asks = {
-            operation.begins[0] for name, operation in self.watched.items() if name != "release"
+        self.request_actions = {
+            operation.begins[0] for name, operation in self.operations.items() if name != "release"
         }
-        self.open: dict[tuple[str, str], float] = {}  # node and operation → when it began
-        self.waits: dict[str, list[float]] = {name: [] for name in self.watched}
+        self.pending: dict[tuple[str, str], float] = {}  # node and operation → when it began
+        self.latencies: dict[str, list[float]] = {name: [] for name in self.operations}
         self.results: list[Any] = []
         self.first: float | None = None  # when the first operation began
         self.last_end = 0.0
@@ -80,14 +80,12 @@ class OperationCluster(MeasuredCluster):
         self.holder: str | None = None  # the node that has acquired the lock
 
     def _take(self, node: SimulatedNode, ready: Ready, work: bool = True) -> None:
-        for name, operation in self.watched.items():
-            if (
-                ready.name in operation.begins
-                and node.address.process == operation.process
-                and (self.begun is None or self.accepts())
-            ):
-                self.open.setdefault((node.address.name, name), self.now)
-                self.first = self.now if self.first is None else self.first
+        for name, operation in self.operations.items():
+            begins = ready.name in operation.begins and node.address.process == operation.process
+            if begins and (self.begun is None or self.accepts()):
+                self.pending.setdefault((node.address.name, name), self.now)
+                if self.first is None:
+                    self.first = self.now
         super()._take(node, ready, work)
 
     def accepts(self) -> bool:
@@ -96,42 +94,40 @@ class OperationCluster(MeasuredCluster):
 
     def _complete(self, node: SimulatedNode, ready: Ready, send: bool = True) -> None:
         super()._complete(node, ready, send)
-        for name, operation in self.watched.items():
+        for name, operation in self.operations.items():
             key = node.address.name, name
-            if key in self.open and (result := operation.result(ready.state)) is not None:
+            if key in self.pending and (result := operation.result(ready.state)) is not None:
                 if name == "acquire":
                     self.holder = node.address.name
                 elif name == "release":
                     self.holder = None
-                self._record_finish(name, self.open.pop(key), result)
+                self._record_finish(name, self.pending.pop(key), result)
 
     def _record_finish(self, name: str, began: float, result: Any) -> None:
         if self.begun is not None and began >= self.begun and name != "release":
-            since = max(
-                self.last_end,
-                min([began, *(t for (_, n), t in self.open.items() if n != "release")]),
-            )
+            others = [start for (_, kind), start in self.pending.items() if kind != "release"]
+            since = max(self.last_end, min([began, *others]))
             self.silence = max(self.silence, self.now - since)
             self.last_end = self.now
-            self.waits[name].append(self.now - began)
+            self.latencies[name].append(self.now - began)
             self.results.append(result)
 
     def _expire(self, node: SimulatedNode, name: str, number: int) -> None:
-        if name not in self.asks or self.begun is None or self.accepts():
+        if name not in self.request_actions or self.begun is None or self.accepts():
             super()._expire(node, name, number)
 
     def inject_fault(self) -> None:
-        if self.condition == "node_stops" and "acquire" in self.watched and self.holder is None:
+        if self.condition == "node_stops" and "acquire" in self.operations and self.holder is None:
             self.after(DELAY, self.inject_fault)
         else:
             super().inject_fault()
 
-    def other(self) -> str:
+    def choose_victim(self) -> str:
         """The machine that a fault hits: a lock's holder, or a register's server."""
-        if "acquire" in self.watched and self.holder:
+        if "acquire" in self.operations and self.holder:
             return self.machine[self.holder]
-        if LATENCIES.keys().isdisjoint(self.watched):
-            return super().other()
+        if LATENCY_FIGURES.keys().isdisjoint(self.operations):
+            return super().choose_victim()
         users = {
             self.machine[n.address.name]
             for n in self.nodes.values()
@@ -141,15 +137,15 @@ class OperationCluster(MeasuredCluster):
 
     def stop(self, node: SimulatedNode) -> None:
         super().stop(node)
-        for key in [k for k in self.open if k[0] == node.address.name]:
-            del self.open[key]
+        for key in [k for k in self.pending if k[0] == node.address.name]:
+            del self.pending[key]
 
     def _begin(self) -> None:
         # start between two operations, so that none is counted in part
-        if self.equal_delays and self.open:
+        if self.equal_delays and self.pending:
             self.after(DELAY, self._begin)
             return
-        self.open.clear()
+        self.pending.clear()
         self.begun = self.last_end = self.now
         self.inject_fault()
 
@@ -157,31 +153,36 @@ class OperationCluster(MeasuredCluster):
         """Runs, and returns the figures."""
         self.after(WARM_UP * DELAY, self._begin)
         self.run((WARM_UP + LENGTH + DRAIN_TIME) * DELAY)
-        late = {key: t for key, t in self.open.items() if key[1] != "release"}
-        if late:
-            self.silence = max(self.silence, self.now - max(self.last_end, min(late.values())))
-        for (_, name), began in late.items():
-            self.waits[name].append(self.now - began)
+        unfinished = {key: t for key, t in self.pending.items() if key[1] != "release"}
+        if unfinished:
+            self.silence = max(
+                self.silence, self.now - max(self.last_end, min(unfinished.values()))
+            )
+        for (_, name), began in unfinished.items():
+            self.latencies[name].append(self.now - began)
         figures = {
-            LATENCIES[name]: median(waits) / DELAY
-            for name, waits in self.waits.items()
-            if waits and name in LATENCIES
+            LATENCY_FIGURES[name]: median(latencies) / DELAY
+            for name, latencies in self.latencies.items()
+            if latencies and name in LATENCY_FIGURES
         }
-        waits = [w for ws in self.waits.values() for w in ws]
-        if self.condition != "full_load" and waits:
+        latencies = [w for samples in self.latencies.values() for w in samples]
+        if self.condition != "full_load" and latencies:
             figures["silence"] = self.silence / DELAY
-        return _round_figures({**latency_figures(waits, len(late), [self]), **figures})
+        return _round_figures({**latency_figures(latencies, len(unfinished), [self]), **figures})
 
 
-def latency_figures(waits: list[float], late: int, runs: list[Any]) -> dict[str, Any]:
-    """The figures for the latencies `waits`; `late` of them are of unfinished operations."""
-    done = len(waits) - late
-    figures: dict[str, Any] = {"answers": done, "unanswered": late / max(1, len(waits))}
-    if not waits:
+def latency_figures(latencies: list[float], unfinished: int, runs: list[Any]) -> dict[str, Any]:
+    """The figures for these latencies, of which `unfinished` belong to pending operations."""
+    done = len(latencies) - unfinished
+    figures: dict[str, Any] = {"answers": done, "unanswered": unfinished / max(1, len(latencies))}
+    if not latencies:
         return figures
     if runs[0].condition == "full_load":
         return {**figures, "throughput": done / LENGTH}
-    figures |= {"latency": median(waits) / DELAY, "latency_99": quantile(waits, 0.99) / DELAY}
+    figures |= {
+        "latency": median(latencies) / DELAY,
+        "latency_99": quantile(latencies, 0.99) / DELAY,
+    }
     if runs[0].equal_delays and done:
         busiest = max(sum(r.handled[m] for r in runs) for m in runs[0].machines)
         for cost in ("messages", "bytes", "syncs"):
@@ -200,7 +201,7 @@ class TransactionCluster(OperationCluster):
         super().__init__(plan, seed, condition)
         self.begun = 0.0
         self.duration: float | None = None
-        (operation,) = self.watched.values()
+        (operation,) = self.operations.values()
         self.done: set[str] = set()  # the nodes that have had a result
         for node in self.nodes.values():
             if operation.begins[0] in plan.process(node.address).spontaneous:
@@ -219,11 +220,11 @@ class TransactionCluster(OperationCluster):
 
     def _complete(self, node: SimulatedNode, ready: Ready, send: bool = True) -> None:
         super()._complete(node, ready, send)
-        (operation,) = self.watched.values()
-        if (
-            node.address.process == operation.process
-            and (result := operation.result(ready.state)) is not None
-        ):
+        (operation,) = self.operations.values()
+        if node.address.process != operation.process:
+            return
+        result = operation.result(ready.state)
+        if result is not None:
             self.done.add(node.address.name)
             self.results.append(result)
             self._end_if_decided()
@@ -234,7 +235,7 @@ class TransactionCluster(OperationCluster):
 
     def _end_if_decided(self) -> None:
         """Ends the run soon if the transaction is over."""
-        (operation,) = self.watched.values()
+        (operation,) = self.operations.values()
         up = [n for n in self.nodes.values() if n.core and n.address.process == operation.process]
         if self.duration is None and up and all(n.address.name in self.done for n in up):
             self.duration = self.now - (self.first or 0.0)
@@ -251,9 +252,9 @@ def measure_transactions(
         runs[-1].run(DEADLINE * DELAY)
         if runs[-1].outcome.finding or runs[-1].outcome.fault:
             break
-    waits = [DEADLINE * DELAY if r.duration is None else r.duration for r in runs]
-    late = sum(r.duration is None for r in runs)
-    figures = latency_figures(waits, late, runs)
+    latencies = [DEADLINE * DELAY if r.duration is None else r.duration for r in runs]
+    unfinished = sum(r.duration is None for r in runs)
+    figures = latency_figures(latencies, unfinished, runs)
     if "commit" in plan.protocol.operations:
         committed = sum(run.duration is not None and "committed" in run.results for run in runs)
         figures["committed"] = committed / len(runs)

@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Callable
 from functools import partial
+from statistics import median
 from typing import Any
 
 from spectrace_impl.compare.cluster import (
@@ -22,7 +23,6 @@ from spectrace_impl.compare.cluster import (
     MAX_START,
     WARM_UP,
     MeasuredCluster,
-    median,
     quantile,
 )
 from spectrace_impl.runtime.core import Ready
@@ -32,14 +32,14 @@ from spectrace_impl.runtime.simulation.simulator import SimulatedNode
 from spectrace_impl.runtime.store.kv import Command
 
 KEYS = ("a", "b", "c")
-KINDS = {"read_latency": "get", "write_latency": "put"}
+LATENCY_FIGURES = {"read_latency": "get", "write_latency": "put"}
 VALUE = "x" * 50  # the beginning of every value that is written
 ARRIVAL_TIMES = {"one_client": 300.0, "full_load": 100.0}  # how long requests arrive, in delays
 # delays between two stops of machines; without an answer in this time, the service has ended
 STOP_INTERVAL = 400.0
 ARRIVAL_TIME = 500.0  # how long requests arrive under conditions not in ARRIVAL_TIMES
 CLIENTS = {"one_client": 1, "full_load": 16}
-USUAL_CLIENTS = 8  # clients under other conditions
+DEFAULT_CLIENTS = 8  # clients under other conditions
 RETRY = 20.0  # delays until a client asks another machine
 
 
@@ -84,8 +84,9 @@ class LoadClient:
         self.cluster.after(self.cluster.trip(machine), act, *args)
 
     def _retry(self, tries: int, role: int | None) -> None:
-        """Sends the command again, to another machine in this role (None: in every role). Does
-        nothing if the command was answered or sent again since try number `tries`.
+        """Resends the command to another machine in this role (None: in every role).
+
+        Does nothing if the command was answered or resent since attempt number `tries`.
         """
         if self.current is None or tries != self.tries:
             return
@@ -108,7 +109,7 @@ class LoadClient:
             machine if machine in role else m
             for m, role in zip(self.machines, cluster.roles, strict=True)
         ]
-        cluster.answered(self, operation, machine)
+        cluster.record_answer(self, operation, machine)
 
 
 class StoreCluster(MeasuredCluster):
@@ -131,15 +132,14 @@ class StoreCluster(MeasuredCluster):
         self.arrived: deque[float] = deque()
         self.warm = False
         self.survived = -1  # machines stopped so far, not counting the latest
-        # time of the latest stop; has a later request been answered?
-        self.stopped = 0.0
-        self.served_since = True
+        self.stopped = 0.0  # the time of the latest stop
+        self.served_since = True  # whether a request that arrived after it was answered
         self.written = 0
-        self.waits: dict[str, list[float]] = {"get": [], "put": []}
+        self.latencies: dict[str, list[float]] = {"get": [], "put": []}
         self.answers = 0
         self.last_answer = 0.0
         self.silence = 0.0
-        count = CLIENTS.get(condition, USUAL_CLIENTS)
+        count = CLIENTS.get(condition, DEFAULT_CLIENTS)
         self.clients = [LoadClient(f"client{i}", self) for i in range(count)]  # type: ignore[misc]
 
     def _machines_with(self, has_role: Callable[[Any], bool]) -> list[str]:
@@ -155,28 +155,30 @@ class StoreCluster(MeasuredCluster):
     def measure(self) -> dict[str, Any]:
         """Runs, and returns the figures."""
         self.run(MAX_START * DELAY)
-        return {name: round(value, DIGITS) for name, value in self._figures().items()}
+        return {name: round(value, DIGITS) for name, value in self._compute_figures().items()}
 
-    def _figures(self) -> dict[str, float]:
+    def _compute_figures(self) -> dict[str, float]:
         if self.begun is None:
             return {"answers": 0}
         if self.condition == "stops":
             return {"survived": self.survived, "answers": self.answers}
         if self.condition == "full_load":
             return {"throughput": self.answers * DELAY / self.length, "answers": self.answers}
-        answered = self.waits["get"] + self.waits["put"]
+        answered = self.latencies["get"] + self.latencies["put"]
         waiting = [self.now - arrived for arrived in self._waiting()]
-        waits = answered + waiting
+        latencies = answered + waiting
         silence = max(self.silence, self._current_silence()) if waiting else self.silence
         figures = {
             "answers": len(answered),
-            "unanswered": len(waiting) / max(1, len(waits)),
-            "latency": median(waits) / DELAY,
-            "latency_99": quantile(waits, 0.99) / DELAY,
+            "unanswered": len(waiting) / max(1, len(latencies)),
+            "latency": median(latencies) / DELAY,
+            "latency_99": quantile(latencies, 0.99) / DELAY,
             "silence": silence / DELAY,
         }
         figures |= {
-            name: median(self.waits[op]) / DELAY for name, op in KINDS.items() if self.waits[op]
+            name: median(self.latencies[op]) / DELAY
+            for name, op in LATENCY_FIGURES.items()
+            if self.latencies[op]
         }
         if self.equal_delays:
             busiest = max(self.handled.values(), default=0)
@@ -186,7 +188,7 @@ class StoreCluster(MeasuredCluster):
                 "bytes": self.bytes,
                 "syncs": self.syncs,
             }
-            figures |= {name: n / len(waits) for name, n in costs.items()}
+            figures |= {name: n / len(latencies) for name, n in costs.items()}
             figures["rounds"] = figures["latency"]
             figures["other_messages"] = self.other_messages * 100 * DELAY / self.length
         return figures
@@ -225,17 +227,17 @@ class StoreCluster(MeasuredCluster):
         else:
             client.ask(arrived, "put", (key, f"{VALUE}{self.written}"))
 
-    def _arrival(self) -> None:
+    def _on_arrival(self) -> None:
         """Handles the arrival of a request, and schedules the next."""
         assert self.begun is not None
         if self.now < self.begun + self.length:
-            self.after(self.rng.expovariate(1 / (INTERVAL * DELAY)), self._arrival)
+            self.after(self.rng.expovariate(1 / (INTERVAL * DELAY)), self._on_arrival)
             if self.idle:
                 self._ask(self.idle.popleft(), self.now)
             else:
                 self.arrived.append(self.now)
 
-    def _warmed_up(self) -> None:
+    def _end_warm_up(self) -> None:
         self.warm = True
         if not self.equal_delays:
             self._begin()
@@ -244,7 +246,7 @@ class StoreCluster(MeasuredCluster):
         """Starts the measurement and injects the fault."""
         self.begun = self.last_answer = self.now
         if not self.closed_loop:
-            self._arrival()
+            self._on_arrival()
         self.end = self.now + self.length + DRAIN_TIME * DELAY
         if self.condition == "stops":
             self.length = MAX_START * DELAY
@@ -254,9 +256,7 @@ class StoreCluster(MeasuredCluster):
             self.inject_fault()
 
     def _stop_next(self) -> None:
-        """Stops another machine if a request that arrived after the last stop was answered;
-        otherwise ends the run.
-        """
+        """Stops another machine, or ends the run if the service did not survive the last stop."""
         up = [m for m in self.machines if any(n.core for n in self.machines[m])]
         if not self.served_since or not up:
             self.end = self.now
@@ -268,10 +268,10 @@ class StoreCluster(MeasuredCluster):
         self.halt(leader if leader in up else self.rng.choice(up))
         self.after(STOP_INTERVAL * DELAY, self._stop_next)
 
-    def answered(self, client: LoadClient, operation: ClientOperation, machine: str) -> None:
+    def record_answer(self, client: LoadClient, operation: ClientOperation, machine: str) -> None:
         """Records the answer that a client got, and frees the client."""
         if self.last_server is None:
-            self.after(WARM_UP * DELAY, self._warmed_up)
+            self.after(WARM_UP * DELAY, self._end_warm_up)
         self.last_server = machine
         if client.arrived >= self.stopped:
             self.served_since = True
@@ -279,7 +279,7 @@ class StoreCluster(MeasuredCluster):
             if self.now <= self.begun + self.length:
                 self.answers += 1
             if client.arrived >= self.begun:
-                self.waits[operation.op].append(self.now - client.arrived)
+                self.latencies[operation.op].append(self.now - client.arrived)
             since = max(self.last_answer, min([client.arrived, *self._waiting()]))
             self.silence = max(self.silence, self.now - since)
             self.last_answer = self.now

@@ -10,8 +10,6 @@ from typing import Any
 
 import msgspec
 
-from spectrace.report.text import format_count
-from spectrace.tools.sweeps.kind import FAILED
 from spectrace.tools.sweeps.result import Sweep
 from spectrace.tools.sweeps.table import align_table, compute_mean, format_number, format_quantity
 from spectrace_impl.compare.differences import find_significant, format_ranking
@@ -20,7 +18,7 @@ from spectrace_impl.compare.spec import Tolerance, decode_tolerances
 
 DIFFERENCES = "differences"  # heading of the column of differences
 MAX_COLUMNS = 120  # characters
-MAX_REASONS = 5  # messages shown for runs that failed or found something wrong
+MAX_REASONS = 5  # messages shown for runs that failed or found a violation
 MAX_NAMES = 2  # names shown of properties with the same tolerance
 Row = tuple[str, str, str]  # a row of a table: family, condition and figure
 
@@ -53,31 +51,29 @@ class Comparison(Sweep):
                 families[row["family"]].append(row["spec"])
         return families
 
-    def measured(self, family: str, condition: str, figure: str) -> dict[str, list[float]]:
+    def _family_values(self, family: str, condition: str, figure: str) -> dict[str, list[float]]:
         """The values of a figure for the protocols of a family."""
         values = self.values(condition, figure)
         return {name: values[name] for name in self.families[family]}
 
     def _rows(self) -> Iterator[Row]:
         """Every row of the tables that has values."""
-        every = [(condition, figure) for _, cells in TABLES for _, condition, figure in cells]
-        yield from (
-            (f, *row)
-            for f in self.families
-            for row in every
-            if any(self.measured(f, *row).values())
-        )
+        for family in self.families:
+            for _, cells in TABLES:
+                for _, condition, figure in cells:
+                    if any(self._family_values(family, condition, figure).values()):
+                        yield family, condition, figure
 
     @cached_property
     def supported(self) -> set[tuple[Row, str, str]]:
-        """The differences that can be claimed: a row of the tables, the protocol with the lower
-        mean, and the other.
-        """
-        return find_significant({row: self.measured(*row) for row in self._rows()})
+        """The significant differences: a table row, the protocol with the lower mean, the other."""
+        return find_significant({row: self._family_values(*row) for row in self._rows()})
 
-    def claimed(self, *row: str) -> str:
+    def _format_differences(self, *row: str) -> str:
         """The supported differences of a row: `raft < zab, multi_paxos`"""
-        values = {name: fmean(samples) for name, samples in self.measured(*row).items() if samples}
+        values = {
+            name: fmean(samples) for name, samples in self._family_values(*row).items() if samples
+        }
         below = {(low, high) for of, low, high in self.supported if of == row}
         return format_ranking(sorted(values, key=lambda name: values[name]), below)
 
@@ -87,30 +83,33 @@ class Comparison(Sweep):
         tables: list[tuple[str, list[str], Iterable[list[str]]]] = []
         for family, protocols in self.families.items():
             title = f"{family}: " if len(self.families) > 1 else ""
-            head = ["", *protocols, *([DIFFERENCES] if len(protocols) > 1 else [])]
-            tables += [(title + of, head, self._lines(family, cells)) for of, cells in TABLES]
-        tables.append(("The specs", ["", *self.protocols], self._specs()))
+            head = ["", *protocols]
+            if len(protocols) > 1:
+                head.append(DIFFERENCES)
+            for name, cells in TABLES:
+                tables.append((title + name, head, self._metric_lines(family, cells)))
+        tables.append(("The specs", ["", *self.protocols], self._spec_lines()))
         head = ["", "properties", "instance", "that may stop", "that may crash and restart"]
-        tables.append(
-            (
-                "Process failures that each property tolerates, found by model checking",
-                head,
-                self._tolerances(),
-            )
-        )
+        title = "Process failures that each property tolerates, found by model checking"
+        tables.append((title, head, self._tolerance_lines()))
         return [(title, [head, *lines]) for title, head, rows in tables if (lines := list(rows))]
 
-    def _lines(self, family: str, cells: Iterable[tuple[str, str, str]]) -> Iterator[list[str]]:
+    def _metric_lines(
+        self, family: str, cells: Iterable[tuple[str, str, str]]
+    ) -> Iterator[list[str]]:
         for label, condition, figure in cells:
-            values = self.measured(family, condition, figure)
-            if any(values.values()) and (
-                figure not in OMITTED_IF_ZERO or any(map(any, values.values()))
-            ):
-                means = [compute_mean(samples) for samples in values.values()]
-                claim = [self.claimed(family, condition, figure)] if len(values) > 1 else []
-                yield [label, *(format_quantity(m, "") if m else "" for m in means), *claim]
+            values = self._family_values(family, condition, figure)
+            if not any(values.values()):
+                continue
+            if figure in OMITTED_IF_ZERO and not any(map(any, values.values())):
+                continue
+            means = map(compute_mean, values.values())
+            line = [label, *(format_quantity(mean, "") if mean else "" for mean in means)]
+            if len(values) > 1:
+                line.append(self._format_differences(family, condition, figure))
+            yield line
 
-    def _specs(self) -> Iterator[list[str]]:
+    def _spec_lines(self) -> Iterator[list[str]]:
         for figure in ("lines", "orbits", "proof"):
             values = [
                 samples[0] if samples else "" for samples in self.values(SPEC, figure).values()
@@ -121,14 +120,17 @@ class Comparison(Sweep):
                     *(v if isinstance(v, str) else format_number(v) for v in values),
                 ]
 
-    def _tolerances(self) -> Iterator[list[str]]:
+    def _tolerance_lines(self) -> Iterator[list[str]]:
         for protocol, texts in self.values(SPEC, "tolerates").items():
+            if not texts:
+                continue
             rows: dict[tuple[str, str], dict[str, str]] = {}
-            for t in decode_tolerances(texts[0]) if texts else ():
-                where = t.instance + (f": {t.sizes}" if t.sizes else "")
-                rows.setdefault((_format_names(t.properties), where), {})[t.fault] = (
-                    _format_tolerance(t)
-                )
+            for tolerance in decode_tolerances(texts[0]):
+                instance = tolerance.instance
+                if tolerance.sizes:
+                    instance += f": {tolerance.sizes}"
+                faults = rows.setdefault((_format_names(tolerance.properties), instance), {})
+                faults[tolerance.fault] = _format_tolerance(tolerance)
             for (names, instance), faults in rows.items():
                 yield [protocol, names, instance, faults.get("stop", ""), faults.get("crash", "")]
 
@@ -142,36 +144,33 @@ class Comparison(Sweep):
         lines += ["", *(NOTE if several else NOTE[:1])]
         if several and not self.supported:
             lines.append("No difference is significant; more seeds may reveal some.")
-        wrong = {
+        failures = {
             row["message"] or row["verdict"]: row
             for row in reversed(self.rows)
             if row["verdict"] != "nothing_found"
         }
-        for text, row in list(reversed(wrong.items()))[:MAX_REASONS]:
+        for text, row in list(reversed(failures.items()))[:MAX_REASONS]:
             lines += [
                 "",
                 f"{row['spec']}: {row['verdict'].replace('_', ' ')}: {text}",
                 f"  {row['repeated_by']}",
             ]
-        failed = sum(row["verdict"] in FAILED for row in self.rows)
-        return [
-            *lines,
-            "",
-            format_count(len(self.rows), "run") + (f", {failed:,} failed" if failed else ""),
-        ]
+        return [*lines, "", self._format_totals()]
 
     def data(self) -> dict[str, Any]:
         compared = [self._row_data(*row) for row in self._rows()]
         tolerated = {
-            name: msgspec.to_builtins(decode_tolerances(t[0]))
-            for name, t in self.values(SPEC, "tolerates").items()
-            if t
+            name: msgspec.to_builtins(decode_tolerances(texts[0]))
+            for name, texts in self.values(SPEC, "tolerates").items()
+            if texts
         }
         return {**super().data(), "compared": compared, "tolerates": tolerated}
 
     def _row_data(self, *row: str) -> dict[str, Any]:
         means = {
-            name: m for name, samples in self.measured(*row).items() if (m := compute_mean(samples))
+            name: m
+            for name, samples in self._family_values(*row).items()
+            if (m := compute_mean(samples))
         }
         return {
             **dict(zip(("family", "condition", "figure"), row, strict=True)),
@@ -202,22 +201,21 @@ def _format_table(cells: list[list[str]]) -> list[str]:
 
 def _format_names(properties: list[str]) -> str:
     rest = len(properties) - MAX_NAMES
-    return (
-        ", ".join(properties)
-        if rest < 2
-        else f"{', '.join(properties[:MAX_NAMES])} and {rest} more"
-    )
+    if rest < 2:
+        return ", ".join(properties)
+    return f"{', '.join(properties[:MAX_NAMES])} and {rest} more"
 
 
-def _format_tolerance(t: Tolerance) -> str:
-    """The tolerated faults as text: `all`, `1 Acceptor, 0 Proposer`, or `2 of each` (more crashes
-    were not tried).
+def _format_tolerance(tolerance: Tolerance) -> str:
+    """The tolerated faults as text: `all`, `1 Acceptor, 0 Proposer`, or `2 of each`.
+
+    The last form means that more crashes were not tried.
     """
-    if t.together:
+    if tolerance.together:
         return "all of one kind"
-    if t.breaks:
-        return ", ".join(f"{n - 1} {process}" for process, n in t.breaks.items())
-    return "all" if t.fault == "stop" else f"{max(t.most.values())} of each"
+    if tolerance.breaks:
+        return ", ".join(f"{n - 1} {process}" for process, n in tolerance.breaks.items())
+    return "all" if tolerance.fault == "stop" else f"{max(tolerance.most.values())} of each"
 
 
 __all__ = ["Comparison"]

@@ -1,5 +1,7 @@
-"""Measures a spec without running it as a cluster: its length, its states, the faults that its
-properties tolerate, and whether it is proved for any size.
+"""Measures a spec without running it as a cluster.
+
+The metrics are its length, its states, the faults that its properties tolerate, and whether it is
+proved for any size.
 
 The tolerated faults are found by model checking an instance in which all processes may stop, or
 crash and restart. A property that breaks there is checked again with 1, 2, … faults of a single
@@ -57,34 +59,35 @@ def count_spec_lines(model: Model) -> int:
         if line and not line[0].isspace():
             in_instance = bool(re.match(r"instance\b", line))
         text = line.strip()
-        count += bool(text) and not in_instance and not text.startswith("#")
+        if text and not in_instance and not text.startswith("#"):
+            count += 1
     return count
 
 
 def find_holding_instance(
-    model: Model, asks: str | None = None, wanted: str | None = None
+    model: Model, liveness: str | None = None, preferred: str | None = None
 ) -> str | None:
     """The first instance that has no `expect`, or expects to hold and is not slow.
 
-    asks: a property that the instance must ask for.
-    wanted: an instance to prefer.
+    liveness: a property that the instance must ask for.
+    preferred: an instance to prefer.
     """
     holding = [
         d
         for d in model.instances.values()
         if not d.expect or (d.expect.verdict == "holds" and not d.slow)
     ]
-    holding.sort(key=lambda d: d.name != wanted)
-    return next((d.name for d in holding if asks is None or asks in d.asks), None)
+    holding.sort(key=lambda d: d.name != preferred)
+    return next((d.name for d in holding if liveness is None or liveness in d.asks), None)
 
 
 class ToleranceSearch:
     """Searches for the faults that the properties of a spec tolerate, until a deadline."""
 
-    def __init__(self, model: Model, until: float, wanted: str | None = None) -> None:
-        """`wanted`: the preferred instance, used for the properties that it has."""
-        self.until = until
-        self.wanted = wanted
+    def __init__(self, model: Model, deadline: float, preferred: str | None = None) -> None:
+        """`preferred`: the instance to use for the properties that it has."""
+        self.deadline = deadline
+        self.preferred = preferred
         self.model = replace(
             model,
             instances={n: replace(d, faults=()) for n, d in model.instances.items()},
@@ -94,19 +97,19 @@ class ToleranceSearch:
     def tolerances(self) -> Iterator[Tolerance]:
         model = self.model
         on_request = {name for d in model.instances.values() for name in d.asks}
-        asked = {
-            t.name: find_holding_instance(model, t.name, self.wanted)
+        instance_for = {
+            t.name: find_holding_instance(model, t.name, self.preferred)
             for t in model.temporal
             if t.name in on_request
         }
         always = [p.name for p in model.properties if p.kind in ("invariant", "step")]
-        always += [t.name for t in model.temporal if t.name not in asked]
+        always += [t.name for t in model.temporal if t.name not in instance_for]
         if always:
             for fault in ("stop", "crash"):
                 yield from self._find_tolerances(
-                    bind(model, find_holding_instance(model, None, self.wanted)), fault, always
+                    bind(model, find_holding_instance(model, None, self.preferred)), fault, always
                 )
-        for name, instance in asked.items():
+        for name, instance in instance_for.items():
             if instance:
                 yield from self._find_tolerances(bind(model, instance), "stop", [name])
 
@@ -118,7 +121,7 @@ class ToleranceSearch:
             p: count_identities(instance, p) if fault == "stop" else CRASHES
             for p in self.model.processes
         }
-        left = list(names)
+        unchecked = list(names)
         name = instance.name
         given = self.model.instances[name].sizes if name in self.model.instances else {}
         sizes = ", ".join(
@@ -126,18 +129,18 @@ class ToleranceSearch:
             for n in given
             if isinstance(instance.sizes[n], int)
         )
-        while left:
-            result = self._explore(name, fault, most, left)
+        while unchecked:
+            result = self._explore(name, fault, most, unchecked)
             if result is None and fault == "crash" and max(most.values()) > 1:
                 most = dict.fromkeys(most, 1)
                 continue
             if result is None or result.verdict == "spec_fault":
                 return
             if result.verdict == "holds":
-                yield Tolerance(left, name, fault, most, sizes=sizes)
+                yield Tolerance(unchecked, name, fault, most, sizes=sizes)
                 return
             broken = str(result.property)
-            left = [n for n in left if n != broken]
+            unchecked = [n for n in unchecked if n != broken]
             least = {p: self._find_least_faults(name, fault, p, n, broken) for p, n in most.items()}
             breaks = {p: n for p, n in least.items() if n}
             yield Tolerance([broken], name, fault, most, breaks, not breaks, sizes)
@@ -145,9 +148,7 @@ class ToleranceSearch:
     def _find_least_faults(
         self, instance: str, fault: str, process: str, most: int, name: str
     ) -> int | None:
-        """The least number of faults of one kind of process with which a property breaks; None if
-        it does not.
-        """
+        """The fewest faults of one kind of process that break a property; None if none do."""
         for n in range(1, most + 1):
             result = self._explore(instance, fault, {process: n}, [name])
             if result and result.verdict == "violated":
@@ -157,11 +158,9 @@ class ToleranceSearch:
     def _explore(
         self, instance: str, fault: str, budgets: dict[str, int], names: list[str]
     ) -> Result | None:
-        """Explores with only these properties and budgets of faults; None after a limit or an
-        error.
-        """
-        rest = self.until - time.perf_counter()
-        if rest <= 0:
+        """Explores with only these properties and fault budgets; None after a limit or an error."""
+        seconds_left = self.deadline - time.perf_counter()
+        if seconds_left <= 0:
             return None
         properties = tuple(p for p in self.model.properties if p.name in names)
         temporal = tuple(t for t in self.model.temporal if t.name in names)
@@ -171,7 +170,9 @@ class ToleranceSearch:
         )
         try:
             result = explore(
-                bind(model, instance), Limits(time_limit=min(rest, EXPLORE_SECONDS)), deadlock=False
+                bind(model, instance),
+                Limits(time_limit=min(seconds_left, EXPLORE_SECONDS)),
+                deadlock=False,
             )
         except Error:
             return None
@@ -191,15 +192,15 @@ def proof_status(model: Model) -> str:
     from spectrace.proving.api import prove
 
     try:
-        answer = prove(model, unbounded=True, jobs=1, time_limit=PROOF_SECONDS)
+        proof = prove(model, unbounded=True, jobs=1, time_limit=PROOF_SECONDS)
     except Error:
         return "no"
-    return {"holds": "yes", "unknown": "unknown"}.get(str(answer.verdict), "no")
+    return {"holds": "yes", "unknown": "unknown"}.get(str(proof.verdict), "no")
 
 
 def measure(model: Model, instance: str | None = None) -> dict[str, Any]:
     """The figures of a spec."""
-    until = time.perf_counter() + TOTAL_SECONDS
+    deadline = time.perf_counter() + TOTAL_SECONDS
     figures: dict[str, Any] = {"lines": count_spec_lines(model), "proof": proof_status(model)}
     first = explore(
         bind(model, find_holding_instance(model, None, instance)),
@@ -207,7 +208,7 @@ def measure(model: Model, instance: str | None = None) -> dict[str, Any]:
     )
     if first.verdict == "holds":
         figures["orbits"] = first.distinct_states
-    tolerances = list(ToleranceSearch(model, until, instance).tolerances())
+    tolerances = list(ToleranceSearch(model, deadline, instance).tolerances())
     return {**figures, "tolerates": msgspec.json.encode(tolerances).decode()}
 
 

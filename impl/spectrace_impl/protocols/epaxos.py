@@ -1,4 +1,7 @@
-"""What specs/epaxos leaves open: when a replica takes the instance over."""
+"""Runtime settings for specs/epaxos.
+
+The spec leaves open when a replica takes the instance over.
+"""
 
 from spectrace_impl.runtime.protocol import Protocol, Timer
 

@@ -1,8 +1,9 @@
-"""What specs/lease_lock leaves open: when a client wants the lock, when it writes, and how long a
-lease lasts.
+"""Runtime settings for specs/lease_lock.
+
+The spec leaves open when a client wants the lock, when it writes, and how long a lease lasts.
 """
 
-from spectrace_impl.runtime.protocol import Operation, Protocol, Timer
+from spectrace_impl.runtime.protocol import UNBOUNDED, Operation, Protocol, Timer
 
 PROTOCOL = Protocol(
     timers={
@@ -10,7 +11,7 @@ PROTOCOL = Protocol(
         "Store": Timer(0.02, 0.05),
         "Expire": Timer(0.2, 0.25, resets=("on Acquire",)),
     },
-    sizes={"leases": 1 << 40},
+    sizes={"leases": UNBOUNDED},
     operations={
         "acquire": Operation("Client", ("Ask",), lambda state: state["lease"] is not None or None),
         "release": Operation("Client", ("Store",), lambda state: state["lease"] is None or None),

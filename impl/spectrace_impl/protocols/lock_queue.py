@@ -1,4 +1,7 @@
-"""What specs/lock_queue leaves open: when a client wants the lock, and how long it holds it."""
+"""Runtime settings for specs/lock_queue.
+
+The spec leaves open when a client wants the lock, and how long it holds it.
+"""
 
 from spectrace_impl.runtime.protocol import Operation, Protocol, Timer
 

@@ -1,9 +1,10 @@
-"""What specs/pacifica leaves open: heartbeats, when a server counts as failed, and which commands
-clients send.
+"""Runtime settings for specs/pacifica.
+
+The spec leaves open heartbeats, when a server counts as failed, and which commands clients send.
 """
 
 from spectrace.conformance.records.clients import Entries
-from spectrace_impl.runtime.protocol import COMMANDS, EAGER, Protocol, Service, Timer
+from spectrace_impl.runtime.protocol import COMMANDS, EAGER, UNBOUNDED, Protocol, Service, Timer
 
 PROTOCOL = Protocol(
     timers={
@@ -13,7 +14,7 @@ PROTOCOL = Protocol(
         "TakeOver": Timer(0.15, 0.3, resets=("TakeOver", "on Prepare", "on Configuration")),
         "Announce": Timer(0.05, 0.1),
     },
-    sizes={**dict.fromkeys(("max_version", "max_log"), 1 << 40), "Command": COMMANDS},
+    sizes={**dict.fromkeys(("max_version", "max_log"), UNBOUNDED), "Command": COMMANDS},
     service=Service(
         "Request",
         "c",

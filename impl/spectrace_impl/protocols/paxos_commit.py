@@ -1,5 +1,6 @@
-"""What specs/paxos_commit leaves open: when a resource manager decides, and when another leader
-takes over.
+"""Runtime settings for specs/paxos_commit.
+
+The spec leaves open when a resource manager decides, and when another leader takes over.
 """
 
 from typing import Any
@@ -12,7 +13,7 @@ def outcome(state: dict[str, Any]) -> str | None:
     return state["rm_state"] if state["rm_state"] in ("committed", "aborted") else None
 
 
-def decided(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
+def is_decided(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
     """Do all resource managers that can be reached know the outcome?"""
     rm_states = [x for x in now.pulses.values() if x is not None]
     return bool(rm_states) and all(x in ("committed", "aborted") for x in rm_states)
@@ -22,7 +23,7 @@ PROTOCOL = Protocol(
     timers={
         "Prepare": Timer(0.01, 0.1),
         "ChooseToAbort": Timer(0.5, 5.0),
-        "TakeOver": Timer(1.0, 2.0, unless=decided),
+        "TakeOver": Timer(1.0, 2.0, unless=is_decided),
     },
     pulse=lambda state: state.get("rm_state"),
     together=("RM", "Leader"),

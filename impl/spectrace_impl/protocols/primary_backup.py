@@ -1,5 +1,6 @@
-"""What specs/primary_backup leaves open: when clients write, and that nobody fails by an action of
-the spec.
+"""Runtime settings for specs/primary_backup.
+
+The spec leaves open when clients write. Its own actions for failures are disabled.
 """
 
 from spectrace_impl.runtime.protocol import EAGER, Protocol, Timer
@@ -8,6 +9,6 @@ PROTOCOL = Protocol(
     timers={"Acknowledge": EAGER, "Take": Timer(0.02, 0.1)},
     sizes={"mortal": 0, "suspects": 0},
     reliable=True,
-    instead="servers that have failed do not come back there; `spectrace run pacifica` is for that",
+    instead="its failed servers never recover; `spectrace run pacifica` handles that",
     compared_as="pacifica",
 )

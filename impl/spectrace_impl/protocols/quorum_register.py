@@ -1,19 +1,19 @@
-"""What specs/quorum_register leaves open: when clients read and write.
+"""Runtime settings for specs/quorum_register.
 
-Reads and writes are not bounded.
+The spec leaves open when clients read and write. Reads and writes are not bounded.
 """
 
 from typing import Any
 
-from spectrace_impl.runtime.protocol import EAGER, Operation, Protocol, Timer
+from spectrace_impl.runtime.protocol import EAGER, UNBOUNDED, Operation, Protocol, Timer
 
 
-def read(state: dict[str, Any]) -> Any:
+def read_result(state: dict[str, Any]) -> Any:
     """What a reader has read; None unless its read is done."""
     return state["seen"] if state["phase"] == "done" else None
 
 
-def written(state: dict[str, Any]) -> Any:
+def write_result(state: dict[str, Any]) -> Any:
     """The timestamp of the writer's last write; None while it is writing."""
     return None if state["writing"] else state["time"]
 
@@ -24,10 +24,10 @@ PROTOCOL = Protocol(
         "Read": Timer(0.02, 0.1),
         **dict.fromkeys(("EndWrite", "Tell", "EndRead"), EAGER),
     },
-    sizes={"reads": 1 << 40, "writes": 1 << 40},
+    sizes={"reads": UNBOUNDED, "writes": UNBOUNDED},
     operations={
-        "read": Operation("Reader", ("Read",), read),
-        "write": Operation("Writer", ("Write",), written),
+        "read": Operation("Reader", ("Read",), read_result),
+        "write": Operation("Writer", ("Write",), write_result),
     },
     reliable=True,
     clients="Reader",

@@ -1,10 +1,12 @@
-"""What specs/raft leaves open: the election timeout and the heartbeat (section 5.2 of the paper,
-with the times of section 9.3), and which commands clients send. Terms, logs and commands are not
-bounded. Lost messages are sent again.
+"""Runtime settings for specs/raft.
+
+The spec leaves open the election timeout and the heartbeat (section 5.2 of the paper, with the
+times of section 9.3), and which commands clients send. Terms, logs and commands are not bounded.
+Lost messages are sent again.
 """
 
 from spectrace.conformance.records.clients import Entries
-from spectrace_impl.runtime.protocol import COMMANDS, Protocol, Service, Timer
+from spectrace_impl.runtime.protocol import COMMANDS, UNBOUNDED, Protocol, Service, Timer
 
 PROTOCOL = Protocol(
     timers={
@@ -12,8 +14,8 @@ PROTOCOL = Protocol(
         "Heartbeat": Timer(0.03, 0.05, each=True),
     },
     sizes={
-        "max_term": 1 << 40,
-        "max_log": 1 << 40,
+        "max_term": UNBOUNDED,
+        "max_log": UNBOUNDED,
         "batch": 64,
         "Value": COMMANDS,
         "resend": True,

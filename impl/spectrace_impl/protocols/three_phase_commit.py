@@ -1,5 +1,6 @@
-"""What specs/three_phase_commit leaves open: when a site votes, and when the coordinator gives
-up.
+"""Runtime settings for specs/three_phase_commit.
+
+The spec leaves open when a site votes, and when the coordinator gives up.
 """
 
 from typing import Any

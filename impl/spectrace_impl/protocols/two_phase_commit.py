@@ -1,5 +1,6 @@
-"""What specs/two_phase_commit leaves open: when a resource manager decides, and when the
-transaction manager aborts.
+"""Runtime settings for specs/two_phase_commit.
+
+The spec leaves open when a resource manager decides, and when the transaction manager aborts.
 """
 
 from typing import Any

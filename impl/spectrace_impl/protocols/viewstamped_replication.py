@@ -1,12 +1,13 @@
-"""What specs/viewstamped_replication leaves open: when a replica gives up its primary, when
-messages are repeated, and which commands clients send. Views, operations and recoveries are not
-bounded.
+"""Runtime settings for specs/viewstamped_replication.
+
+The spec leaves open when a replica gives up its primary, when messages are repeated, and which
+commands clients send. Views, operations and recoveries are not bounded.
 """
 
 from typing import Any
 
 from spectrace.conformance.records.clients import Entries
-from spectrace_impl.runtime.protocol import COMMANDS, Protocol, Service, Snapshot, Timer
+from spectrace_impl.runtime.protocol import COMMANDS, UNBOUNDED, Protocol, Service, Snapshot, Timer
 
 
 def is_primary(state: dict[str, Any], me: Any) -> bool:
@@ -14,7 +15,7 @@ def is_primary(state: dict[str, Any], me: Any) -> bool:
     return bool(state["status"] == "normal" and state["view"] % len(state["oks"]) == me)
 
 
-def progressing(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
+def is_progressing(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
     """Has `commit` changed in the last interval, or was everything committed at its start?
 
     Then nothing is sent again.
@@ -35,11 +36,11 @@ PROTOCOL = Protocol(
             0.15, 0.3, resets=("Timeout", "TellCommit", *(f"on {m}" for m in PROGRESS))
         ),
         "TellCommit": Timer(0.03, 0.05),
-        "PrepareAgain": Timer(0.05, 0.1, unless=progressing),
+        "PrepareAgain": Timer(0.05, 0.1, unless=is_progressing),
         "Recover": Timer(0.0, 0.1),
     },
     sizes={
-        **dict.fromkeys(("max_view", "max_ops", "recoveries"), 1 << 40),
+        **dict.fromkeys(("max_view", "max_ops", "recoveries"), UNBOUNDED),
         "repeats": True,
         "advances": True,
         "Op": COMMANDS,

@@ -1,21 +1,33 @@
-"""What specs/zab leaves open: leader election (phase 0), and which commands clients send. A leader
-commits as soon as it can. Epochs, transactions and elections are not bounded.
+"""Runtime settings for specs/zab.
+
+The spec leaves open leader election (phase 0), and which commands clients send. A leader commits as
+soon as it can. Epochs, transactions and elections are not bounded.
 """
 
 from random import Random
 from typing import Any
 
 from spectrace.conformance.records.clients import Entries
-from spectrace_impl.runtime.protocol import COMMANDS, EAGER, Protocol, Service, Snapshot, Timer
+from spectrace_impl.runtime.protocol import (
+    COMMANDS,
+    EAGER,
+    UNBOUNDED,
+    Protocol,
+    Service,
+    Snapshot,
+    Timer,
+)
 
 
-def candidate(state: dict[str, Any], servers: tuple[Any, ...], rng: Random) -> dict[str, Any]:
-    """The parameter of `Elect`: the server to follow. It depends on the epoch, so servers of the
-    same epoch agree. After a failed attempt it is random.
+def choose_leader(state: dict[str, Any], servers: tuple[Any, ...], rng: Random) -> dict[str, Any]:
+    """The parameter of `Elect`: the server to follow.
+
+    It depends on the epoch, so servers of the same epoch agree. After a failed attempt it is
+    random.
     """
-    following = servers[state["accepted_epoch"] % len(servers)]
-    failed = state["leader"] == following and state["phase"] != "broadcast"
-    return {"l": rng.choice(servers) if failed else following}
+    preferred = servers[state["accepted_epoch"] % len(servers)]
+    failed = state["leader"] == preferred and state["phase"] != "broadcast"
+    return {"l": rng.choice(servers) if failed else preferred}
 
 
 def pulse(state: dict[str, Any]) -> list[Any]:
@@ -31,12 +43,12 @@ def has_leader(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
     """
     state, pulses = now
     leader = state["leader"]
-    same = pulse(state)
+    own_pulse = pulse(state)
     if state["phase"] != "broadcast":
         return False
     if leader != me:
-        return bool(pulses.get(leader) == same)
-    followers = sum(p == same for p in pulses.values())
+        return bool(pulses.get(leader) == own_pulse)
+    followers = sum(p == own_pulse for p in pulses.values())
     return bool(2 * (1 + followers) > len(state["stage"]))
 
 
@@ -49,12 +61,17 @@ PROTOCOL = Protocol(
             0.4,
             0.8,
             ("Elect", "Request", "Commit", *(f"on {m}" for m in PROGRESS)),
-            given=candidate,
+            given=choose_leader,
             unless=has_leader,
         ),
         "Commit": EAGER,
     },
-    sizes={"max_epoch": 1 << 40, "max_txns": 1 << 40, "max_elections": 1 << 40, "Value": COMMANDS},
+    sizes={
+        "max_epoch": UNBOUNDED,
+        "max_txns": UNBOUNDED,
+        "max_elections": UNBOUNDED,
+        "Value": COMMANDS,
+    },
     pulse=pulse,
     service=Service(
         "Request",

@@ -18,6 +18,7 @@ if TYPE_CHECKING:
     from spectrace.core.typed.values import Value
     from spectrace.engines.python.node import CompiledProcess, CompiledProcesses
 
+UNBOUNDED = 1 << 40  # a size that no run reaches
 COMMAND_BYTES = 1000  # the longest command of a client
 COMMANDS = 1 << (8 * COMMAND_BYTES + 8)  # the size of a sort whose values are commands
 SESSIONS = 10_000  # client sessions that a replica remembers
