@@ -1,11 +1,10 @@
-"""How fast the runtime is: simulated clusters, what recording them costs, and real ones.
+"""Measures the speed of simulated and real clusters, and the overhead of recording them.
 
     python benchmarks/cluster.py [--seconds 20] [--clients 4] [--simulated | --real]
 
-Simulated: simulated time and steps per unit of CPU time, with sequential clients.  Runs with and
-without recording alternate, and the median is printed.  A last run checks all properties of the
-spec.  Real: three nodes of each kind on this machine; throughput and latency, again in alternating
-runs to even out noise.
+Clusters have three nodes of each kind, and each client sends one request at a time. Runs with and
+without recording alternate to even out noise, and the median is printed. For a simulated cluster,
+a final run also checks all properties of the spec.
 """
 
 from __future__ import annotations
@@ -29,99 +28,113 @@ from spectrace_impl.runtime.store.client import Session
 
 PROTOCOLS = ("raft", "zab", "multi_paxos", "paxos")
 FAULTS = "crash=3,partition=5,loss,duplicate,drift,delay"
-CHECKED_SECONDS = 5.0  # simulated seconds of the run that checks all properties
-ROUNDS = 7  # pairs of runs without and with recording
+SEED = 7
+CHECKED_SECONDS = 5.0  # simulated duration of the run that checks all properties
+SIMULATED_ROUNDS = 7  # a round is one run without recording, and one with it
+REAL_ROUNDS = 3
 
 
-def simulated(name: str, seconds: float, clients: int, faults: str) -> None:
+def measure_simulation(name: str, seconds: float, clients: int, faults: str) -> None:
+    """Prints the simulated time, steps and replies per unit of CPU time."""
     plan = make_plan(load(name), None, 3)
-    users = clients if plan.protocol.service else 0
+    if not plan.protocol.service:
+        clients = 0
 
-    def timed_run(
-        simulated: float, recorder: Recorder | None, shadow: Shadow | None
+    def simulate(
+        duration: float, recorder: Recorder | None = None, monitor: Shadow | None = None
     ) -> tuple[float, RunOutcome]:
-        run = Simulator(plan, 7, parse_faults(faults), recorder, shadow, users)
-        begun = time.process_time()
-        outcome = run.run(simulated)
-        return time.process_time() - begun, outcome
+        simulator = Simulator(plan, SEED, parse_faults(faults), recorder, monitor, clients)
+        start = time.process_time()
+        outcome = simulator.run(duration)
+        return time.process_time() - start, outcome
 
-    bare = []
-    recorded = []
-    for _ in range(ROUNDS):
-        spent, outcome = timed_run(seconds, None, None)
-        bare.append(spent)
+    cpu_times = []
+    speed_changes = []
+    for _ in range(SIMULATED_ROUNDS):
+        plain_cpu, outcome = simulate(seconds)
         with tempfile.TemporaryFile() as file:
-            recorded.append(timed_run(seconds, Recorder(plan, file.write), None)[0])
-    costs = statistics.median(b / r - 1 for b, r in zip(bare, recorded, strict=True))
-    cpu = statistics.median(bare)
-    followed, _ = timed_run(CHECKED_SECONDS, None, Shadow(plan))
-    answers = outcome.counts["return"]
-    speed = (
-        f"{60 * seconds / cpu:9,.0f} simulated s a minute {outcome.steps / cpu:8,.0f} steps/s "
-        f"{answers / cpu:7,.0f} answers/s"
-    )
-    more = (
-        f"recorded {costs:+5.0%}, followed by the spec {60 * CHECKED_SECONDS / followed:,.0f} s a "
-        "minute"
-    )
-    print(f"{name:12} {'faults' if faults else '':7} {speed}   {more}", flush=True)
+            recorded_cpu, _ = simulate(seconds, recorder=Recorder(plan, file.write))
+        cpu_times.append(plain_cpu)
+        speed_changes.append(plain_cpu / recorded_cpu - 1)
+    cpu = statistics.median(cpu_times)
+    monitored_cpu, _ = simulate(CHECKED_SECONDS, monitor=Shadow(plan))
+    columns = [
+        f"{name:12} {'faults' if faults else '':7}",
+        f"{60 * seconds / cpu:9,.0f} simulated s/min",
+        f"{outcome.steps / cpu:8,.0f} steps/s",
+        f"{outcome.counts['return'] / cpu:7,.0f} replies/s",
+        f"recorded {statistics.median(speed_changes):+5.0%}",
+        f"monitored {60 * CHECKED_SECONDS / monitored_cpu:,.0f} simulated s/min",
+    ]
+    print("  ".join(columns), flush=True)
 
 
-def latencies(name: str, seconds: float, clients: int, record: bool) -> list[float]:
-    """Runs a real cluster for some seconds; returns the latency of each request."""
+def run_real_cluster(name: str, seconds: float, clients: int, record: bool) -> list[float]:
+    """Runs a real cluster under load, and returns the latency of each request."""
     plan = make_plan(load(name), None, 3)
-    times: list[float] = []
-    with tempfile.TemporaryDirectory() as made:
-        folder = Path(made)
+    latencies: list[float] = []
+    with tempfile.TemporaryDirectory() as temporary:
+        folder = Path(temporary)
         prepare_folder(plan, folder, ClusterConfig(name, None, [], 3, {}, record, False))
         cluster = Supervisor(folder, plan, lambda line: None)
         cluster.start()
         Session(folder, 60).ask("put", "ready", "yes")
         end = time.monotonic() + seconds
 
-        def use(key: str) -> None:
+        def run_client(key: str) -> None:
             session = Session(folder, 60)
-            while (begun := time.monotonic()) < end:
-                session.ask("put", key, str(begun))
-                times.append(time.monotonic() - begun)
+            while time.monotonic() < end:
+                start = time.monotonic()
+                session.ask("put", key, str(start))
+                latencies.append(time.monotonic() - start)
 
-        threads = [threading.Thread(target=use, args=(f"k{i}",)) for i in range(clients)]
-        for t in threads:
-            t.start()
-        for t in threads:
-            t.join()
+        threads = [threading.Thread(target=run_client, args=(f"k{i}",)) for i in range(clients)]
+        for thread in threads:
+            thread.start()
+        for thread in threads:
+            thread.join()
         cluster.stop()
-    return times
+    return latencies
 
 
-def real(name: str, seconds: float, clients: int, rounds: int = 3) -> None:
-    rates: dict[bool, list[float]] = {False: [], True: []}
-    times: list[float] = []
-    for _ in range(rounds):
-        for record in (False, True):
-            found = latencies(name, seconds / rounds, clients, record)
-            rates[record].append(len(found) * rounds / seconds)
-            times += found if not record else []
-    bare, recorded = (statistics.median(rates[r]) for r in (False, True))
-    median, p99 = (sorted(times)[int(len(times) * q)] * 1000 for q in (0.5, 0.99))
-    speed = f"{bare:7,.0f} answers/s, half within {median:.1f} ms, 99% within {p99:.1f} ms"
-    print(f"{name:12} {speed}   recorded {recorded / bare - 1:+5.0%}", flush=True)
+def measure_real_cluster(name: str, seconds: float, clients: int) -> None:
+    """Prints the throughput and latency of a cluster of processes on this machine."""
+    duration = seconds / REAL_ROUNDS
+    latencies = []
+    plain_rates = []
+    recorded_rates = []
+    for _ in range(REAL_ROUNDS):
+        plain = run_real_cluster(name, duration, clients, record=False)
+        recorded = run_real_cluster(name, duration, clients, record=True)
+        latencies += plain
+        plain_rates.append(len(plain) / duration)
+        recorded_rates.append(len(recorded) / duration)
+    rate = statistics.median(plain_rates)
+    latencies.sort()
+    columns = [
+        f"{name:12}",
+        f"{rate:7,.0f} replies/s",
+        f"median {1000 * latencies[len(latencies) // 2]:.1f} ms",
+        f"99th percentile {1000 * latencies[int(len(latencies) * 0.99)]:.1f} ms",
+        f"recorded {statistics.median(recorded_rates) / rate - 1:+5.0%}",
+    ]
+    print("  ".join(columns), flush=True)
 
 
 def main() -> None:
-    ask = argparse.ArgumentParser()
-    ask.add_argument("--seconds", type=float, default=20)
-    ask.add_argument("--clients", type=int, default=4)
-    ask.add_argument("--simulated", action="store_true")
-    ask.add_argument("--real", action="store_true")
-    given = ask.parse_args()
-    if not given.real:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--seconds", type=float, default=20)
+    parser.add_argument("--clients", type=int, default=4)
+    parser.add_argument("--simulated", action="store_true")
+    parser.add_argument("--real", action="store_true")
+    options = parser.parse_args()
+    if not options.real:
         for name in PROTOCOLS:
             for faults in ("", FAULTS):
-                simulated(name, given.seconds, given.clients, faults)
-    if not given.simulated:
+                measure_simulation(name, options.seconds, options.clients, faults)
+    if not options.simulated:
         for name in ("raft", "zab"):
-            real(name, given.seconds, given.clients)
+            measure_real_cluster(name, options.seconds, options.clients)
 
 
 if __name__ == "__main__":

@@ -1,133 +1,114 @@
-"""The cost of checking liveness under fairness, compared with the plain search of the same states
-and with TLC.
+"""Measures liveness checking against a plain search of the same states, and against TLC.
 
     python benchmarks/liveness.py [peterson] [two_phase_commit] [--only cost|tlc]
 
-`cost` explores a large instance with its liveness property and without.  `tlc` has TLC check the
-exported module of a smaller one, with the same fairness and property.  All run without symmetry and
-with one thread, in processes of their own.  If a verdict is not "holds", the exit code is 1.
+`cost` explores a large instance with and without its liveness property. `tlc` runs TLC on the
+exported module of a smaller instance, with the same fairness and property. Every search runs in a
+separate process, with one thread and no symmetry. The exit code is 1 if a property does not hold.
 """
 
 from __future__ import annotations
 
 import argparse
 import json
-import os
 import resource
 import subprocess
 import sys
 import tempfile
 import time
-from dataclasses import replace
+from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 
-from tools import spectrace, tlc_jar
+from measuring import measure
+from tools import export_tla, tlc_command
 
-SPECS = {  # instance, size for `cost` and for `tlc`
+import spectrace
+
+# spec: (instance, size for `cost`, size for `tlc`)
+SPECS = {
     "peterson": ("served", "Thread=6", "Thread=4"),
     "two_phase_commit": ("decided", "RM=9", "RM=6"),
 }
 
 
-def explore(spec: str, instance: str, size: str, liveness: bool) -> dict[str, float | str]:
-    """In this process: CPU seconds, memory, and what was found."""
-    import spectrace as library
+@dataclass(frozen=True)
+class Search:
+    """The result and the cost of one search by spectrace."""
 
-    name, number = size.split("=")
-    bound = library.bind(spec, instance, {name: int(number)})
-    library.explore(library.bind(spec, instance))  # a warm-up
-    started = time.process_time()
-    result = library.explore(bound if liveness else replace(bound, temporal=()), symmetry=False)
-    return {
-        "cpu": time.process_time() - started,
-        "mib": resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024,
-        "verdict": str(result.verdict),
-        "states": result.distinct_states,
-        "transitions": result.transitions,
-    }
+    holds: bool
+    states: int
+    transitions: int
+    cpu: float  # seconds
+    peak_mib: float
 
 
-def measured(spec: str, instance: str, size: str, liveness: bool) -> dict[str, float | str]:
-    """Runs `explore` in a new process."""
-    command = [sys.executable, __file__, "--one", spec, instance, size, str(int(liveness))]
-    found: dict[str, float | str] = json.loads(
-        subprocess.run(command, check=True, capture_output=True).stdout
+def explore(spec: str, instance_name: str, size: str, liveness: bool) -> Search:
+    """Runs one search in this process."""
+    sort, count = size.split("=")
+    instance = spectrace.bind(spec, instance_name, {sort: int(count)})
+    if not liveness:
+        instance = replace(instance, temporal=())
+    spectrace.explore(spectrace.bind(spec, instance_name))  # warms up imports and kernels
+    start = time.process_time()
+    result = spectrace.explore(instance, symmetry=False)
+    return Search(
+        holds=result.verdict == "holds",
+        states=result.distinct_states,
+        transitions=result.transitions,
+        cpu=time.process_time() - start,
+        peak_mib=resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024,
     )
-    return found
 
 
-def tlc(spec: str, instance: str, size: str, folder: Path) -> tuple[float, bool]:
-    """The CPU seconds of TLC on the exported module, and whether it found no error."""
-    export = [
-        *spectrace(),
-        "export",
-        spec,
-        "-i",
-        instance,
-        "-D",
-        size,
-        "--to",
-        "tla",
-        "-o",
-        str(folder),
-    ]
-    subprocess.run(export, check=True, capture_output=True)
-    java = [
-        "java",
-        "-XX:+UseSerialGC",
-        "-cp",
-        str(tlc_jar(folder)),
-        "tlc2.TLC",
-        "-workers",
-        "1",
-        "-deadlock",
-        spec,
-    ]
-    before = os.times()
-    ran = subprocess.run(java, check=False, capture_output=True, text=True, cwd=folder)
-    after = os.times()
-    cpu = (
-        after.children_user + after.children_system - before.children_user - before.children_system
-    )
-    return cpu, "No error has been found" in ran.stdout
+def explore_in_subprocess(spec: str, instance: str, size: str, liveness: bool) -> Search:
+    """Runs `explore` in a new process, so that peak memory covers only that search."""
+    arguments = json.dumps([spec, instance, size, liveness])
+    command = [sys.executable, __file__, "--worker", arguments]
+    process = subprocess.run(command, check=True, capture_output=True)
+    return Search(**json.loads(process.stdout))
+
+
+def compare_with_plain_search(spec: str, instance: str, size: str) -> bool:
+    """Prints the extra cost of liveness; returns whether all properties hold."""
+    plain = explore_in_subprocess(spec, instance, size, liveness=False)
+    full = explore_in_subprocess(spec, instance, size, liveness=True)
+    cpu = f"{full.cpu:.2f} s of CPU ({full.cpu / plain.cpu:.1f} times as much)"
+    print(f"{spec} {size}: {full.states:,} states, {full.transitions:,} transitions")
+    print(f"    search: {plain.cpu:.2f} s of CPU, {plain.peak_mib:.0f} MiB")
+    print(f"    with liveness: {cpu}, {full.peak_mib:.0f} MiB", flush=True)
+    return plain.holds and full.holds
+
+
+def compare_with_tlc(spec: str, instance: str, size: str) -> bool:
+    """Prints the CPU time of both tools; returns whether both find that all properties hold."""
+    search = explore_in_subprocess(spec, instance, size, liveness=True)
+    with tempfile.TemporaryDirectory() as name:
+        folder = Path(name)
+        export_tla(spec, ["-i", instance, "-D", size], folder)
+        tlc = measure([*tlc_command(folder), spec], folder)
+    tlc_cpu = f"{tlc.cpu:.1f} s ({tlc.cpu / search.cpu:.0f} times as much)"
+    print(f"{spec} {size}: {search.states:,} states")
+    print(f"    spectrace: {search.cpu:.2f} s of CPU; TLC: {tlc_cpu}", flush=True)
+    return search.holds and "No error has been found" in tlc.stdout
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("specs", nargs="*", metavar="SPEC", help=", ".join(SPECS))
     parser.add_argument("--only", choices=["cost", "tlc"])
-    parser.add_argument("--one", nargs=4, help=argparse.SUPPRESS)
-    arguments = parser.parse_args()
-    if arguments.one:
-        *what, liveness = arguments.one
-        print(json.dumps(explore(*what, liveness == "1")))
+    parser.add_argument("--worker", type=json.loads, help=argparse.SUPPRESS)
+    options = parser.parse_args()
+    if options.worker:
+        print(json.dumps(asdict(explore(*options.worker))))
         return 0
-    verdicts = set()
-    for spec in arguments.specs or SPECS:
+    holds = []
+    for spec in options.specs or SPECS:
         instance, large, small = SPECS[spec]
-        if arguments.only != "tlc":
-            alone, both = (measured(spec, instance, large, liveness) for liveness in (False, True))
-            verdicts |= {alone["verdict"], both["verdict"]}
-            times = float(both["cpu"]) / float(alone["cpu"])
-            print(f"{spec} {large}: {both['states']:,} states, {both['transitions']:,} transitions")
-            print(f"    search: {alone['cpu']:.2f} s of CPU, {alone['mib']:.0f} MiB")
-            print(
-                f"    with liveness: {both['cpu']:.2f} s of CPU ({times:.1f} times as much), "
-                f"{both['mib']:.0f} MiB",
-                flush=True,
-            )
-        if arguments.only != "cost":
-            ours = measured(spec, instance, small, True)
-            with tempfile.TemporaryDirectory() as folder:
-                cpu, holds = tlc(spec, instance, small, Path(folder))
-            verdicts |= {ours["verdict"], "holds" if holds else "TLC does not say so"}
-            print(f"{spec} {small}: {ours['states']:,} states")
-            print(
-                f"    spectrace: {ours['cpu']:.2f} s of CPU; TLC: "
-                f"{cpu:.1f} s ({cpu / float(ours['cpu']):.0f} times as much)",
-                flush=True,
-            )
-    return int(verdicts != {"holds"})
+        if options.only != "tlc":
+            holds.append(compare_with_plain_search(spec, instance, large))
+        if options.only != "cost":
+            holds.append(compare_with_tlc(spec, instance, small))
+    return 0 if all(holds) else 1
 
 
 if __name__ == "__main__":

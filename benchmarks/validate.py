@@ -1,78 +1,56 @@
-"""The time and memory that it takes to validate a recorded run against its spec, including all
-invariants.
+"""Measures the CPU time and memory needed to validate a recorded run, with all invariants.
 
     python benchmarks/validate.py [PROTOCOL] [LINES...] [--clients N]
 
-The default is `raft 10000 100000 --clients 0`.
-
-With clients the logs of the nodes grow; without, they only send heartbeats.  Each record is
-simulated (seed 1), validated in a separate process, and deleted.  Times are CPU seconds.
+The default is `raft 10000 100000 --clients 0`. With clients, the nodes' logs grow; without them,
+the nodes only send heartbeats. Each record comes from a simulation with seed 1, and is validated
+in a separate process.
 """
 
 from __future__ import annotations
 
 import argparse
-import os
 import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
-SPECTRACE = [sys.executable, "-m", "spectrace"]
+from measuring import measure
+from tools import spectrace_command
 
 
-def record(protocol: str, lines: int, clients: int, file: Path) -> int:
-    """Records a run of at least this many lines; returns their number."""
+def record_run(protocol: str, min_lines: int, clients: int, record: Path) -> int:
+    """Simulates ever longer runs until the record has `min_lines` lines; returns its length."""
+    command = [*spectrace_command(), "run", protocol, "--simulate", "--seed", "1", "--no-check"]
+    command += ["--record", str(record)]
+    if clients:
+        command += ["--clients", str(clients)]
     seconds = 10.0
     while True:
-        argv = [
-            "run",
-            protocol,
-            "--simulate",
-            "--seed",
-            "1",
-            "--no-check",
-            "--duration",
-            f"{seconds}s",
-            "--record",
-            str(file),
-        ]
-        argv += ["--clients", str(clients)] if clients else []
-        subprocess.run([*SPECTRACE, *argv], check=True, stdout=subprocess.DEVNULL)
-        with file.open("rb") as f:
-            found = sum(1 for _ in f)
-        if found >= lines:
-            return found
-        seconds *= min(10, 1.05 * lines / found)
-
-
-def measured(argv: list[str]) -> tuple[float, float]:
-    """CPU seconds and peak megabytes of a child process."""
-    child = os.fork()
-    if child == 0:
-        os.dup2(os.open(os.devnull, os.O_WRONLY), 1)
-        os.execv(argv[0], argv)
-    _, status, usage = os.wait4(child, 0)
-    assert status == 0, "the record was not accepted"
-    return usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024
+        duration = ["--duration", f"{seconds}s"]
+        subprocess.run(command + duration, check=True, stdout=subprocess.DEVNULL)
+        with record.open("rb") as file:
+            lines = sum(1 for _ in file)
+        if lines >= min_lines:
+            return lines
+        seconds *= min(10, 1.05 * min_lines / lines)
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser()
+    parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("protocol", nargs="?", default="raft")
     parser.add_argument("lines", nargs="*", type=int, default=[10_000, 100_000])
     parser.add_argument("--clients", type=int, default=0)
-    args = parser.parse_args()
+    options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
-        for size in args.lines:
-            file = Path(folder) / "run.ndjson"
-            lines = record(args.protocol, size, args.clients, file)
-            seconds, memory = measured([*SPECTRACE, "validate", args.protocol, str(file)])
-            rate = f"{lines / seconds:,.0f} lines/s"
-            print(
-                f"{args.protocol}: {lines:,} lines, {seconds:.1f} s, {rate}, {memory:.0f} MB",
-                flush=True,
-            )
+        record = Path(folder) / "run.ndjson"
+        for min_lines in options.lines:
+            lines = record_run(options.protocol, min_lines, options.clients, record)
+            run = measure([*spectrace_command(), "validate", options.protocol, str(record)])
+            if run.exit_code:
+                sys.exit(f"the record was not accepted:\n{run.stdout}{run.stderr}")
+            costs = f"{run.cpu:.1f} s, {lines / run.cpu:,.0f} lines/s, {run.peak_mib:.0f} MB"
+            print(f"{options.protocol}: {lines:,} lines, {costs}", flush=True)
 
 
 if __name__ == "__main__":

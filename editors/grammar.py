@@ -1,7 +1,7 @@
-"""Writes the TextMate grammar, which colours specs in editors: `python editors/grammar.py`.
+"""Writes the TextMate grammar for syntax highlighting: `python editors/grammar.py`.
 
-Its keywords come from the tables of the front end. Tests check that the file is up to date, and
-that its colours agree with how the parser reads specs.
+The keywords come from the front end's tables. Tests check that the file is up to date, and that it
+highlights exactly the words that the parser reads as keywords.
 """
 
 from __future__ import annotations
@@ -20,130 +20,139 @@ FILE = Path(__file__).parent / "vscode" / "syntaxes" / "spectrace.tmLanguage.jso
 CONSTANTS = {"true", "false", "none"}
 TYPES = {"set", "seq", "bag", "map", "bool", "int"}
 OPERATORS = {"and", "or", "not", "in", "implies", "subset"}
-HEADS = {*DECLARATIONS, *MEMBERS}
-ITEMS = {"fault", "bound", "view", "expect", "volatile", "durable", "hide", "slow", "asks", "by"}
-ITEMS |= {"jointly", "strongly", "fair", "unfair", "on"}
-# not used as a variable, whose name may be a keyword of declarations
+DECLARATION_WORDS = {*DECLARATIONS, *MEMBERS}
+FAIRNESS_WORDS = {"jointly", "strongly", "fair", "unfair", "on"}
+CLAUSE_WORDS = {"fault", "bound", "view", "expect", "volatile", "durable", "hide", "slow", "asks"}
+INSTANCE_WORDS = CLAUSE_WORDS | FAIRNESS_WORDS | {"by"}
+# A declaration keyword is also a valid variable name. This lookahead rules out that use.
 NOT_A_VARIABLE = r"(?!\s*(?::=|\+=|-=|[\[.'(]))"
-# after an operand; a word between two operands must be a keyword
+# A word between two operands can only be an infix keyword.
 AFTER_OPERAND = r"(?:^\s+|(?<=[\w)\]}\"] ))"
 BEFORE_OPERAND = r"(?=\s+(?!(?:and|or|implies|in|not in|subset|if|else|with)\b)[\w(\"{\[])"
 
 
-def words() -> set[str]:
-    """Every keyword of the grammar."""
+def parser_keywords() -> set[str]:
     return {t.pattern.value for t in parser().terminals if t.pattern.value.isidentifier()}
 
 
-def any_of(found: set[str] | frozenset[str] | tuple[str, ...]) -> str:
-    return "|".join(sorted(found))
+def any_of(words: set[str] | frozenset[str] | tuple[str, ...]) -> str:
+    return "|".join(sorted(words))
 
 
 def match(pattern: str, *scopes: str) -> dict[str, Any]:
-    """A pattern and its scope, or the scopes of its groups."""
+    """Builds a rule with one scope for the whole match, or with one scope for each group."""
     if len(scopes) == 1:
         return {"match": pattern, "name": f"{scopes[0]}.spectrace"}
+    captures = {str(i): {"name": f"{scope}.spectrace"} for i, scope in enumerate(scopes, 1)}
+    return {"match": pattern, "captures": captures}
+
+
+def instance_rule() -> dict[str, Any]:
+    """The rule for an `instance` block, which has keywords of its own."""
+    keywords = any_of(INSTANCE_WORDS - {"view"})
     return {
-        "match": pattern,
-        "captures": {str(i): {"name": f"{s}.spectrace"} for i, s in enumerate(scopes, 1)},
+        "begin": r"^(instance)\s+(\w+)\s*:",
+        "beginCaptures": {
+            "1": {"name": "keyword.other.spectrace"},
+            "2": {"name": "entity.name.section.spectrace"},
+        },
+        "end": r"^(?=[^\s#)\]}])",
+        "patterns": [
+            {"include": "#text"},
+            match(
+                rf"\b(expect)\s+({any_of(VERDICTS)})\b",
+                "keyword.other",
+                "constant.language",
+            ),
+            match(rf"\b(fault)\s+({any_of(FAULTS)})\b", "keyword.other", "constant.language"),
+            match(rf"\b({any_of(COUNTS)})(?=\s+\d)", "support.constant"),
+            # `view` is also a common variable name.
+            match(rf"(?:^\s+|(?<=[,:] ))(view){BEFORE_OPERAND}", "keyword.other"),
+            match(
+                rf"(?<![=<>+*/-] )\b(?:{keywords})\b(?!\s*[=<>+*/.-])",
+                "keyword.other",
+            ),
+            {"include": "#expression"},
+        ],
     }
 
 
-def grammar() -> dict[str, Any]:
-    """The whole grammar."""
+def declaration_rules() -> list[dict[str, Any]]:
     fairness = r"(?:(jointly)\s+)?(?:(strongly)\s+)?(?:(fair)\s+)?"
     fair = ("keyword.other", "keyword.other", "keyword.other")
-    infix = words() - RESERVED - HEADS - (ITEMS - {"by"}) | {"on"}
+    return [
+        match(
+            rf"^\s*{fairness}(action|def|invariant|lemma|step|reachable|recoverable|liveness)\s+(\w+)",
+            *fair,
+            "keyword.other",
+            "entity.name.function",
+        ),
+        match(
+            rf"^\s*{fairness}(on)\s+(?:(restart)\b|(\w+))",
+            *fair,
+            "keyword.other",
+            "keyword.other",
+            "entity.name.type",
+        ),
+        match(
+            r"^(?:(single)\s+)?(process|protocol|record|message|quorum|type|enum|refines)\s+(\w+)",
+            "keyword.other",
+            "keyword.other",
+            "entity.name.type",
+        ),
+        match(rf"^(network)\s+({any_of(NETWORKS)})\b", "keyword.other", "constant.language"),
+        match(r"^\s*(var|durable|ghost|param)\s+(\w+)", "keyword.other", "variable.other"),
+        match(
+            rf"^(?:({any_of(DECLARATION_WORDS)})|\s+(expect))\b{NOT_A_VARIABLE}",
+            "keyword.other",
+            "keyword.other",
+        ),
+    ]
+
+
+def expression_rules() -> list[dict[str, Any]]:
+    infix = parser_keywords() - RESERVED - DECLARATION_WORDS - (INSTANCE_WORDS - {"by"}) | {"on"}
     control = RESERVED - CONSTANTS - TYPES - OPERATORS - {"self"}
+    return [
+        match(rf"\b(?:{any_of(OPERATORS)})\b", "keyword.operator.word"),
+        match(rf"\b(?:{any_of(CONSTANTS)})\b", "constant.language"),
+        match(r"\bself\b", "variable.language"),
+        match(rf"\b(?:{any_of(TYPES)})\b", "storage.type"),
+        match(rf"\b(?:{any_of(control)})\b", "keyword.control"),
+        match(rf"{AFTER_OPERAND}({any_of(infix)})\b{BEFORE_OPERAND}", "keyword.other"),
+        match(rf"(?<=: |\. )(?:always|eventually)\b{BEFORE_OPERAND}", "keyword.other"),
+        match(rf"\b(?:{any_of({*BUILT_IN, *CALLS})})(?=\()", "support.function"),
+        match(r"\b\w+(?=\()", "entity.name.function"),
+        match(r"\b\d+\b", "constant.numeric"),
+        match(r":=|\+=|-=|->|==|!=|<=|>=|//|\.\.|[-+*%|&<>=?']", "keyword.operator"),
+    ]
+
+
+def build_grammar() -> dict[str, Any]:
+    comments_and_strings = [
+        match("#.*$", "comment.line.number-sign"),
+        match(r'"[^"\n]*"', "string.quoted.double"),
+    ]
     return {
         "$comment": "written by editors/grammar.py",
         "name": "Spectrace",
         "scopeName": "source.spectrace",
         "patterns": [
             {"include": "#text"},
-            {
-                "begin": r"^(instance)\s+(\w+)\s*:",
-                "beginCaptures": {
-                    "1": {"name": "keyword.other.spectrace"},
-                    "2": {"name": "entity.name.section.spectrace"},
-                },
-                "end": r"^(?=[^\s#)\]}])",
-                "patterns": [
-                    {"include": "#text"},
-                    match(
-                        rf"\b(expect)\s+({any_of(VERDICTS)})\b",
-                        "keyword.other",
-                        "constant.language",
-                    ),
-                    match(
-                        rf"\b(fault)\s+({any_of(FAULTS)})\b", "keyword.other", "constant.language"
-                    ),
-                    match(rf"\b({any_of(COUNTS)})(?=\s+\d)", "support.constant"),
-                    # also a common name of a variable
-                    match(rf"(?:^\s+|(?<=[,:] ))(view){BEFORE_OPERAND}", "keyword.other"),
-                    match(
-                        rf"(?<![=<>+*/-] )\b(?:{any_of(ITEMS - {'view'})})\b(?!\s*[=<>+*/.-])",
-                        "keyword.other",
-                    ),
-                    {"include": "#expression"},
-                ],
-            },
-            match(
-                rf"^\s*{fairness}(action|def|invariant|lemma|step|reachable|recoverable|liveness)\s+(\w+)",
-                *fair,
-                "keyword.other",
-                "entity.name.function",
-            ),
-            match(
-                rf"^\s*{fairness}(on)\s+(?:(restart)\b|(\w+))",
-                *fair,
-                "keyword.other",
-                "keyword.other",
-                "entity.name.type",
-            ),
-            match(
-                r"^(?:(single)\s+)?(process|protocol|record|message|quorum|type|enum|refines)\s+(\w+)",
-                "keyword.other",
-                "keyword.other",
-                "entity.name.type",
-            ),
-            match(rf"^(network)\s+({any_of(NETWORKS)})\b", "keyword.other", "constant.language"),
-            match(r"^\s*(var|durable|ghost|param)\s+(\w+)", "keyword.other", "variable.other"),
-            match(
-                rf"^(?:({any_of(HEADS)})|\s+(expect))\b{NOT_A_VARIABLE}",
-                "keyword.other",
-                "keyword.other",
-            ),
+            instance_rule(),
+            *declaration_rules(),
             {"include": "#expression"},
         ],
         "repository": {
-            "text": {
-                "patterns": [
-                    match("#.*$", "comment.line.number-sign"),
-                    match(r'"[^"\n]*"', "string.quoted.double"),
-                ]
-            },
-            "expression": {
-                "patterns": [
-                    match(rf"\b(?:{any_of(OPERATORS)})\b", "keyword.operator.word"),
-                    match(rf"\b(?:{any_of(CONSTANTS)})\b", "constant.language"),
-                    match(r"\bself\b", "variable.language"),
-                    match(rf"\b(?:{any_of(TYPES)})\b", "storage.type"),
-                    match(rf"\b(?:{any_of(control)})\b", "keyword.control"),
-                    match(rf"{AFTER_OPERAND}({any_of(infix)})\b{BEFORE_OPERAND}", "keyword.other"),
-                    match(rf"(?<=: |\. )(?:always|eventually)\b{BEFORE_OPERAND}", "keyword.other"),
-                    match(rf"\b(?:{any_of({*BUILT_IN, *CALLS})})(?=\()", "support.function"),
-                    match(r"\b\w+(?=\()", "entity.name.function"),
-                    match(r"\b\d+\b", "constant.numeric"),
-                    match(r":=|\+=|-=|->|==|!=|<=|>=|//|\.\.|[-+*%|&<>=?']", "keyword.operator"),
-                ]
-            },
+            "text": {"patterns": comments_and_strings},
+            "expression": {"patterns": expression_rules()},
         },
     }
 
 
 def text() -> str:
-    return json.dumps(grammar(), indent=2, ensure_ascii=False) + "\n"
+    """Returns the contents of the grammar file."""
+    return json.dumps(build_grammar(), indent=2, ensure_ascii=False) + "\n"
 
 
 if __name__ == "__main__":

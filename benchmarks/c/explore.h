@@ -1,8 +1,8 @@
 /* The search loop that the hand-written explorers share: exact breadth-first search over packed states.
 
    A model includes this file after defining WORDS and MAX_SUCCESSORS, and provides the three functions declared below.
-   Nothing here knows a protocol; nothing here keeps what a model checker owes its user (parents, traces, limits, progress):
-   this is the floor that a checker is measured against, not a checker.
+   The loop is independent of the protocol. It keeps no parents or traces, and has no limits or progress reports,
+   so its cost is a lower bound for a real model checker.
 
    Invariant: arena[0..states) holds every state found so far, once, in breadth-first order; the table holds the same rows.
    A row whose word 0 is 0 is an empty slot, so a model sets PRESENT in word 0 of every state. */
@@ -19,7 +19,8 @@ typedef struct { uint64_t w[WORDS]; } State;
 
 static State initial(void);
 static int violated(State s);
-/* Writes the successors of s that differ from s, adds all of them (self-loops included) to *transitions, returns how many it wrote. */
+/* Writes the successors of s that differ from s, and returns their number.
+   Adds the number of all successors, including self-loops, to *transitions. */
 static int expand(State s, State *out, uint64_t *transitions);
 
 enum { BATCH = 256 };           /* lookups in flight: enough to hide a miss, few enough for the first-level cache */

@@ -1,6 +1,6 @@
 -- Single-decree Paxos (Lamport, Paxos Made Simple, 2001); messages are sets that only grow.
 -- benchmarks/run.py replaces the number of ballots, and the ranges by scalarsets to measure symmetry reduction.
--- Ballot -1 is none; where it stands, the value is undefined. An acceptor sends one 1b, and votes once, in a ballot (asserted).
+-- Ballot -1 means none, and its value is undefined. In each ballot, an acceptor sends one 1b and votes once (asserted).
 const
   MAX_BALLOT: 2;
   ACCEPTORS: 3;

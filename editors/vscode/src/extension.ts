@@ -1,4 +1,4 @@
-// Starts the language server and shows its answers.  Everything that it knows of specs, it knows from `spectrace lsp`.
+// Starts `spectrace lsp` and connects VS Code to it. All language features come from that server.
 
 import { ExtensionContext, window, workspace } from "vscode";
 import { LanguageClient } from "vscode-languageclient/node";
@@ -18,14 +18,18 @@ export async function activate(context: ExtensionContext): Promise<void> {
 }
 
 async function start(): Promise<void> {
-  const [command, ...args] = workspace.getConfiguration("spectrace").get<string[]>("command", ["spectrace", "lsp"]);
-  client = new LanguageClient("spectrace", "Spectrace", { command, args }, { documentSelector: [{ language: "spectrace" }] });
+  const settings = workspace.getConfiguration("spectrace");
+  const [command, ...args] = settings.get<string[]>("command", ["spectrace", "lsp"]);
+  const options = { documentSelector: [{ language: "spectrace" }] };
+  client = new LanguageClient("spectrace", "Spectrace", { command, args }, options);
   try {
     await client.start();
   } catch {
     client = undefined;
-    const hint = "Install it with: python -m pip install 'spectrace[lsp]', or set spectrace.command to where it is.";
-    void window.showErrorMessage(`${command} cannot be started. ${hint}`);
+    const hint =
+      "Install it with `python -m pip install 'spectrace[lsp]'`, " +
+      "or set spectrace.command to its path.";
+    void window.showErrorMessage(`Cannot start ${command}. ${hint}`);
   }
 }
 

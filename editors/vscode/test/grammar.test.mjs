@@ -1,5 +1,6 @@
-// The colours of the shipped specs: keywords are what the parser reads as keywords, and nothing else is.
-// SPECTRACE_TOKENS names a file with the words of each spec, as the parser reads them: tests/editor/test_vscode.py writes it.
+// Checks that the grammar highlights exactly the words that the parser reads as keywords.
+// SPECTRACE_TOKENS is the path of a file with the parser's tokens for each shipped spec.
+// tests/editor/test_vscode.py writes it.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -11,8 +12,9 @@ import textmate from "vscode-textmate";
 const KEYWORD = /^(keyword|storage|constant\.language|variable\.language|support\.constant)/;
 const file = new URL("../syntaxes/spectrace.tmLanguage.json", import.meta.url);
 
-async function grammar() {
-  const wasm = readFileSync(createRequire(import.meta.url).resolve("vscode-oniguruma").replace(/main\.js$/, "onig.wasm"));
+async function loadGrammar() {
+  const main = createRequire(import.meta.url).resolve("vscode-oniguruma");
+  const wasm = readFileSync(main.replace(/main\.js$/, "onig.wasm"));
   await oniguruma.loadWASM(wasm);
   const registry = new textmate.Registry({
     onigLib: Promise.resolve({
@@ -26,20 +28,23 @@ async function grammar() {
 
 test("keywords are those of the parser", async () => {
   const specs = JSON.parse(readFileSync(process.env.SPECTRACE_TOKENS, "utf8"));
-  const colours = await grammar();
-  const wrong = [];
+  const grammar = await loadGrammar();
+  const mismatches = [];
   for (const { name, text, words } of specs) {
     let state = textmate.INITIAL;
     const lines = text.split("\n").map((line) => {
-      const found = colours.tokenizeLine(line, state);
-      state = found.ruleStack;
-      return found.tokens;
+      const result = grammar.tokenizeLine(line, state);
+      state = result.ruleStack;
+      return result.tokens;
     });
     for (const { line, column, word, keyword } of words) {
       const token = lines[line].find((t) => t.startIndex <= column && column < t.endIndex);
-      if (KEYWORD.test(token.scopes.at(-1)) !== keyword) wrong.push(`${name}:${line + 1}: ${word} is ${token.scopes.at(-1)}`);
+      const scope = token.scopes.at(-1);
+      if (KEYWORD.test(scope) !== keyword) {
+        mismatches.push(`${name}:${line + 1}: ${word} is ${scope}`);
+      }
     }
   }
   assert.ok(specs.length > 0);
-  assert.deepEqual(wrong, []);
+  assert.deepEqual(mismatches, []);
 });

@@ -1,5 +1,5 @@
-// The language server, asked through the protocol library of the extension.
-// SPECTRACE_SERVER is the command that starts it, as JSON.
+// Tests the language server through the same protocol library that the extension uses.
+// SPECTRACE_SERVER is the command that starts the server, as JSON.
 
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
