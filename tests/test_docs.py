@@ -1,6 +1,4 @@
-"""The docs: generated parts are up to date, links and folders exist, and the specs in them are
-valid.
-"""
+"""Checks that the docs are up to date, that their links work, and that their specs are valid."""
 
 from __future__ import annotations
 
@@ -59,9 +57,9 @@ def test_flags_in_examples_exist() -> None:
             r"\bspectrace ([a-z]+)( [^`\n#|&]*)", page.read_text(encoding="utf-8")
         ):
             if name in COMMANDS:
-                known = {flag for p in commands.get_command(None, name).params for flag in p.opts}
+                flags = {flag for p in commands.get_command(None, name).params for flag in p.opts}
                 used = set(re.findall(r" (--?[a-zA-Z][\w-]*)", rest))
-                assert used <= known | {"--help"}, f"{page.name}: {name}{rest}"
+                assert used <= flags | {"--help"}, f"{page.name}: {name}{rest}"
                 seen += len(used)
     assert seen > 50
 
@@ -85,9 +83,9 @@ def specs_in(page: Path) -> list[str]:
 
 
 def test_specs_are_valid() -> None:
-    found = [(p, t) for p in PAGES for t in specs_in(p)]
-    assert len(found) >= 2
-    for page, text in found:
+    specs = [(page, text) for page in PAGES for text in specs_in(page)]
+    assert len(specs) >= 2
+    for page, text in specs:
         model = load_model(Source(page.name, text))
         for name in model.instances:
             bind(model, name)
@@ -111,11 +109,9 @@ def test_links_lead_somewhere(page: Path) -> None:
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda p: str(p.relative_to(ROOT)))
 def test_named_files_and_folders_exist(page: Path) -> None:
-    """Checks each path in backticks that begins with a top-level folder of this repository, such as
-    `checker/spectrace/core/`.
-    """
-    tops = "|".join(p.name for p in ROOT.iterdir() if p.is_dir() and not p.name.startswith("."))
-    for name in re.findall(rf"`((?:{tops})/[\w./-]*)`", page.read_text(encoding="utf-8")):
+    """Checks each repository path in backticks, such as `checker/spectrace/core/`."""
+    folders = "|".join(p.name for p in ROOT.iterdir() if p.is_dir() and not p.name.startswith("."))
+    for name in re.findall(rf"`((?:{folders})/[\w./-]*)`", page.read_text(encoding="utf-8")):
         assert (ROOT / name).exists(), name
 
 

@@ -12,5 +12,5 @@ from browser import CHROMIUM, Browser, browser
 def chromium(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Browser]:
     if not CHROMIUM:
         pytest.skip("there is no Chromium")
-    with browser(tmp_path_factory.mktemp("chromium")) as found:
-        yield found
+    with browser(tmp_path_factory.mktemp("chromium")) as instance:
+        yield instance

@@ -1,4 +1,4 @@
-"""Behaviours as pages, SVG, Mermaid and PlantUML: their structure, and the escaping of text."""
+"""Traces as HTML, SVG, Mermaid and PlantUML: their structure, and the escaping of text."""
 
 from __future__ import annotations
 
@@ -37,77 +37,71 @@ def hasty() -> spectrace.Result:
 
 @given(st.text())
 def test_text_is_escaped_in_markup(text: str) -> None:
-    assert ElementTree.fromstring(
-        f"<a b='{escape_markup(text)}'>{escape_markup(text)}</a>"
-    ).text == (isolate_rtl(escape_invisible(text)) or None)
+    escaped = escape_markup(text)
+    element = ElementTree.fromstring(f"<a b='{escaped}'>{escaped}</a>")
+    assert element.text == (isolate_rtl(escape_invisible(text)) or None)
     assert not INVISIBLE.search(escape_invisible(text))
 
 
 @given(st.text(max_size=60), st.integers(8, 40))
-def test_texts_fit(text: str, cells: int) -> None:
+def test_truncated_and_wrapped_text_fits(text: str, cells: int) -> None:
     assert display_width(truncate_middle(text, cells)) <= cells
-    lines = wrap_pieces([("b", text), ("", " " + text)], cells, 2)
-    assert all(display_width("".join(t for _, t in line).rstrip()) <= cells for line in lines)
-    assert re.sub(r"\s", "", "".join(t for line in lines for _, t in line)) == re.sub(
-        r"\s", "", 2 * escape_invisible(text)
-    )
+    wrapped = wrap_pieces([("b", text), ("", " " + text)], cells, 2)
+    lines = ["".join(piece for _, piece in line) for line in wrapped]
+    assert all(display_width(line.rstrip()) <= cells for line in lines)
+    assert re.sub(r"\s", "", "".join(lines)) == re.sub(r"\s", "", 2 * escape_invisible(text))
 
 
 @pytest.mark.parametrize("form", FORMATS)
-def test_texts_cannot_inject_markup(form: str) -> None:
-    """The structure of a diagram does not depend on its texts."""
+def test_text_cannot_inject_markup(form: str) -> None:
+    """The structure of a diagram does not depend on the text in it."""
     for seed in range(12):
-        plain, nasty = (
-            render_diagram(behaviour(4, 30, seed, 10, names), form)
-            for names in ((), HOSTILE_TEXTS[seed * 4 :])
-        )
-        assert _structure(form, plain) == _structure(form, nasty)
+        plain = render_diagram(behaviour(4, 30, seed, 10, ()), form)
+        hostile = render_diagram(behaviour(4, 30, seed, 10, HOSTILE_TEXTS[seed * 4 :]), form)
+        assert _structure(form, plain) == _structure(form, hostile)
 
 
 def _structure(form: str, text: str) -> object:
-    match form:
-        case "html":
-            page = Page(text)
-            json.loads(page.scripts[0])
-            return [
-                t for t, _ in page.tags if t not in ("span", "text", "tspan", "title")
-            ], page.scripts[1:]
-        case "svg":
-            return [
-                e.tag
-                for e in ElementTree.fromstring(text).iter()
-                if e.tag not in (f"{SVG}text", f"{SVG}tspan", f"{SVG}title")
-            ]
-        case "mermaid":
-            return [
-                re.match(r"\s*(\w+(?:-x|->>)\w+|\w+ ?\w*)", line)[1] for line in text.splitlines()
-            ]  # type: ignore[index]
-    return [re.match(r"(@?\w+(?: ->x? \w+)?)", line)[1] for line in text.splitlines()]  # type: ignore[index]
+    """Reduces a rendered diagram to its tags, or to the statement that begins each line."""
+    text_tags = ("text", "tspan", "title")
+    if form == "html":
+        page = Page(text)
+        json.loads(page.scripts[0])
+        tags = [tag for tag, _ in page.tags if tag not in ("span", *text_tags)]
+        return tags, page.scripts[1:]
+    if form == "svg":
+        elements = ElementTree.fromstring(text).iter()
+        return [e.tag for e in elements if e.tag.removeprefix(SVG) not in text_tags]
+    pattern = r"\s*(\w+(?:-x|->>)\w+|\w+ ?\w*)" if form == "mermaid" else r"(@?\w+(?: ->x? \w+)?)"
+    statements = []
+    for line in text.splitlines():
+        match = re.match(pattern, line)
+        assert match, line
+        statements.append(match[1])
+    return statements
 
 
 def test_syntax_characters_are_escaped() -> None:
     """Characters that are syntax in Mermaid or PlantUML are always escaped."""
     for text in HOSTILE_TEXTS:
-        assert not re.search(
-            r"[;<>%`$\"~\\\n]|#(?!\d+;)|\bend\b", re.sub(r"#\d+;", "", mermaid.escape_mermaid(text))
-        )
-        assert not re.search(
-            r"[;<>%`$\"~\\\n!@'/|*#]", re.sub(r"<U\+[0-9A-F]+>", "", plantuml.escape_plantuml(text))
-        )
+        unescaped = re.sub(r"#\d+;", "", mermaid.escape_mermaid(text))
+        assert not re.search(r"[;<>%`$\"~\\\n]|#(?!\d+;)|\bend\b", unescaped)
+        unescaped = re.sub(r"<U\+[0-9A-F]+>", "", plantuml.escape_plantuml(text))
+        assert not re.search(r"[;<>%`$\"~\\\n!@'/|*#]", unescaped)
 
 
-def test_rows_and_lanes() -> None:
+def test_rows_and_lanes_are_in_order() -> None:
     for lanes, steps in ((1, 5), (2, 20), (7, 40), (30, 60)):
-        layout = DiagramLayout(b := behaviour(lanes, steps))
+        diagram = behaviour(lanes, steps)
+        layout = DiagramLayout(diagram)
         assert len(layout.rows) == steps + 1 and layout.rows[0].top == 0
-        for row, after in zip(layout.rows, layout.rows[1:], strict=False):
-            assert (
-                row.bottom == after.top
-                and row.top < row.y < row.bottom
-                and len(row.lines) <= MAX_LINES
-            )
-        places = [layout.x(lane) for lane in b.lanes]
-        assert places == sorted(places) and places[0] > 0 and places[-1] < layout.width  # type: ignore[type-var, operator]
+        for row, next_row in zip(layout.rows, layout.rows[1:], strict=False):
+            assert row.bottom == next_row.top
+            assert row.top < row.y < row.bottom
+            assert len(row.lines) <= MAX_LINES
+        positions = [layout.x(lane) for lane in diagram.lanes]
+        assert positions == sorted(positions)  # type: ignore[type-var]
+        assert positions[0] > 0 and positions[-1] < layout.width  # type: ignore[operator]
 
 
 def test_a_counterexample(hasty: spectrace.Result) -> None:
@@ -117,23 +111,18 @@ def test_a_counterexample(hasty: spectrace.Result) -> None:
     words = "".join(page.words)
     assert "violated: Consistent" in words and "RM2 receives Commit" in words
     assert "rm_state[a] == aborted is true, as rm_state[a] = aborted" in words
-    told = json.loads(page.scripts[0])
-    assert [name for name, _ in told["groups"]] == ["", "TM", "RM1", "RM2", "RM3"]
-    assert (
-        told["steps"][1]["arrows"] == told["steps"][3]["arrows"] == [0]
-        and told["steps"][2]["arrows"] == []
-    )
+    data = json.loads(page.scripts[0])
+    assert [name for name, _ in data["groups"]] == ["", "TM", "RM1", "RM2", "RM3"]
+    assert data["steps"][1]["arrows"] == data["steps"][3]["arrows"] == [0]
+    assert data["steps"][2]["arrows"] == []
 
 
 def test_a_page_loads_nothing(hasty: spectrace.Result) -> None:
     page = Page(hasty.html())
     assert not any({"src", "href", "action", "srcset"} & a.keys() for _, a in page.tags)
     policy = next(a["content"] for t, a in page.tags if t == "meta" and "http-equiv" in a)
-    assert (
-        policy
-        and policy.startswith("default-src 'none'; ")
-        and "unsafe-inline" not in policy.partition("script-src")[2]
-    )
+    assert policy and policy.startswith("default-src 'none'; ")
+    assert "unsafe-inline" not in policy.partition("script-src")[2]
 
 
 def test_mermaid(hasty: spectrace.Result) -> None:
@@ -152,7 +141,7 @@ def test_mermaid(hasty: spectrace.Result) -> None:
     ]
 
 
-def test_a_long_behaviour_fits_into_an_issue() -> None:
+def test_a_long_trace_fits_into_an_issue() -> None:
     text = mermaid.render_mermaid(behaviour(6, 2000))
     assert 0.9 * mermaid.MAX_DIAGRAM < len(text) <= mermaid.MAX_DIAGRAM
     assert text.count("are omitted") == 1 and re.search(r"steps 6 to \d+ are omitted", text)
@@ -161,17 +150,17 @@ def test_a_long_behaviour_fits_into_an_issue() -> None:
 
 def test_long_values_are_shortened() -> None:
     """A page stays small enough to open at once, whatever the values are."""
-    b = behaviour(3, 100)
+    diagram = behaviour(3, 100)
     value = "{" + ", ".join(map(str, range(20_000))) + "}"
-    b.steps = [
+    diagram.steps = [
         replace(s, changes=(StateChange("log[N1]", value, f"{value} + {n}"),))
-        for n, s in enumerate(b.steps)
+        for n, s in enumerate(diagram.steps)
     ]
     for form in FORMATS:
-        assert len(render_diagram(b, form)) < 500_000
+        assert len(render_diagram(diagram, form)) < 500_000
 
 
-def test_without_a_behaviour() -> None:
+def test_a_result_without_a_trace() -> None:
     holds = spectrace.check("two_phase_commit", sizes={"RM": 1}, engine="python")
     assert holds.verdict == "holds" and "holds: " in "".join(Page(holds.html()).words)
     for form in FORMATS:
@@ -181,15 +170,15 @@ def test_without_a_behaviour() -> None:
 
 
 @pytest.mark.parametrize(
-    ("spec", "instance", "wanted"),
+    ("spec", "instance", "expected"),
     [
         ("alternating_bit", "gives_up", {"lost"}),
         ("byzantine_generals", "three_lieutenant", {"dot byz", "msg"}),
     ],
 )
-def test_faults_are_marked(spec: str, instance: str, wanted: set[str]) -> None:
+def test_faults_are_marked(spec: str, instance: str, expected: set[str]) -> None:
     image = ElementTree.fromstring(
         spectrace.check(spec, instance, engine="python", max_states=3000).draw("svg")
     )
-    looks = {re.sub(r" a\d+$", "", e.get("class", "")) for e in image.iter()}
-    assert wanted <= looks
+    classes = {re.sub(r" a\d+$", "", e.get("class", "")) for e in image.iter()}
+    assert expected <= classes

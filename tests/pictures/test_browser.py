@@ -28,7 +28,7 @@ CURRENT = "document.querySelector('tr.on').dataset.n"
 
 
 @pytest.fixture
-def opened(chromium: Browser, tmp_path: Path) -> Callable[..., Browser]:
+def open_page(chromium: Browser, tmp_path: Path) -> Callable[..., Browser]:
     """Opens the page of a behaviour, and checks that it makes no other request."""
 
     def call(b: Diagram, fragment: str = "", width: int = 1280, dark: bool = False) -> Browser:
@@ -42,9 +42,9 @@ def opened(chromium: Browser, tmp_path: Path) -> Callable[..., Browser]:
     return call
 
 
-def test_keys_and_clicks(opened: Callable[..., Browser]) -> None:
+def test_keys_and_clicks(open_page: Callable[..., Browser]) -> None:
     b = behaviour(3, 12)
-    window = opened(b, "#0")
+    window = open_page(b, "#0")
     assert window.run(CURRENT) == "0"
     for key, step in (
         ("ArrowRight", 1),
@@ -65,9 +65,9 @@ def test_keys_and_clicks(opened: Callable[..., Browser]) -> None:
     assert len(window.requests) == 1
 
 
-def test_the_state_after_each_step(opened: Callable[..., Browser]) -> None:
+def test_the_state_after_each_step(open_page: Callable[..., Browser]) -> None:
     b = behaviour(3, 12)
-    window = opened(b, "#0")
+    window = open_page(b, "#0")
     state = dict(b.first)
     for n, step in enumerate(b.steps, 1):
         window.press("ArrowRight")
@@ -95,10 +95,10 @@ IS_IN_VIEW = """(selector, container) => {
 @pytest.mark.parametrize("width", [390, 1280])
 @pytest.mark.parametrize("loop", [None, 190])
 def test_a_page_opens_at_the_failure(
-    opened: Callable[..., Browser], width: int, loop: int | None
+    open_page: Callable[..., Browser], width: int, loop: int | None
 ) -> None:
     """The last step and the reason are on the first screen, however long the trace is."""
-    window = opened(behaviour(4, 200, loop=loop), width=width)
+    window = open_page(behaviour(4, 200, loop=loop), width=width)
     assert window.run(CURRENT) == "200"
     assert window.run(f"({IS_IN_VIEW})('tr.wrong', 'main')")
     assert window.run(f"({IS_IN_VIEW})('.why', 'body')")
@@ -108,33 +108,33 @@ def test_a_page_opens_at_the_failure(
     assert window.run(f"({IS_IN_VIEW})('.why', 'body')")
 
 
-def test_a_long_reason_leaves_space_for_the_failure(opened: Callable[..., Browser]) -> None:
+def test_a_long_reason_leaves_space_for_the_failure(open_page: Callable[..., Browser]) -> None:
     diagram = behaviour(4, 50)
     diagram.why = [f"line {n} of the reason" for n in range(100)]
-    assert opened(diagram).run(f"({IS_IN_VIEW})('tr.wrong', 'main')")
+    assert open_page(diagram).run(f"({IS_IN_VIEW})('tr.wrong', 'main')")
 
 
-def test_a_page_without_a_failure_opens_at_the_start(opened: Callable[..., Browser]) -> None:
+def test_a_page_without_a_failure_opens_at_the_start(open_page: Callable[..., Browser]) -> None:
     diagram = behaviour(3, 12)
     diagram.wrong = False
-    assert opened(diagram).run(CURRENT) == "0"
+    assert open_page(diagram).run(CURRENT) == "0"
 
 
-def test_a_page_without_a_trace_has_no_script_error(opened: Callable[..., Browser]) -> None:
-    assert opened(Diagram("a spec", "holds")).run("document.querySelector('tr')") is None
+def test_a_page_without_a_trace_has_no_script_error(open_page: Callable[..., Browser]) -> None:
+    assert open_page(Diagram("a spec", "holds")).run("document.querySelector('tr')") is None
 
 
-def test_stepping_wraps_around_a_cycle(opened: Callable[..., Browser]) -> None:
-    window = opened(behaviour(2, 6, loop=3), "#6")
+def test_stepping_wraps_around_a_cycle(open_page: Callable[..., Browser]) -> None:
+    window = open_page(behaviour(2, 6, loop=3), "#6")
     assert window.run(CURRENT) == "6"
     window.press("ArrowRight")
     assert window.run(CURRENT) == "4"
 
 
-def test_every_text_is_shown_as_it_is(opened: Callable[..., Browser]) -> None:
+def test_every_text_is_shown_as_it_is(open_page: Callable[..., Browser]) -> None:
     for at in range(0, len(HOSTILE_TEXTS), 8):
         b = behaviour(8, 8, names=HOSTILE_TEXTS[at : at + 8])
-        window = opened(b, "#8")
+        window = open_page(b, "#8")
         assert window.run("document.querySelector('h1').textContent") == isolate_rtl(
             escape_invisible(b.title)
         )
@@ -147,58 +147,63 @@ def test_every_text_is_shown_as_it_is(opened: Callable[..., Browser]) -> None:
 @pytest.mark.parametrize("width", [390, 1280])
 @pytest.mark.parametrize(("lanes", "long"), [(2, False), (7, True), (30, False)])
 def test_texts_do_not_overlap(
-    opened: Callable[..., Browser], width: int, lanes: int, long: bool
+    open_page: Callable[..., Browser], width: int, lanes: int, long: bool
 ) -> None:
     """Checks the texts in the lanes and those beside them."""
     names = ("a_rather_long_name_of_something",) if long else ()
-    window = opened(behaviour(lanes, 40, names=names), width=width)
+    window = open_page(behaviour(lanes, 40, names=names), width=width)
     overlaps = window.run("""[...document.querySelectorAll('td svg, th svg')].flatMap(svg => {
         const boxes = [...svg.querySelectorAll('text')].map(t => t.getBoundingClientRect());
         const edge = svg.getBoundingClientRect();
-        return boxes.filter((a, i) => a.left < edge.left - 1 || a.right > edge.right + 1 || boxes.some((b, j) => j < i
-            && a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 1 && b.top < a.bottom - 1));
+        const isClipped = a => a.left < edge.left - 1 || a.right > edge.right + 1;
+        const overlap = (a, b) => a.left < b.right - 1 && b.left < a.right - 1
+            && a.top < b.bottom - 1 && b.top < a.bottom - 1;
+        return boxes.filter((a, i) => isClipped(a) || boxes.slice(0, i).some(b => overlap(a, b)));
     }).length""")
     assert overlaps == 0
-    assert (
-        window.run(
-            "[...document.querySelectorAll('.told')].filter(t => t.scrollWidth > t.clientWidth + "
-            "1).length"
-        )
-        == 0
-    )
+    cut = "[...document.querySelectorAll('.told')].filter(t => t.scrollWidth > t.clientWidth + 1)"
+    assert window.run(f"{cut}.length") == 0
     assert window.run(
         "[...document.querySelectorAll('tr[data-n]')].every(r => r.offsetHeight === "
         "r.querySelector('svg').clientHeight)"
     )
 
 
-def test_colours_have_contrast(opened: Callable[..., Browser]) -> None:
-    """At least 4.5 between each text and its background, as WCAG asks."""
+def test_colours_have_contrast(open_page: Callable[..., Browser]) -> None:
+    """Each text colour has a contrast ratio of at least 4.5 on each background, as WCAG asks."""
     script = """(() => {
-        const part = c => (c /= 255) <= 0.03928 ? c / 12.92 : ((c + 0.055) / 1.055) ** 2.4;
-        const light = rgb => { const [r, g, b] = rgb.match(/[\\d.]+/g).map(Number).map(part);
-            return .2126 * r + .7152 * g + .0722 * b; };
-        const shade = name => { const e = document.createElement('i'); e.style.color = `var(--${name})`; document.body.append(e);
-            const found = light(getComputedStyle(e).color); e.remove(); return found; };
-        return ['back', 'soft', 'pick'].flatMap(under => ['ink', 'dim', 'msg', 'new', 'bad', 'byz'].map(name => {
-            const [a, b] = [shade(name), shade(under)].sort((x, y) => y - x); return [name, under, (a + .05) / (b + .05)]; }));
+        const linear = c => (c /= 255) <= 0.03928 ? c / 12.92 : ((c + 0.055) / 1.055) ** 2.4;
+        const luminance = name => {
+            const probe = document.createElement('i');
+            probe.style.color = `var(--${name})`;
+            document.body.append(probe);
+            const channels = getComputedStyle(probe).color.match(/[\\d.]+/g);
+            probe.remove();
+            const [r, g, b] = channels.map(Number).map(linear);
+            return .2126 * r + .7152 * g + .0722 * b;
+        };
+        const colours = ['ink', 'dim', 'msg', 'new', 'bad', 'byz'];
+        return ['back', 'soft', 'pick'].flatMap(background => colours.map(colour => {
+            const [light, dark] = [colour, background].map(luminance).sort((x, y) => y - x);
+            return [colour, background, (light + .05) / (dark + .05)];
+        }));
     })()"""
     for dark in (False, True):
-        ratios = opened(behaviour(), dark=dark).run(script)
+        ratios = open_page(behaviour(), dark=dark).run(script)
         assert len(ratios) == 18 and [r for r in ratios if r[2] < 4.5] == []
 
 
-def test_five_hundred_steps(opened: Callable[..., Browser], chromium: Browser) -> None:
+def test_five_hundred_steps(open_page: Callable[..., Browser], chromium: Browser) -> None:
     """A long page is slow if it is laid out again for each step that it shows."""
     chromium.ask("Performance.enable")
 
     def layouts() -> float:
-        found = chromium.ask("Performance.getMetrics")["metrics"]
-        return next(float(m["value"]) for m in found if m["name"] == "LayoutCount")
+        metrics = chromium.ask("Performance.getMetrics")["metrics"]
+        return next(float(m["value"]) for m in metrics if m["name"] == "LayoutCount")
 
     chromium.open(Path(__file__).with_name("conftest.py"))
     start = layouts()
-    opened(behaviour(7, 500), "#0")
+    open_page(behaviour(7, 500), "#0")
     shown = layouts()
     chromium.run(
         "(async () => { for (let i = 0; i < 50; i++) { next(); "
@@ -208,9 +213,9 @@ def test_five_hundred_steps(opened: Callable[..., Browser], chromium: Browser) -
     assert shown - start < 20 and layouts() - shown <= 3 * 50
 
 
-def test_print(opened: Callable[..., Browser], tmp_path: Path) -> None:
+def test_print(open_page: Callable[..., Browser], tmp_path: Path) -> None:
     """A long behaviour is printed on several pages."""
-    window = opened(behaviour(4, 80))
+    window = open_page(behaviour(4, 80))
     window.paper(tmp_path / "page.pdf")
     assert (tmp_path / "page.pdf").read_bytes().count(b"/Type /Page\n") > 2
 
@@ -230,9 +235,8 @@ def test_mermaid_draws_it(chromium: Browser, tmp_path: Path) -> None:
     chromium.open(tmp_path / "page.html")
     chromium.run("mermaid.initialize({startOnLoad: false})")
     for seed in range(20):  # unescaped syntax would break the rest of the diagram
-        assert "repeat forever" in chromium.run(
-            f"({draw})({json.dumps(mermaid.render_mermaid(behaviour(4, 30, seed, 10, HOSTILE_TEXTS)))})"
-        )
+        source = mermaid.render_mermaid(behaviour(4, 30, seed, 10, HOSTILE_TEXTS))
+        assert "repeat forever" in chromium.run(f"({draw})({json.dumps(source)})")
     for text in HOSTILE_TEXTS:
         b = behaviour(2, 6, names=(text,))
         assert isolate_rtl(escape_invisible(text))[:40].strip() in chromium.run(

@@ -20,7 +20,7 @@ IDLE = "(async () => { while (isBusy) await new Promise(done => setTimeout(done,
 
 
 @pytest.fixture
-def opened(chromium: Browser) -> Iterator[Callable[..., Browser]]:
+def open_explorer(chromium: Browser) -> Iterator[Callable[..., Browser]]:
     """Opens the page of an exploration."""
     servers: list[ExplorerServer] = []
 
@@ -53,8 +53,8 @@ def steps(b: Browser) -> list[str]:
     return list(b.run("view.labels"))
 
 
-def test_clicks_and_keys(opened: Callable[..., Browser]) -> None:
-    b = opened(spectrace.explorer("two_phase_commit"))
+def test_clicks_and_keys(open_explorer: Callable[..., Browser]) -> None:
+    b = open_explorer(spectrace.explorer("two_phase_commit"))
     b.click("#next button:nth-of-type(2)")
     assert steps(b) == ["RM1: Prepare"]
     b.press("0")
@@ -83,9 +83,9 @@ def test_clicks_and_keys(opened: Callable[..., Browser]) -> None:
     assert steps(b) == ["RM1: Prepare"]
 
 
-def test_violations_and_unreachable_goals_are_shown(opened: Callable[..., Browser]) -> None:
+def test_violations_and_unreachable_goals_are_shown(open_explorer: Callable[..., Browser]) -> None:
     trace = spectrace.check("two_phase_commit", "hasty").trace
-    b = opened(spectrace.explorer("two_phase_commit", "hasty", start=trace), 390)
+    b = open_explorer(spectrace.explorer("two_phase_commit", "hasty", start=trace), 390)
     assert "Consistent is false" in b.run("$('properties').textContent") and len(steps(b)) == 3
     b.run("$('goal').value = 'rm_state[RM2] == working'")
     b.click("#reach")
@@ -95,11 +95,11 @@ def test_violations_and_unreachable_goals_are_shown(opened: Callable[..., Browse
     )
 
 
-def test_text_is_escaped(opened: Callable[..., Browser]) -> None:
+def test_text_is_escaped(open_explorer: Callable[..., Browser]) -> None:
     """The name of a log, which labels the first state, is escaped too."""
     run = spectrace.explorer("two_phase_commit")
     for text in HOSTILE_TEXTS[:6]:
-        b = opened(Explorer(run.instance, run.starts, f"after line 1 of {text}"))
+        b = open_explorer(Explorer(run.instance, run.starts, f"after line 1 of {text}"))
         assert isolate_rtl(escape_invisible(text)).strip()[:20] in b.run(
             "document.querySelector('tr .b').parentElement.textContent"
         )

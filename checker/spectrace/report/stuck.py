@@ -255,7 +255,7 @@ class StuckStateExplainer:
     # ── evaluation errors ──
 
     def fault(self, state: State, text: str, place: str | None) -> FaultReport | None:
-        """Finds again the evaluation error that an engine has reported for a state."""
+        """Reproduces the evaluation error that an engine has reported for a state."""
         sites = [*self._errors_in_actions(state), *self._errors_in_properties(state)]
         for site in sites:
             if site.error.text == text and self.instance.model.place(site.error.node) == place:
@@ -268,8 +268,9 @@ class StuckStateExplainer:
         for operand in operands(node):
             for e in (operand, *leaf_operands(operand)):
                 values.update(self.explainer.value(e, site.env, site.world))
-        is_range_error = isinstance(node, ir.Fit) and node.type != types.BOOL
-        expected_type = types.show(node.type) if is_range_error else ""  # type: ignore[attr-defined]
+        expected_type = ""
+        if isinstance(node, ir.Fit) and node.type != types.BOOL:
+            expected_type = types.show(node.type)
         return FaultReport(site.where, node.span, tuple(values.items()), expected_type)
 
     def _errors_in_actions(self, state: State) -> Iterator[_ErrorSite]:

@@ -86,7 +86,7 @@ def _check_constants(instance: Instance, codec: ItfCodec, constants: dict[str, A
     """Raises UsageError if a parameter or a sort differs from that of the instance."""
     where = f"in the instance {instance.name}"
     for name, encoded in constants.items():
-        spec_name = _unqualified(name)
+        spec_name = _strip_qualifier(name)
         if spec_name in instance.sorts:
             sort = Sort(spec_name, instance.sorts[spec_name])
             if len(codec.decode(Set(sort), encoded)) != sort.size:
@@ -98,7 +98,7 @@ def _check_constants(instance: Instance, codec: ItfCodec, constants: dict[str, A
                 raise UsageError(f"`{name}` is {value} in the file, but {expected} {where}", HINT)
 
 
-def _unqualified(name: str) -> str:
+def _strip_qualifier(name: str) -> str:
     """Quint prefixes the names of an instantiated module: `main::c::x` is `x`."""
     return name.rsplit("::", 1)[-1]
 
@@ -114,7 +114,7 @@ def _match_names(instance: Instance, data: dict[str, Any], names: list[str]) -> 
     spec = instance.model.name
     name_of: dict[str, str] = {}  # by the variable of the spec
     for name in names:
-        variable = exported.get(name, name if name in instance.vars else _unqualified(name))
+        variable = exported.get(name, name if name in instance.vars else _strip_qualifier(name))
         if variable in name_of:
             both = f"`{name_of[variable]}` and `{name}`"
             raise UsageError(f"{both} would both be the variable `{variable}` of {spec}")
