@@ -54,7 +54,7 @@ from spectrace.engines.smt.unbounded import names, sequences
 from spectrace.engines.smt.unbounded.formula import (
     FALSE,
     TRUE,
-    F,
+    Formula,
     all_of,
     any_of,
     equivalent,
@@ -64,8 +64,8 @@ from spectrace.engines.smt.unbounded.formula import (
     unknown,
 )
 from spectrace.engines.smt.unbounded.induction import Unbounded
+from spectrace.engines.smt.unbounded.network import Net
 from spectrace.engines.smt.unbounded.shapes import Members, Opt, Parts, SymbolicMap, Term, Value
-from spectrace.engines.smt.unbounded.state import Net
 
 # most states and steps that are visited in an instance
 MAX_STATES = 40
@@ -136,7 +136,7 @@ class Concrete:
 
     def __init__(self, u: Unbounded, instance: Instance) -> None:
         self.u = u
-        self.w = u.w
+        self.theory = u.theory
         self.instance = instance
         self.binder = Binder(instance.model, instance.sizes)
         self.elements: dict[str, list[Any]] = {}
@@ -146,10 +146,10 @@ class Concrete:
             if type(v) is int and n in u.model.params
         ]
         for name, size in instance.sorts.items():
-            self._elements(self.w.sort(Sort(name)), size)
-        for t, sort in self.w.ordered.values():
+            self._elements(self.theory.sort(Sort(name)), size)
+        for t, sort in self.theory.ordered.values():
             xs = self._elements(sort, card(self.binder.type(t)))
-            self.known += [self.w.order(sort)(x, y) for x, y in pairwise(xs)]
+            self.known += [self.theory.order(sort)(x, y) for x, y in pairwise(xs)]
 
     def _elements(self, sort: Any, n: int) -> list[Any]:
         """All elements of a sort."""
@@ -164,14 +164,14 @@ class Concrete:
         match t:
             case Bool():
                 return TRUE if v else FALSE
-            case Int() if self.w.numbers:
+            case Int() if self.theory.numbers:
                 return Term(z3.IntVal(v))
             case Int():
-                return Term(self.elements[self.w.sort(t).name()][v - self.binder.type(t).lo])  # type: ignore[attr-defined]
+                return Term(self.elements[self.theory.sort(t).name()][v - self.binder.type(t).lo])  # type: ignore[attr-defined]
             case Sort():
-                return Term(self.elements[self.w.sort(t).name()][v.index])
+                return Term(self.elements[self.theory.sort(t).name()][v.index])
             case Enum():
-                return Term(self.w.member(t, v))
+                return Term(self.theory.member(t, v))
             case Option(e):
                 return Opt(FALSE, None) if v is None else Opt(TRUE, self.value(e, v))
             case Record(_, fs):
@@ -184,9 +184,9 @@ class Concrete:
                 return Parts(tuple(self.value(e, x) for e, x in zip(es, v, strict=True)))
             case Set(e):
                 items = [self.value(e, x) for x in v]
-                return Members(e, lambda x: any_of(self.w.equal(x, y) for y in items))
+                return Members(e, lambda x: any_of(self.theory.equal(x, y) for y in items))
             case Seq(e):
-                return sequences.literal(self.w, e, tuple(self.value(e, x) for x in v))
+                return sequences.literal(self.theory, e, tuple(self.value(e, x) for x in v))
             case MapOf(k, e):
                 return self._map(k, [(self.value(k, x), self.value(e, y)) for x, y in v.items()])
         raise AssertionError(t)
@@ -195,24 +195,24 @@ class Concrete:
         def at(x: Value) -> Value:
             *rest, (_, out) = pairs
             for y, v in rest:
-                out = self.w.merge(self.w.equal(x, y), v, out)
+                out = self.theory.merge(self.theory.equal(x, y), v, out)
             return out
 
         return SymbolicMap(k, at)
 
-    def equals_state(self, said: dict[str, Value], net: Net, state: State) -> Iterator[F]:
+    def equals_state(self, said: dict[str, Value], net: Net, state: State) -> Iterator[Formula]:
         """Formulas that make the encoding's variables (`said`) and network (`net`) equal to those
         of `state`.
         """
         for v in self.u.model.vars.values():
-            yield self.w.equal(said[v.name], self.value(v.type, state[v.name]))
+            yield self.theory.equal(said[v.name], self.value(v.type, state[v.name]))
         for name in self.u.model.messages:
             yield self._sent(name, net, state)
 
-    def _sent(self, name: str, net: Net, state: State) -> F:
+    def _sent(self, name: str, net: Net, state: State) -> Formula:
         """The formula that the network has exactly this state's messages of one kind."""
         m = self.instance.messages[name]
-        fields = self.w.relations.fields(name)
+        fields = self.theory.relations.fields(name)
         known = [n for n, _ in m.full.fields]
         rows = [
             dict(zip(known, x.values, strict=True))
@@ -220,21 +220,22 @@ class Concrete:
         ]
         messages = [[self.value(t, row[n]) for n, t in fields] for row in rows]
         out = []
-        for pattern in self.w.relations.whole(name):
-            xs = [unknown(s) for s in self.w.relations.sorts(name, pattern)]
+        for pattern in self.theory.relations.whole(name):
+            xs = [unknown(s) for s in self.theory.relations.sorts(name, pattern)]
             vs = []
             at = 0
             for (_, t), tag in zip(fields, pattern, strict=True):
-                sorts, make = next((s, f) for n, s, f in self.w.alternatives(t) if n == tag)
+                sorts, make = next((s, f) for n, s, f in self.theory.alternatives(t) if n == tag)
                 vs.append(make(xs[at : at + len(sorts)]))
                 at += len(sorts)
             there = any_of(
-                all_of(self.w.equal(a, b) for a, b in zip(vs, row, strict=True)) for row in messages
+                all_of(self.theory.equal(a, b) for a, b in zip(vs, row, strict=True))
+                for row in messages
             )
             out.append(every(xs, equivalent(net(name, pattern, xs), there)))
         return all_of(out)
 
-    def possible(self, said: list[F]) -> bool:
+    def possible(self, said: list[Formula]) -> bool:
         """Are the formulas satisfiable, or undecided within the time limit?"""
         formulas = [skolem(f.pos) for f in said]
         known = [*self.u.background(formulas), *self.u.everywhere, *self.known]
@@ -260,7 +261,9 @@ def excluded(u: Unbounded, e: Event) -> str | None:
         for x in e.where.properties
         if x.name in u.good
     }
-    for x in (x for x, _ in e.where.asked() if x.name not in expected and x.name not in u.unread):
+    for x in (
+        x for x, _ in e.where.asked() if x.name not in expected and x.name not in u.unencoded
+    ):
         expected[x.name] = (
             u.defined.get(x.name, TRUE),
             _truth_value(x.expr, e.where, e.before) is not None,
@@ -292,7 +295,7 @@ def _of_step(e: Event) -> list[tuple[str, bool]]:
     ]
 
 
-def _literal(f: F, true: bool) -> F:
+def _literal(f: Formula, true: bool) -> Formula:
     return f if true else negation(f)
 
 

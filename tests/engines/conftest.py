@@ -22,9 +22,8 @@ def optimised_code(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPat
     module = request.module.__name__
     if module in OPTIMISED | {"test_lanes", "test_filters"}:
         monkeypatch.setattr(lanes, "DRAFT_SPLITS", lanes.MAX_NODES)
-    slow = request.node.get_closest_marker("slow")
-    keeps_drafts = module in DRAFTS or slow is None or slow.kwargs.get("drafts")
-    if module in OPTIMISED or not keeps_drafts:
+    is_slow = any(not marker.kwargs.get("drafts") for marker in request.node.iter_markers("slow"))
+    if module in OPTIMISED or (is_slow and module not in DRAFTS):
         monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 0.0)
 
 

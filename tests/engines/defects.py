@@ -19,7 +19,7 @@ from spectrace.engines.smt.unbounded.expr import Theory, UnboundedExpressions
 from spectrace.engines.smt.unbounded.formula import TRUE
 from spectrace.engines.smt.unbounded.paths import steps
 from spectrace.engines.smt.unbounded.steps import SymbolicExecutor
-from spectrace.engines.smt.unbounded.values import World
+from spectrace.engines.smt.unbounded.values import ValueOperations
 
 
 @dataclass(frozen=True)
@@ -33,7 +33,7 @@ class Defect:
     places: tuple[tuple[Any, str, Any], ...]
 
 
-def _one_range(w: World, t: Type, original: Any = World.sort) -> Any:
+def _one_range(w: ValueOperations, t: Type, original: Any = ValueOperations.sort) -> Any:
     return next(iter(w.ordered.values()))[1] if isinstance(t, Int) and w.ordered else original(w, t)
 
 
@@ -53,7 +53,7 @@ def _first_bit(row: Row, var: str, t: Type, v: Any, original: Any = Row.changes)
 
 
 ANY_SIZE = {
-    "all ranges are one type": Defect(48, ((World, "sort", _one_range),)),
+    "all ranges are one type": Defect(48, ((ValueOperations, "sort", _one_range),)),
     "sets are compared as of the first one's type": Defect(
         24, ((comparisons, "join", lambda a, _: a), (values, "join", lambda a, _: a))
     ),

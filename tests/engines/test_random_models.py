@@ -43,7 +43,7 @@ ALLOWED_ERRORS = (
 def compare(text: str) -> None:
     """Asserts that the engines agree on a spec.  A failure message includes the spec's text."""
     try:
-        seen = agree(text)
+        agreement = agree(text)
     except BindError as error:
         if not any(text in error.text for text in ALLOWED_ERRORS):
             raise AssertionError(f"{error.text}\n\n{text}") from error
@@ -52,18 +52,16 @@ def compare(text: str) -> None:
         reject()  # Hypothesis draws another spec
     except Exception as failure:
         raise AssertionError(f"{type(failure).__name__}: {failure}\n\n{text}") from failure
-    event(f"verdict {seen.result.verdict}")
-    event("exhausted" if seen.result.exhaustive else f"stopped by {seen.result.stopped_by}")
+    event(f"verdict {agreement.result.verdict}")
     event(
-        "1 state"
-        if seen.states == 1
-        else "2 to 10 states"
-        if seen.states <= 10
-        else "more than 10 states"
+        "exhausted" if agreement.result.exhaustive else f"stopped by {agreement.result.stopped_by}"
     )
-    event(
-        "fewer orbits than states" if seen.orbits and seen.orbits < seen.states else "no symmetry"
-    )
+    if agreement.states == 1:
+        event("1 state")
+    else:
+        event("2 to 10 states" if agreement.states <= 10 else "more than 10 states")
+    is_reduced = agreement.orbits and agreement.orbits < agreement.states
+    event("fewer orbits than states" if is_reduced else "no symmetry")
 
 
 @settings(COMMON, max_examples=6, derandomize=True, phases=[Phase.generate])
@@ -72,6 +70,7 @@ def test_random_specs(text: str) -> None:
     compare(text)
 
 
+@pytest.mark.slow(drafts=True)
 def test_random_specs_optimised_during_the_search(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 1e-9)
 
