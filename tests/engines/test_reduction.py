@@ -13,6 +13,7 @@ from agreement import instance_of
 from bisimilar import TooLarge, check
 from models import Writer
 from phrases import Dice, Impossible, Place
+from rotation import chunks, rotating
 from shipped import NAMES, load
 from small_protocols import protocol
 
@@ -101,14 +102,14 @@ def test_random_specs() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", range(4))
+@pytest.mark.parametrize("chunk", chunks(4, seconds=8))
 def test_many_random_specs(chunk: int) -> None:
     first = SEED + 1000 + SPECS * chunk
     check_reductions(range(first, first + SPECS))
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", range(20))
+@pytest.mark.parametrize("chunk", chunks(20, seconds=5, always=5))
 def test_thousands_of_small_protocols(chunk: int) -> None:
     merged = 0
     for seed in range(SEED + 100 * chunk, SEED + 100 * (chunk + 1)):
@@ -198,8 +199,14 @@ def test_wrong_variants_stay_wrong(name: str, instance: str) -> None:
     assert_same_verdict(name, instance)
 
 
+def compiles_slowly(name: str) -> bool:
+    return len(load(name).source.text) > 10_000
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("name", sorted(NAMES))
+@pytest.mark.parametrize(
+    "name", [rotating(n, seconds=30) if compiles_slowly(n) else n for n in sorted(NAMES)]
+)
 def test_shipped_specs(name: str) -> None:
     """Three instances: the first, which holds, and then preferably failing ones.
 
@@ -302,7 +309,7 @@ def test_a_list_that_only_others_keep_short_is_given_up_early(
     monkeypatch.setattr("spectrace.engines.reduction.graph.MAX_LOCAL", 1000)
     _, obstacles = build_reduction(instance_of(GROWING))
     assert obstacles == [
-        "too much can get into `jobs` if Worker receives messages in any order and again"
+        "`jobs` can grow too large if Worker receives messages repeatedly and in any order"
     ]
 
 

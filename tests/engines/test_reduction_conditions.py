@@ -167,7 +167,7 @@ def without_sends(
             id="faults before a `require`",
         ),
         pytest.param(
-            ASKED, build, "surroundings", without("asked"), id="messages that somebody asks for"
+            ASKED, build, "surroundings", without("queried"), id="messages queried with `sent`"
         ),
         pytest.param(
             READ_BY_OTHERS,

@@ -16,24 +16,22 @@ from spectrace.engines.reduction.local import (
     OWN_KINDS,
     IsolatedProcess,
     NotIsolated,
+    Surroundings,
     isolate_process,
     surroundings,
 )
 from spectrace.engines.reduction.renaming import exchange
-from spectrace.engines.reduction.representatives import representatives
+from spectrace.engines.reduction.representatives import choose_representatives
 
 
 @dataclass(frozen=True)
 class Analysis:
-    """The bisimulation classes of each process's local states. `chosen`: for each process, the
-    representative of each class. `kinds`: the kinds of messages that are dropped once no process
-    can use them. `obstacles`: reasons that prevent further reduction.
-    """
+    """What the processes' local state graphs allow to merge and to drop."""
 
-    classes: list[BisimulationClasses]
-    chosen: list[dict[int, Local]]
-    kinds: frozenset[str]
-    obstacles: list[str]
+    classes: list[BisimulationClasses]  # for each graph
+    representatives: list[dict[int, Local]]  # for each graph, by class
+    kinds: frozenset[str]  # the kinds of messages that are dropped once no process can use them
+    obstacles: list[str]  # reasons that prevent further reduction
 
 
 def build_reduction(instance: Instance, strict: bool = False) -> tuple[Reduction, list[str]]:
@@ -43,60 +41,66 @@ def build_reduction(instance: Instance, strict: bool = False) -> tuple[Reduction
     """
     strict = strict or instance.network != "set"
     analysis = analyse(instance, strict)
-    processes = tuple(
-        p
-        for c, chosen in zip(analysis.classes, analysis.chosen, strict=True)
-        for p in _reductions(c, chosen)
-    )
-    networks = frozenset(instance.messages[n].var for n in analysis.kinds)
-    return Reduction(processes, analysis.kinds, strict, networks), analysis.obstacles
+    processes: list[ProcessReduction] = []
+    for classes, chosen in zip(analysis.classes, analysis.representatives, strict=True):
+        processes += _process_reductions(classes, chosen)
+    networks = frozenset(instance.messages[kind].var for kind in analysis.kinds)
+    return Reduction(tuple(processes), analysis.kinds, strict, networks), analysis.obstacles
 
 
 def analyse(instance: Instance, strict: bool = False) -> Analysis:
-    """Explores the processes, and finds their classes."""
-    around = surroundings(instance, strict)
-    why = []
+    """Explores each process in isolation, and partitions its local states."""
+    observed = surroundings(instance, strict)
+    obstacles = []
     if not instance.model.processes:
-        why.append("its actions belong to no process")
+        obstacles.append("its actions belong to no process")
     isolated: dict[str, IsolatedProcess] = {}
     for name in instance.model.processes:
         try:
-            isolated[name] = isolate_process(instance, name, around)
-        except NotIsolated as o:
-            why.append(str(o))
+            isolated[name] = isolate_process(instance, name, observed)
+        except NotIsolated as error:
+            obstacles.append(str(error))
+
     graphs = None
     while graphs is None:
+        foreign = _foreign_kinds(instance, isolated.keys())
         try:
-            graphs = explore_processes(
-                instance, list(isolated.values()), _foreign_kinds(instance, isolated.keys())
-            )
-        except TooManyLocalStates as o:
-            why.append(str(o))
-            del isolated[o.process]
-    removed = assigned_variables(s for a in instance.actions for s in a.body)
-    lasting = frozenset(
-        n
-        for n, m in instance.messages.items()
-        if instance.network == "set" and m.var not in removed
-    )
-    kinds = frozenset(
-        n
-        for n, m in instance.messages.items()
-        if instance.network == "set"
-        and n not in around.asked
-        and m.var not in around.visible
-        and all(
-            a.process in isolated for a in instance.actions if a.receive and a.receive.message == n
-        )
-    )
-    classes = [BisimulationClasses(g, strict, lasting) for g in graphs]
-    return Analysis(classes, _refine_to_fixpoint(instance, classes, kinds), kinds, why)
+            graphs = explore_processes(instance, list(isolated.values()), foreign)
+        except TooManyLocalStates as error:
+            obstacles.append(str(error))
+            del isolated[error.process]
+
+    kinds = _droppable_kinds(instance, isolated.keys(), observed)
+    persistent = _persistent_kinds(instance)
+    classes = [BisimulationClasses(graph, strict, persistent) for graph in graphs]
+    return Analysis(classes, _refine_to_fixpoint(instance, classes, kinds), kinds, obstacles)
+
+
+def _persistent_kinds(instance: Instance) -> frozenset[str]:
+    """The kinds of messages that are never removed from the network."""
+    if instance.network != "set":
+        return frozenset()
+    assigned = assigned_variables(s for action in instance.actions for s in action.body)
+    return frozenset(kind for kind, m in instance.messages.items() if m.var not in assigned)
+
+
+def _droppable_kinds(
+    instance: Instance, isolated: Collection[str], observed: Surroundings
+) -> frozenset[str]:
+    """The kinds of messages that only the handlers of isolated processes can observe."""
+    if instance.network != "set":
+        return frozenset()
+    handled_elsewhere = {
+        action.receive.message
+        for action in instance.actions
+        if action.receive and action.process not in isolated
+    }
+    hidden = {kind for kind, m in instance.messages.items() if m.var not in observed.visible}
+    return frozenset(hidden - observed.queried - handled_elsewhere)
 
 
 def _foreign_kinds(instance: Instance, isolated: Collection[str]) -> set[str]:
-    """The kinds of messages that can be forged, or sent by other steps than the own steps of the
-    processes in `isolated`.
-    """
+    """The kinds of messages that can be forged, or sent by a step that no local graph contains."""
     forgers = {p for p in instance.model.processes if f"byzantine {p}" in instance.vars}
     others = (
         a
@@ -111,31 +115,35 @@ def _foreign_kinds(instance: Instance, isolated: Collection[str]) -> set[str]:
 
 
 def _refine_to_fixpoint(
-    instance: Instance, graphs: list[BisimulationClasses], kinds: frozenset[str]
+    instance: Instance, partitions: list[BisimulationClasses], kinds: frozenset[str]
 ) -> list[dict[int, Local]]:
-    """Refines the classes of each graph to a fixpoint, and returns their representatives. `kinds`:
-    the kinds of messages that are dropped once no process can use them.
+    """Refines the classes of each graph to a fixpoint, and returns their representatives.
 
-    The classes and the set of dead messages depend on each other. The iteration starts with all
-    messages dead and the coarsest classes.
+    The classes and the set of dead messages depend on each other. The iteration starts with the
+    coarsest classes, and with all messages of the droppable `kinds` dead.
     """
-    dead = frozenset(m for g in graphs for m in g.graph.sent if m.name in kinds)
+    dead = frozenset(m for p in partitions for m in p.graph.sent if m.name in kinds)
     while True:
-        seen = _observable_discards(instance, graphs, kinds)
-        more = [g.split(of_graph, dead) for g, of_graph in zip(graphs, seen, strict=True)]
-        now = dead.difference(*(g.used for g in graphs))
-        if now != dead or any(more):
-            dead = now
+        discards = _observable_discards(instance, partitions, kinds)
+        was_split = [p.split(keys, dead) for p, keys in zip(partitions, discards, strict=True)]
+        still_dead = dead.difference(*(p.used for p in partitions))
+        if still_dead != dead or any(was_split):
+            dead = still_dead
             continue
-        chosen = [representatives(g.graph.states, g.of, instance.sorts, g.graph.me) for g in graphs]
-        if all(c in of_graph for g, of_graph in zip(graphs, chosen, strict=True) for c in g.of):
+        chosen = [
+            choose_representatives(p.graph.states, p.of, instance.sorts, p.graph.me)
+            for p in partitions
+        ]
+        pairs = list(zip(partitions, chosen, strict=True))
+        if all(c in by_class for p, by_class in pairs for c in p.of):
             return chosen
-        for g, of_graph in zip(graphs, chosen, strict=True):
-            g.split([n if c not in of_graph else None for n, c in enumerate(g.of)], dead)
+        # A class without a representative is split into single states.
+        for p, by_class in pairs:
+            p.split([None if c in by_class else state for state, c in enumerate(p.of)], dead)
 
 
 def _observable_discards(
-    instance: Instance, graphs: list[BisimulationClasses], kinds: frozenset[str]
+    instance: Instance, partitions: list[BisimulationClasses], kinds: frozenset[str]
 ) -> list[list[Hashable]]:
     """For each local state, the discards that other processes can observe.
 
@@ -143,39 +151,46 @@ def _observable_discards(
     unobservable. The exception is a kind of broadcast of which some state discards a message that
     it could still use.
     """
-    lost = {
-        x.name
-        for g in graphs
-        for c, found in zip(g.of, g.graph.discarded, strict=True)
-        for x in found
-        if x in g.useful[c] and instance.messages[x.name].to is None
+    exceptions = {
+        message.name
+        for p in partitions
+        for c, discarded in zip(p.of, p.graph.discarded, strict=True)
+        for message in discarded
+        if message in p.useful[c] and instance.messages[message.name].to is None
     }
+    unobservable = kinds - exceptions
 
-    def seen(found: dict[Rec, bool], useful: frozenset[Rec]) -> Hashable:
+    def observe(discarded: dict[Rec, bool], useful: frozenset[Rec]) -> Hashable:
         return frozenset(
-            (x, sure)
-            for x, sure in found.items()
-            if x in useful or x.name in lost or x.name not in kinds
+            (message, outcome)
+            for message, outcome in discarded.items()
+            if message in useful or message.name not in unobservable
         )
 
-    return [
-        [seen(found, g.useful[c]) for c, found in zip(g.of, g.graph.discarded, strict=True)]
-        for g in graphs
-    ]
+    def observe_states(p: BisimulationClasses) -> list[Hashable]:
+        states = zip(p.of, p.graph.discarded, strict=True)
+        return [observe(discarded, p.useful[c]) for c, discarded in states]
+
+    return [observe_states(p) for p in partitions]
 
 
-def _reductions(c: BisimulationClasses, chosen: dict[int, Local]) -> Iterator[ProcessReduction]:
-    """The reduction for the graph's process, and by renaming for its symmetric copies.
-
-    `chosen`: class → representative.
-    """
-    g = c.graph
-    (me, *others) = c.graph.identities
-    states = {s: (chosen[n], c.useful[n]) for s, n in zip(g.states, c.of, strict=True)}
-    yield ProcessReduction(g.process.variables, me, states)
+def _process_reductions(
+    classes: BisimulationClasses, representatives: dict[int, Local]
+) -> Iterator[ProcessReduction]:
+    """The reduction for the graph's process, and by renaming for its symmetric copies."""
+    graph = classes.graph
+    variables = graph.process.variables
+    me, *others = graph.identities
+    table = {
+        state: (representatives[c], classes.useful[c])
+        for state, c in zip(graph.states, classes.of, strict=True)
+    }
+    yield ProcessReduction(variables, me, table)
     for other in others:
-        r = exchange(me, other)
-        useful = {x: frozenset(map(r, x)) for x in c.useful}
-        yield ProcessReduction(
-            g.process.variables, other, {r(s): (r(t), useful[x]) for s, (t, x) in states.items()}
-        )
+        rename = exchange(me, other)
+        renamed_sets = {useful: frozenset(map(rename, useful)) for useful in classes.useful}
+        renamed_table = {
+            rename(state): (rename(representative), renamed_sets[useful])
+            for state, (representative, useful) in table.items()
+        }
+        yield ProcessReduction(variables, other, renamed_table)

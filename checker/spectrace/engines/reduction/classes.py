@@ -12,7 +12,7 @@ from collections.abc import Hashable, Iterable, Iterator
 from spectrace.core.typed import ir
 from spectrace.core.typed.traversal import reads
 from spectrace.core.typed.values import Rec, Value
-from spectrace.engines.reduction.graph import LocalGraph
+from spectrace.engines.reduction.graph import LocalGraph, LocalStep
 from spectrace.engines.reduction.renaming import exchange
 from spectrace.engines.reduction.residue import residue, roles, wholly_read
 
@@ -22,34 +22,34 @@ Step = tuple[int, Messages, Messages, int]
 
 
 class BisimulationClasses:
-    """The current partition of one graph's states. `of`: the class of each state; `useful`: the
-    messages that each class can still use. `strict`: stuttering steps count too. `lasting`: kinds
-    of messages that are never removed from the network.
+    """The current partition of one graph's states.
+
+    `strict`: stuttering steps count too. `persistent`: the kinds of messages that are never removed
+    from the network.
     """
 
-    def __init__(self, graph: LocalGraph, strict: bool, lasting: frozenset[str]) -> None:
+    def __init__(self, graph: LocalGraph, strict: bool, persistent: frozenset[str]) -> None:
         self.graph = graph
         self.strict = strict
         self.bits: dict[Rec, Messages] = {}
-        names: dict[Hashable, int] = {}
-        self.steps: list[list[Step]] = [
-            [
-                (
-                    names.setdefault(e.label, len(names)),
-                    self._mask((e.received,)),
-                    self._mask(e.sent),
-                    e.target,
-                )
-                for e in edges
-                if strict or e.sent or e.target != n
-            ]
-            for n, edges in enumerate(graph.edges)
-        ]
-        self.known = self._sent_on_all_paths(
-            self._mask(m for m in [*self.bits] if m.name in lasting)
-        )
-        self.of = _numbers(observations(graph))
+        self.steps = self._encode_steps()
+        persistent_messages = [m for m in self.bits if m.name in persistent]
+        self.already_sent = self._sent_on_all_paths(self._mask(persistent_messages))
+        self.of = _number_keys(observations(graph))  # the class of each state
+        # for each class, the messages that it can still use
         self.useful: list[frozenset[Rec]] = [frozenset()] * (max(self.of) + 1)
+
+    def _encode_steps(self) -> list[list[Step]]:
+        labels: dict[Hashable, int] = {}
+
+        def encode(edge: LocalStep) -> Step:
+            label = labels.setdefault(edge.label, len(labels))
+            return label, self._mask((edge.received,)), self._mask(edge.sent), edge.target
+
+        return [
+            [encode(edge) for edge in edges if self.strict or edge.sent or edge.target != state]
+            for state, edges in enumerate(self.graph.edges)
+        ]
 
     def _mask(self, messages: Iterable[Rec | None]) -> Messages:
         mask = 0
@@ -58,121 +58,114 @@ class BisimulationClasses:
                 mask |= self.bits.setdefault(m, 1 << len(self.bits))
         return mask
 
-    def _sent_on_all_paths(self, lasting: Messages) -> list[Messages]:
-        """For each state, the `lasting` messages that were sent on every path to it."""
-        found = [lasting] * len(self.steps)
-        found[: self.graph.starts] = [0] * self.graph.starts
-        todo = list(range(len(found)))
-        while todo:
-            n = todo.pop()
-            for _, _, sent, target in self.steps[n]:
-                if target >= 0 and (now := found[target] & (found[n] | sent)) != found[target]:
-                    found[target] = now
-                    todo.append(target)
-        return found
+    def _sent_on_all_paths(self, persistent: Messages) -> list[Messages]:
+        """For each state, the `persistent` messages that were sent on every path to it."""
+        already_sent = [persistent] * len(self.steps)
+        already_sent[: self.graph.starts] = [0] * self.graph.starts
+        worklist = list(range(len(already_sent)))
+        while worklist:
+            state = worklist.pop()
+            for _, _, sent, target in self.steps[state]:
+                if target < 0:
+                    continue
+                narrowed = already_sent[target] & (already_sent[state] | sent)
+                if narrowed != already_sent[target]:
+                    already_sent[target] = narrowed
+                    worklist.append(target)
+        return already_sent
 
     @property
     def used(self) -> frozenset[Rec]:
-        """The messages that one of the processes can use."""
-        mine = frozenset[Rec]().union(*self.useful)
+        """The messages that the process or a symmetric copy can use."""
+        useful = frozenset[Rec]().union(*self.useful)
         me, *others = self.graph.identities
-        return mine.union(*(map(exchange(me, x), mine) for x in others))
+        return useful.union(*(map(exchange(me, other), useful) for other in others))
 
-    def split(self, seen: Iterable[Hashable], dead: frozenset[Rec]) -> bool:
-        """Partition refinement: splits the classes until they are stable. `seen`: an observation
-        for each state, which must be equal within a class; `dead`: messages that no process can
-        use. Returns whether any class was split.
+    def split(self, keys: Iterable[Hashable], dead: frozenset[Rec]) -> bool:
+        """Splits the classes until they are stable. Returns whether any class was split.
+
+        `keys`: one for each state; states with different keys are separated. `dead`: the messages
+        that no process can use.
         """
-        before = max(self.of)
-        useless = self._mask(dead)
-        self.of = _numbers(zip(self.of, seen, strict=True))
+        last_class_before = max(self.of)
+        dead_mask = self._mask(dead)
+        self.of = _number_keys(zip(self.of, keys, strict=True))
         while True:
-            old = [-1] * (max(self.of) + 1)  # what has been sent in all states of a class
-            for n, c in enumerate(self.of):
-                old[c] &= self.known[n]
-            steps = [
-                frozenset(self._non_stuttering(n, old[c] | useless)) for n, c in enumerate(self.of)
+            sent_in_class = [-1] * (max(self.of) + 1)  # already sent in all its states
+            for state, c in enumerate(self.of):
+                sent_in_class[c] &= self.already_sent[state]
+            signatures = [
+                frozenset(self._non_stuttering(state, sent_in_class[c] | dead_mask))
+                for state, c in enumerate(self.of)
             ]
-            finer = _numbers(zip(self.of, steps, strict=True))
+            finer = _number_keys(zip(self.of, signatures, strict=True))
             if max(finer) == max(self.of):
                 break
             self.of = finer
-        mine = dict(zip(self.of, steps, strict=True))
-        after = [{to for *_, to in mine[c] if to >= 0} for c in range(len(mine))]
-        self.useful = self._receivable(
-            after, [_received_messages(mine[c]) for c in range(len(mine))]
-        )
-        return max(self.of) > before
+        steps_by_class = dict(zip(self.of, signatures, strict=True))
+        self.useful = self._receivable([steps_by_class[c] for c in range(len(steps_by_class))])
+        return max(self.of) > last_class_before
 
-    def _non_stuttering(self, n: int, old: Messages) -> Iterator[Step]:
-        """The non-stuttering steps from state n (all if strict), with classes as targets.
+    def _non_stuttering(self, state: int, ignored_sends: Messages) -> Iterator[Step]:
+        """The non-stuttering steps from a state (all if strict), with classes as targets."""
+        for label, received, sent, target in self.steps[state]:
+            newly_sent = sent & ~ignored_sends
+            target_class = self.of[target] if target >= 0 else -1
+            if newly_sent or target_class != self.of[state] or self.strict:
+                yield label, received, newly_sent, target_class
 
-        `old`: sends to ignore.
-        """
-        for name, received, sent, target in self.steps[n]:
-            new = sent & ~old
-            to = self.of[target] if target >= 0 else -1
-            if new or to != self.of[n] or self.strict:
-                yield name, received, new, to
+    def _receivable(self, steps_by_class: list[frozenset[Step]]) -> list[frozenset[Rec]]:
+        """For each class, the messages that it or a class reachable from it receives."""
+        masks = [0] * len(steps_by_class)
+        predecessors: list[set[int]] = [set() for _ in steps_by_class]
+        for c, steps in enumerate(steps_by_class):
+            for _, received, _, target in steps:
+                masks[c] |= received
+                if target >= 0:
+                    predecessors[target].add(c)
+        worklist = list(range(len(masks)))
+        while worklist:
+            c = worklist.pop()
+            for predecessor in predecessors[c]:
+                if masks[c] & ~masks[predecessor]:
+                    masks[predecessor] |= masks[c]
+                    worklist.append(predecessor)
+        decoded = {mask: self._decode(mask) for mask in set(masks)}
+        return [decoded[mask] for mask in masks]
 
-    def _receivable(self, after: list[set[int]], now: list[Messages]) -> list[frozenset[Rec]]:
-        """For each class, the messages that it or a class reachable from it receives. `after`: the
-        successors of each class. `now`: the messages that each class receives itself.
-        """
-        before: list[list[int]] = [[] for _ in after]
-        for n, targets in enumerate(after):
-            for t in targets:
-                before[t].append(n)
-        todo = list(range(len(after)))
-        while todo:
-            n = todo.pop()
-            for m in before[n]:
-                if now[m] | now[n] != now[m]:
-                    now[m] |= now[n]
-                    todo.append(m)
-        sets = {x: frozenset(m for m, bit in self.bits.items() if x & bit) for x in {*now}}
-        return [sets[x] for x in now]
+    def _decode(self, mask: Messages) -> frozenset[Rec]:
+        return frozenset(message for message, bit in self.bits.items() if mask & bit)
 
 
-def _received_messages(steps: Iterable[Step]) -> Messages:
-    mask = 0
-    for _, received, _, _ in steps:
-        mask |= received
-    return mask
-
-
-def _numbers(keys: Iterable[Hashable]) -> list[int]:
+def _number_keys(keys: Iterable[Hashable]) -> list[int]:
+    """Replaces each key by a number, so that equal keys get equal numbers."""
     numbers: dict[Hashable, int] = {}
-    return [numbers.setdefault(k, len(numbers)) for k in keys]
+    return [numbers.setdefault(key, len(numbers)) for key in keys]
 
 
 def observations(graph: LocalGraph) -> list[Hashable]:
     """What other processes and properties can observe of each local state."""
-    p = graph.process
-    me = graph.me
-    mine = frozenset(p.variables)
-    visible = set(p.visible)
-    asked: list[tuple[str | None, ir.Expr]] = []
-    for e in p.conditions:
-        if p.keyed:
-            visible |= set(wholly_read(e, mine))
-            asked += roles(e, mine)
+    process = graph.process
+    variables = frozenset(process.variables)
+    visible = set(process.visible)
+    conditions: list[tuple[str | None, ir.Expr]] = []  # each with the role of the process in it
+    for e in process.conditions:
+        if process.keyed:
+            visible |= set(wholly_read(e, variables))
+            conditions += roles(e, variables)
         else:
-            asked.append((None, e))
-    read = {v for _, e in asked for v in reads(e)} & mine
-    fixed, other = (
-        [i for i, v in enumerate(p.variables) if v in some] for some in (visible, read | visible)
-    )
-    left: dict[tuple[Value, ...], Hashable] = {}
+            conditions.append((None, e))
+    relevant = visible | {v for _, e in conditions for v in reads(e)}
+    visible_positions = [i for i, v in enumerate(process.variables) if v in visible]
+    relevant_positions = [i for i, v in enumerate(process.variables) if v in relevant]
+    cache: dict[tuple[Value, ...], Hashable] = {}
 
-    def seen(s: tuple[Value, ...]) -> Hashable:
-        key = tuple(s[i] for i in other)
-        if key not in left:
-            values = {p.variables[i]: s[i] for i in other}
-            left[key] = (
-                tuple(s[i] for i in fixed),
-                tuple(residue(e, role, me, values) for role, e in asked),
-            )
-        return left[key]
+    def observe(state: tuple[Value, ...]) -> Hashable:
+        key = tuple(state[i] for i in relevant_positions)
+        if key not in cache:
+            values = {process.variables[i]: state[i] for i in relevant_positions}
+            residues = tuple(residue(e, role, graph.me, values) for role, e in conditions)
+            cache[key] = tuple(state[i] for i in visible_positions), residues
+        return cache[key]
 
-    return [seen(s) for s in graph.states]
+    return [observe(state) for state in graph.states]

@@ -45,8 +45,8 @@ def order_by_channel(messages: Sequence[Rec]) -> Hashable:
 
 
 def count_ghost_updates(notes: Sequence[Rec]) -> Hashable:
-    """How often each assignment to a ghost runs with the same values. A note names its statement,
-    so
-    their order follows from the text.
+    """How often each assignment to a ghost runs with the same values.
+
+    The order need not be recorded: a note names its statement, so it follows from the spec's text.
     """
     return frozenset(Counter(notes).items())

@@ -33,17 +33,15 @@ def estimate_gain(exploration: Exploration) -> str:
     try:
         with enforce_limits(time.perf_counter() + ADVICE_SECONDS, None):
             reduction, _ = build_reduction(instance)
-            other = Exploration(instance, exploration.symmetry, False, forgetting=reduction)
-            rows = next(search.states())[:SAMPLE]
-            left = other.count_canonical(rows)
+            reduced = Exploration(instance, exploration.symmetry, False, forgetting=reduction)
+            sample = next(search.states())[:SAMPLE]
+            remaining = reduced.count_canonical(sample)
     except (TimeLimitExceeded, MemoryLimitExceeded):
         return ""
-    times = len(rows) / max(1, left)
-    return (
-        f"--reduce would explore {times:.0f} times fewer states, or fewer still"
-        if times >= 2
-        else ""
-    )
+    factor = len(sample) / max(1, remaining)
+    if factor < 2:
+        return ""
+    return f"--reduce would explore {factor:.0f} times fewer states, or fewer still"
 
 
 def explore_reduced(
@@ -55,8 +53,9 @@ def explore_reduced(
     progress: Callable[[Progress], None] | None,
     disk: Callable[[], SearchFolder] | None = None,
 ) -> tuple[Exploration, Result]:
-    """The exploration, which the caller must close, and its result. disk: as for
-    `Exploration.run`. Raises TimeLimitExceeded, MemoryLimitExceeded.
+    """Returns the exploration, which the caller must close, and its result.
+
+    `disk`: as for `Exploration.run`. Raises TimeLimitExceeded, MemoryLimitExceeded.
 
     Liveness and refinement need the full state space, so they are not reduced. The first search
     also drops stuttering steps. If those could affect the result, a second search keeps them.
@@ -64,18 +63,18 @@ def explore_reduced(
     if instance.temporal or instance.refinements:
         exploration = Exploration(instance, symmetry, deadlock)
         names = [t.name for t in instance.temporal] + [r.name for r in instance.refinements]
-        why = f"{names[0]} needs the full state graph"
-        return exploration, exploration.run(limits, threads, progress).with_(obstacles=[why])
+        obstacle = f"{names[0]} needs the full state graph"
+        return exploration, exploration.run(limits, threads, progress).with_(obstacles=[obstacle])
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
-    for exact in (False, True):
+    for strict in (False, True):
         with enforce_limits(end, memory_limit(limits.max_memory)):
-            reduction, obstacles = build_reduction(instance, exact)
+            reduction, obstacles = build_reduction(instance, strict)
         exploration = Exploration(instance, symmetry, deadlock, forgetting=reduction)
-        rest = limits if end is None else replace(limits, time_limit=seconds_left(end))
-        result = exploration.run(rest, threads, progress, None, disk)
+        remaining_limits = limits if end is None else replace(limits, time_limit=seconds_left(end))
+        result = exploration.run(remaining_limits, threads, progress, None, disk)
         depth = len(result.trace.steps) if result.trace else None
         result = result.with_(reduced=True, obstacles=obstacles)
-        if exact or not exploration.search or result.stopped_by == "interrupt":
+        if strict or not exploration.search or result.stopped_by == "interrupt":
             break
         try:
             if not exploration.needs_stuttering_steps(depth):

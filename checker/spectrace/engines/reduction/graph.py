@@ -26,7 +26,8 @@ from spectrace.engines.reduction.effects import effect
 from spectrace.engines.reduction.local import IsolatedProcess
 from spectrace.engines.reduction.renaming import exchange
 
-Found = tuple[tuple[Any, ...], Rec | None, Sequence[Rec], State | None]
+# the action and its choices, the received message, the sent ones, the next state (None: a fault)
+RawStep = tuple[tuple[Any, ...], Rec | None, Sequence[Rec], State | None]
 MAX_LOCAL = 20_000
 MAX_CONTENTS = 4096
 MAX_STEPS = 150_000
@@ -34,27 +35,25 @@ MAX_STEPS = 150_000
 
 @dataclass(frozen=True)
 class LocalStep:
-    """A step. `what`: the action and its choices; `sent`: the messages, including notes for ghost
-    updates (see local.py).
-    """
+    """An edge of a local state graph."""
 
-    what: tuple[Any, ...]
+    action: tuple[Any, ...]  # its name and its choices
     received: Rec | None
-    sent: frozenset[Rec]
-    effect: Hashable  # what the set `sent` does not tell (effects.py)
+    sent: frozenset[Rec]  # including the notes for ghost updates (local.py)
+    effect: Hashable  # the number and order of the sends, where they matter (effects.py)
     target: int  # -1: a spec fault
 
     @property
     def label(self) -> Hashable:
-        """What must be equal for the steps of two merged states, besides `sent` and the class of
-        the target.
-        """
-        return self.what, self.received, self.effect
+        """What the steps of merged states must share, besides `sent` and the target's class."""
+        return self.action, self.received, self.effect
 
 
 @dataclass
 class LocalGraph:
-    """`discarded`: for each state, the messages that its handlers discard (True) or whose discard
+    """The local states of one process, and its steps.
+
+    `discarded`: for each state, the messages that its handlers discard (True) or whose discard
     condition faults (False).
     """
 
@@ -72,8 +71,8 @@ class LocalGraph:
     @property
     def sent(self) -> frozenset[Rec]:
         """All messages that the process or a symmetric copy may send."""
-        mine = frozenset(m for edges in self.edges for e in edges for m in e.sent)
-        return mine.union(*(map(exchange(self.me, x), mine) for x in self.identities[1:]))
+        messages = frozenset(m for edges in self.edges for e in edges for m in e.sent)
+        return messages.union(*(map(exchange(self.me, x), messages) for x in self.identities[1:]))
 
 
 class TooManyLocalStates(Exception):
@@ -95,33 +94,35 @@ def explore_processes(
     if first is None:
         return []
     base = _without_faults(instance, first)
-    explorers = [one for p in processes for one in _explorers(instance, p, base)]
-    known = set[Rec]()
+    explorers = [
+        explorer for process in processes for explorer in _explorers(instance, process, base)
+    ]
+    offered = set[Rec]()
 
     def send(messages: Iterable[Rec]) -> None:
-        for x in messages:
-            if x not in known:
-                known.add(x)
-                for one in explorers:
-                    one.offer(x)
+        for message in messages:
+            if message not in offered:
+                offered.add(message)
+                for explorer in explorers:
+                    explorer.offer(message)
 
     for kind in sorted(unknown):
-        receivers = [one for one in explorers if kind in one.handled]
+        receivers = [explorer for explorer in explorers if kind in explorer.handled]
         if receivers:
             send(_contents(instance, kind, receivers[0].graph.process.name))
-    while any(one.advance(send) for one in explorers):
+    while any(explorer.advance(send) for explorer in explorers):
         pass
-    return [one.graph for one in explorers]
+    return [explorer.graph for explorer in explorers]
 
 
-def _without_faults(instance: Instance, s: State) -> State:
+def _without_faults(instance: Instance, state: State) -> State:
     """The state without faulty processes."""
-    sets = [
+    fault_sets = [
         v.name
         for v in instance.vars.values()
-        if v.hidden == "fault" and isinstance(s[v.name], frozenset)
+        if v.hidden == "fault" and isinstance(state[v.name], frozenset)
     ]
-    return {**s, **dict.fromkeys(sets, frozenset())}
+    return {**state, **dict.fromkeys(fault_sets, frozenset())}
 
 
 def _contents(instance: Instance, kind: str, receiver: str) -> Iterator[Rec]:
@@ -134,61 +135,77 @@ def _contents(instance: Instance, kind: str, receiver: str) -> Iterator[Rec]:
     return (Rec(kind, x) for x in product(*(list(values(t)) for _, t in full.fields)))
 
 
-def _explorers(instance: Instance, p: IsolatedProcess, base: State) -> Iterator[_ProcessExplorer]:
+def _explorers(
+    instance: Instance, process: IsolatedProcess, base: State
+) -> Iterator[_ProcessExplorer]:
     """One explorer for each process of this kind; symmetric processes share one."""
-    messages = {**instance.messages, **p.notes}
-    actions = (*p.actions, *p.discards)
+    messages = {**instance.messages, **process.notes}
+    actions = (*process.actions, *process.discards)
     compiled = CompiledInstance(
         replace(
             instance, actions=actions, properties=(), temporal=(), bound=None, messages=messages
         ),
         log=True,
     )
-    starts = _starts(instance, p)
-    if p.identity is None:
-        yield _ProcessExplorer(instance, LocalGraph(p, [None]), compiled, base, starts)
-        return
-    every = list(values(p.identity))
-    for identities in [every] if isinstance(p.identity, Sort) else [[x] for x in every]:
-        yield _ProcessExplorer(instance, LocalGraph(p, identities), compiled, base, starts)
+    starts = _starts(instance, process)
+    groups: list[list[Value]]
+    if process.identity is None:
+        groups = [[None]]
+    elif isinstance(process.identity, Sort):
+        groups = [list(values(process.identity))]
+    else:
+        groups = [[identity] for identity in values(process.identity)]
+    for identities in groups:
+        yield _ProcessExplorer(instance, LocalGraph(process, identities), compiled, base, starts)
 
 
-def _starts(instance: Instance, p: IsolatedProcess) -> list[State]:
+def _starts(instance: Instance, process: IsolatedProcess) -> list[State]:
     """The initial values of the variables of a process. Raises TooManyLocalStates."""
-    # one process stands for all, and any may be a parameter
+    # One process represents all, so it may or may not be the value of an identity parameter.
     instance = with_free_parameters(instance)
     names = set[str]()
-    todo = list(p.variables)
-    while todo:
-        if (v := todo.pop()) not in names:
-            names.add(v)
-            todo += reads(instance.vars[v].init)
-    restricted = replace(instance, vars={n: v for n, v in instance.vars.items() if n in names})
+    worklist = list(process.variables)
+    while worklist:
+        name = worklist.pop()
+        if name not in names:
+            names.add(name)
+            worklist += reads(instance.vars[name].init)
+    restricted = replace(
+        instance, vars={n: name for n, name in instance.vars.items() if n in names}
+    )
     states = list(islice(initial_states(restricted), MAX_LOCAL + 1))
     if len(states) > MAX_LOCAL:
-        raise TooManyLocalStates(p.name, f"{p.name} has more than {MAX_LOCAL:,} initial states")
+        raise TooManyLocalStates(
+            process.name, f"{process.name} has more than {MAX_LOCAL:,} initial states"
+        )
     return states
 
 
 def _grows(t: Type) -> bool:
-    """Does the type contain a collection whose size the spec leaves out? In isolation it may grow
-    without end, as only the other processes keep it small, and steps cost more as it grows.
+    """Whether the type contains a collection without a declared capacity.
+
+    In isolation it may grow without bound, as only the other processes keep it small, and steps
+    cost more as it grows.
     """
     return isinstance(getattr(t, "cap", None), Capacity) or any(map(_grows, children(t)))
 
 
-def _elements(v: Value) -> int:
-    """The number of elements in the longest collection of a value."""
-    if isinstance(v, Rec | Map):
-        inside = (
-            v.values if isinstance(v, Rec) else v.image() if isinstance(v, Sparse) else v.values()
-        )
-        return max(map(_elements, inside), default=0)
-    return max([len(v), *map(_elements, v)]) if isinstance(v, tuple | frozenset | Bag) else 0
+def _longest_collection(value: Value) -> int:
+    """The number of elements in the longest collection inside a value."""
+    if isinstance(value, tuple | frozenset | Bag):
+        return max([len(value), *map(_longest_collection, value)])
+    parts: Iterable[Value]
+    if isinstance(value, Rec):
+        parts = value.values
+    elif isinstance(value, Map):
+        parts = value.image() if isinstance(value, Sparse) else value.values()
+    else:
+        return 0
+    return max(map(_longest_collection, parts), default=0)
 
 
 class _ProcessExplorer:
-    """One process while it is explored."""
+    """Builds the local state graph of one process."""
 
     def __init__(
         self,
@@ -207,145 +224,149 @@ class _ProcessExplorer:
         self.others = [exchange(graph.me, x) for x in graph.identities[1:]]
         self.steps = compiled.steps[: len(graph.process.actions)]
         tests = compiled.steps[len(graph.process.actions) :]
-        self.tests = {s.action.receive.message: s for s in tests if s.action.receive}
+        self.discard_tests = {s.action.receive.message: s for s in tests if s.action.receive}
         self.inbox: list[Rec] = []
         self.number: dict[Local, int] = {}
         # for each state, how many inbox messages were tried; -1: not expanded yet
-        self.received: list[int] = []
-        # weighted steps so far; the weight of a step from the current state
-        self.count = 0
-        self.weight = 1
+        self.tried: list[int] = []
+        self.count = 0  # steps so far, weighted by their cost
+        self.weight = 1  # of a step from the state that is being expanded
         self.growing = [v for v in graph.process.variables if _grows(instance.vars[v].type)]
         for s in starts:
             self._add(self._local(s))
         graph.starts = len(graph.states)
 
-    def _local(self, s: State) -> Local:
-        p = self.graph.process
+    def _local(self, state: State) -> Local:
+        process = self.graph.process
         me = self.graph.me
-        if p.keyed:
-            return tuple([s[v][me] for v in p.variables])
-        return tuple([s[v] for v in p.variables])
+        if process.keyed:
+            return tuple([state[v][me] for v in process.variables])
+        return tuple([state[v] for v in process.variables])
 
-    def _add(self, x: Local) -> int:
-        g = self.graph
-        at = self.number.setdefault(x, len(g.states))
-        if at == len(g.states):
-            if at == MAX_LOCAL:
+    def _add(self, local: Local) -> int:
+        graph = self.graph
+        number = self.number.setdefault(local, len(graph.states))
+        if number == len(graph.states):
+            if number == MAX_LOCAL:
                 raise TooManyLocalStates(
-                    g.process.name, f"{g.process.name} has more than {MAX_LOCAL:,} local states"
+                    graph.process.name,
+                    f"{graph.process.name} has more than {MAX_LOCAL:,} local states",
                 )
-            g.states.append(x)
-            g.edges.append([])
-            g.discarded.append({})
-            self.received.append(-1)
-        return at
+            graph.states.append(local)
+            graph.edges.append([])
+            graph.discarded.append({})
+            self.tried.append(-1)
+        return number
 
-    def offer(self, x: Rec) -> None:
-        """Adds a message that some process can send to the inbox, if this process can receive
-        it.
-        """
-        if x.name in self.handled:
-            m = self.instance.messages[x.name]
-            if not m.to or not self.own or x.values[len(m.payload.fields)] == self.graph.me:
-                self.inbox.append(x)
+    def offer(self, message: Rec) -> None:
+        """Adds a message to the inbox, if this process can receive it."""
+        if message.name not in self.handled:
+            return
+        kind = self.instance.messages[message.name]
+        is_addressed = kind.to and self.own
+        if not is_addressed or message.values[len(kind.payload.fields)] == self.graph.me:
+            self.inbox.append(message)
 
     def advance(self, send: Callable[[Iterable[Rec]], None]) -> bool:
         """Expands each state with the steps and messages not yet tried there.
 
         Returns whether there were any.
         """
-        g = self.graph
-        new = False
-        for n, state in enumerate(g.states):  # `_add` appends to this list
-            first = self.received[n]
-            last = len(self.inbox)
-            if first == last:
+        progressed = False
+        for number, _ in enumerate(self.graph.states):  # `_add` appends to this list
+            if self.tried[number] == len(self.inbox):
                 continue
-            new = True
-            self.received[n] = last
-            s = dict(self.base)
-            for v, x in zip(g.process.variables, state, strict=True):
-                s[v] = s[v].set(g.me, x) if self.own else x
-            elements = sum(
-                _elements(x)
-                for v, x in zip(g.process.variables, state, strict=True)
-                if v in self.growing
-            )
-            self.weight = 1 + elements * elements // 4
-            received = self.inbox[max(first, 0) : last]
-            for x in received:
-                if x.name in self.tests and (answer := self._discards(s, x)) is not None:
-                    g.discarded[n][x] = answer
-            edges = dict[LocalStep, None]()
-            for what, message, sent, after in self._steps(s, received, first < 0):
-                target = -1 if after is None else self._add(self._local(after))
-                edges[
-                    LocalStep(what, message, frozenset(sent), effect(self.instance, sent), target)
-                ] = None
-            g.edges[n] += edges
-            fresh = {m for e in edges for m in e.sent if m.name in self.instance.messages}
-            send(fresh)
-            for renamed in self.others:
-                send(map(renamed, fresh))
-        return new
+            progressed = True
+            edges = self._expand(number)
+            sent = {m for edge in edges for m in edge.sent if m.name in self.instance.messages}
+            send(sent)
+            for rename in self.others:
+                send(map(rename, sent))
+        return progressed
+
+    def _expand(self, number: int) -> list[LocalStep]:
+        """Adds the steps of a state that were not tried yet, and returns them."""
+        graph = self.graph
+        is_new = self.tried[number] < 0
+        messages = self.inbox[max(self.tried[number], 0) :]
+        self.tried[number] = len(self.inbox)
+
+        state = dict(self.base)
+        size = 0
+        for name, value in zip(graph.process.variables, graph.states[number], strict=True):
+            state[name] = state[name].set(graph.me, value) if self.own else value
+            if name in self.growing:
+                size += _longest_collection(value)
+        self.weight = 1 + size * size // 4
+
+        for message in messages:
+            if message.name in self.discard_tests:
+                discarded = self._discards(state, message)
+                if discarded is not None:
+                    graph.discarded[number][message] = discarded
+
+        edges = []
+        for action, received, sent, successor in self._steps(state, messages, is_new):
+            target = -1 if successor is None else self._add(self._local(successor))
+            step_effect = effect(self.instance, sent)
+            edges.append(LocalStep(action, received, frozenset(sent), step_effect, target))
+        edges = list(dict.fromkeys(edges))
+        graph.edges[number] += edges
+        return edges
 
     def _count_steps(self, more: int) -> None:
         self.count += more * self.weight
-        if self.count > MAX_STEPS:
-            name = self.graph.process.name
-            if self.weight > 1:
-                names = ", ".join(f"`{v}`" for v in self.growing)
-                raise TooManyLocalStates(
-                    name,
-                    f"too much can get into {names} if {name} receives messages in any order and "
-                    "again",
-                )
+        if self.count <= MAX_STEPS:
+            return
+        name = self.graph.process.name
+        if self.weight == 1:
             raise TooManyLocalStates(name, f"{name} has more than {MAX_STEPS:,} steps")
+        variables = ", ".join(f"`{v}`" for v in self.growing)
+        condition = f"if {name} receives messages repeatedly and in any order"
+        raise TooManyLocalStates(name, f"{variables} can grow too large {condition}")
 
-    def _discards(self, s: State, x: Rec) -> bool | None:
+    def _discards(self, state: State, message: Rec) -> bool | None:
         """True if the message is discarded, None if it is not, False if the condition faults."""
         try:
-            return None if isinstance(self._run(self.tests[x.name], s, x), int) else True
+            return (
+                None
+                if isinstance(self._run(self.discard_tests[message.name], state, message), int)
+                else True
+            )
         except EvaluationError:
             return False
 
-    def _run(self, step: CompiledAction, s: State, x: Rec | None) -> Any:
+    def _run(self, step: CompiledAction, state: State, message: Rec | None) -> Any:
         receive = step.action.receive
-        if receive is None or x is None:
-            return step.run(s, self.own, (), None, None)
-        return step.run(
-            s,
-            self.own,
-            x.values[: len(receive.fields)],
-            x.values[-1] if receive.sender else None,
-            None,
-        )
+        if receive is None or message is None:
+            return step.run(state, self.own, (), None, None)
+        fields = message.values[: len(receive.fields)]
+        sender = message.values[-1] if receive.sender else None
+        return step.run(state, self.own, fields, sender, None)
 
-    def _steps(self, s: State, messages: list[Rec], first: bool) -> Iterator[Found]:
-        """Yields for each step: the action with its choices, the received message, what is sent,
-        and the next state (None: a spec fault). `first`: include the actions that receive
-        nothing.
-        """
+    def _steps(self, state: State, messages: list[Rec], is_new: bool) -> Iterator[RawStep]:
+        """The steps that receive one of `messages`; in a new state also those that receive none."""
         given = {} if self.graph.me is None else {"self": self.graph.me}
         for step in self.steps:
-            a = step.action
-            received = (
-                [x for x in messages if x.name == a.receive.message]
-                if a.receive
-                else [None] * first
-            )
+            action = step.action
+            received: Sequence[Rec | None]
+            if action.receive:
+                received = [
+                    message for message in messages if message.name == action.receive.message
+                ]
+            else:
+                received = [None] if is_new else []
             self._count_steps(len(received))
-            for x in received:
-                if step.chooses or len(a.params) > len(self.own):
-                    for outcome in self.compiled.successors(a, s, given, x):
+            for message in received:
+                if step.chooses or len(action.params) > len(self.own):
+                    for outcome in self.compiled.successors(action, state, given, message):
                         self._count_steps(1)
-                        yield (a.name, outcome.choices), x, outcome.sent, outcome.state
+                        yield (action.name, outcome.choices), message, outcome.sent, outcome.state
                     continue
                 try:
-                    result = self._run(step, s, x)
+                    result = self._run(step, state, message)
                 except EvaluationError:
-                    yield (a.name,), x, (), None
+                    yield (action.name,), message, (), None
                 else:
                     if not isinstance(result, int):
-                        yield (a.name,), x, result[1], result[0]
+                        yield (action.name,), message, result[1], result[0]

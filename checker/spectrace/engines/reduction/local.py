@@ -1,5 +1,4 @@
-"""One process in isolation: its variables and actions, and what the rest of the system can observe
-of them.
+"""One process in isolation: its variables, its actions, and what can be observed of them.
 
 A process reads only its own variables, its parameters and the received message, so its steps can be
 enumerated without the other processes, for every message that may arrive. An assignment to a ghost
@@ -26,19 +25,16 @@ OWN_KINDS = ("action", "handler", "crash")
 
 @dataclass(frozen=True)
 class IsolatedProcess:
-    """A process that can be analysed in isolation. `discards`: the discard conditions of its
-    handlers, as guarded actions. `visible`: its variables that are fully observable.
-    `conditions`: the state predicates that read its variables.
-    """
+    """A process that can be analysed in isolation."""
 
     name: str
     variables: tuple[str, ...]
     identity: types.Type | None  # the type of `self`
     actions: tuple[Transition, ...]
-    discards: tuple[Transition, ...]
+    discards: tuple[Transition, ...]  # the discard conditions of its handlers, as guarded actions
     notes: dict[str, MessageType]
-    visible: frozenset[str]
-    conditions: tuple[ir.Expr, ...]
+    visible: frozenset[str]  # its variables that are fully observable
+    conditions: tuple[ir.Expr, ...]  # the state predicates that read its variables
 
     @property
     def keyed(self) -> bool:
@@ -81,39 +77,41 @@ class ReadClassifier:
         self.instance = instance
         self.process = process
 
-    def own(self, e: ir.Expr) -> str | None:
-        """The name of the process's own variable that this expression reads, if it is such a
-        read.
-        """
+    def own_variable(self, e: ir.Expr) -> str | None:
+        """The variable's name, if `e` is a read of one of the process's own variables."""
         match e:
-            case ir.Apply(op="index", args=(ir.Read(var=var, primed=False), ir.Local(name="self"))):
-                v = self.instance.vars[var]
-                return var if v.keyed and v.process == self.process and not v.ghost else None
-            case ir.Read(var=var, primed=False):
-                v = self.instance.vars[var]
-                return (
-                    var
-                    if self.process and not v.keyed and v.process == self.process and not v.ghost
-                    else None
-                )
+            case ir.Apply(
+                op="index", args=(ir.Read(var=name, primed=False), ir.Local(name="self"))
+            ):
+                variable = self.instance.vars[name]
+                has_own_form = variable.keyed
+            case ir.Read(var=name, primed=False):
+                variable = self.instance.vars[name]
+                has_own_form = bool(self.process) and not variable.keyed
+            case _:
+                return None
+        if has_own_form and variable.process == self.process and not variable.ghost:
+            return name
         return None
 
-    def owned(self, e: ir.Expr) -> Iterator[ir.Expr]:
-        """Expressions for what `e` reads of the process's own variables, also as part of those of
-        all processes.
+    def own_reads(self, e: ir.Expr) -> Iterator[ir.Expr]:
+        """The reads of the process's own variables in `e`.
+
+        A read of a variable of all processes counts as a read of this process's entry.
         """
-        if self.own(e):
+        if self.own_variable(e):
             yield e
         elif isinstance(e, ir.Read) and isinstance(e.type, types.MapOf):
             cell = apply("index", e, ir.Local(e.type.key, "self"))
-            if self.own(cell):
+            if self.own_variable(cell):
                 yield cell
         else:
-            yield from (x for p in parts(e) for x in self.owned(p))
+            for part in parts(e):
+                yield from self.own_reads(part)
 
     def others(self, e: ir.Expr) -> set[str]:
         """The variables read other than as the process's own."""
-        if self.own(e):
+        if self.own_variable(e):
             return set()
         return {e.var} if isinstance(e, ir.Read) else {v for p in parts(e) for v in self.others(p)}
 
@@ -123,90 +121,93 @@ class ReadClassifier:
 
 @dataclass(frozen=True)
 class Surroundings:
-    """What properties and other processes observe. `visible`: fully observable variables;
-    `conditions`: the state predicates; `queried_messages`: kinds of messages queried with
-    `sent`.
-    """
+    """What properties and other processes observe."""
 
-    visible: frozenset[str]
-    conditions: tuple[ir.Expr, ...]
-    asked: frozenset[str]
+    visible: frozenset[str]  # fully observable variables
+    conditions: tuple[ir.Expr, ...]  # the state predicates
+    queried: frozenset[str]  # the kinds of messages that are queried with `sent`
 
 
 def surroundings(instance: Instance, forged: bool) -> Surroundings:
-    """What is observed of the processes. `forged`: include the `sent` queries of Byzantine
-    actions, which forge only messages that were not sent yet.
+    """What is observed of the processes.
+
+    `forged`: include the `sent` queries of Byzantine actions, which forge only unsent messages.
     """
     steps = [p.expr for p in instance.properties if p.kind == "step"]
     conditions = tuple(inline_lets(p.expr) for p, _ in instance.asked())
     visible = {v for e in steps for v in reads(e)}
-    # `in_flight`
+    # `in_flight` reads the variables of the network.
     visible |= {v for e in conditions for v in reads(e) if instance.vars[v].hidden == "network"}
-    wanted = {m for e in (*steps, *conditions) for m in queried_messages(e)}
-    for a in instance.actions:
-        reader = ReadClassifier(instance, a.process)
-        if (useless := discard_condition(instance, a)) is not None:
-            visible |= reader.others(useless)
-        for s in statements(a.body):
-            if (
-                isinstance(s, ir.Assign)
-                and instance.network == "set"
-                and instance.vars[s.var].hidden == "network"
-            ):
+    queried = {m for e in (*steps, *conditions) for m in queried_messages(e)}
+    for action in instance.actions:
+        reader = ReadClassifier(instance, action.process)
+        if (discarded_if := discard_condition(instance, action)) is not None:
+            visible |= reader.others(discarded_if)
+        for s in statements(action.body):
+            updates_network = isinstance(s, ir.Assign) and instance.vars[s.var].hidden == "network"
+            if updates_network and instance.network == "set":
                 continue  # removes what handlers discard
             for e in expressions(s):
                 visible |= reader.others(e)
-                wanted |= queried_messages(e) if forged or a.kind != "byzantine" else set()
-    return Surroundings(frozenset(visible), conditions, frozenset(wanted))
+                if forged or action.kind != "byzantine":
+                    queried |= queried_messages(e)
+    return Surroundings(frozenset(visible), conditions, frozenset(queried))
 
 
-def discard_condition(instance: Instance, a: Transition) -> ir.Expr | None:
-    """The condition under which messages are removed because this handler discards them (see
-    core/instantiate/discard.py).
+def discard_condition(instance: Instance, action: Transition) -> ir.Expr | None:
+    """The condition under which messages are removed because this handler discards them.
+
+    See core/instantiate/discard.py.
     """
-    if (
-        not a.receive
-        or a.receive.discard is None
-        or len(instance.model.handlers[a.receive.message]) > 1
-    ):
+    if not action.receive or action.receive.discard is None:
         return None
-    m = instance.messages[a.receive.message]
-    env = {
-        **dict(a.params),
-        **{local: t for local, (_, t) in zip(a.receive.fields, m.payload.fields, strict=True)},
-    }
-    if a.receive.sender and m.sender:
-        env[a.receive.sender] = m.sender
-    return bind_expression(instance, a.receive.discard, env)
+    if len(instance.model.handlers[action.receive.message]) > 1:
+        return None
+    message_type = instance.messages[action.receive.message]
+    env = dict(action.params)
+    for local, (_, t) in zip(action.receive.fields, message_type.payload.fields, strict=True):
+        env[local] = t
+    if action.receive.sender and message_type.sender:
+        env[action.receive.sender] = message_type.sender
+    return bind_expression(instance, action.receive.discard, env)
 
 
-def isolate_process(instance: Instance, name: str, around: Surroundings) -> IsolatedProcess:
+def isolate_process(instance: Instance, name: str, observed: Surroundings) -> IsolatedProcess:
     """A process of an instance. Raises NotIsolated."""
     reader = ReadClassifier(instance, name)
     notes = dict[str, MessageType]()
-    mine = [v for v in instance.vars.values() if v.process == name and not v.ghost and not v.hidden]
-    for a in instance.actions:
-        if a.process != name and any(v.name in assigned_variables(a.body) for v in mine):
-            raise NotIsolated(f"{a.name} changes variables of {name}")
-    own = [a for a in instance.actions if a.process == name and a.kind in OWN_KINDS]
-    actions = tuple(replace(a, body=_Body(reader, a, notes).block(a.body)) for a in own)
-    tests = [
-        (a, e) for a in actions if (e := discard_condition(instance, a)) is not None and e != FALSE
+    own_variables = [
+        v for v in instance.vars.values() if v.process == name and not v.ghost and not v.hidden
     ]
-    discards = tuple(replace(a, body=(ir.Require(e),)) for a, e in tests)
-    names = frozenset(v.name for v in mine)
-    conditions = tuple(e for e in around.conditions if reads(e) & names)
-    visible = names & around.visible
-    identity = _identity_type(mine, own)
+    for action in instance.actions:
+        if action.process != name and any(
+            v.name in assigned_variables(action.body) for v in own_variables
+        ):
+            raise NotIsolated(f"{action.name} changes variables of {name}")
+    own_actions = [
+        action for action in instance.actions if action.process == name and action.kind in OWN_KINDS
+    ]
+    actions = tuple(
+        replace(action, body=_Body(reader, action, notes).block(action.body))
+        for action in own_actions
+    )
+    discards = []
+    for action in actions:
+        condition = discard_condition(instance, action)
+        if condition is not None and condition != FALSE:
+            discards.append(replace(action, body=(ir.Require(condition),)))
+    names = frozenset(v.name for v in own_variables)
+    conditions = tuple(e for e in observed.conditions if reads(e) & names)
+    visible = names & observed.visible
+    identity = _identity_type(own_variables, own_actions)
+    variables = tuple(v.name for v in own_variables)
     return IsolatedProcess(
-        name, tuple(v.name for v in mine), identity, actions, discards, notes, visible, conditions
+        name, variables, identity, actions, tuple(discards), notes, visible, conditions
     )
 
 
 def _identity_type(variables: list[Var], actions: list[Transition]) -> types.Type | None:
-    """The type of `self`; None for a single process, and for one with neither variables nor
-    actions.
-    """
+    """The type of `self`; None for a single process, and for one without variables or actions."""
     for v in variables:
         if v.keyed and isinstance(v.type, types.MapOf):
             return v.type.key
@@ -214,8 +215,9 @@ def _identity_type(variables: list[Var], actions: list[Transition]) -> types.Typ
 
 
 class _Body:
-    """Rewrites an action's body without network updates, and with notes in place of updates that
-    the process cannot see.
+    """Rewrites an action's body for isolation.
+
+    Network updates are removed, and notes replace the updates that the process cannot observe.
     """
 
     def __init__(
@@ -244,24 +246,24 @@ class _Body:
             yield self._note(s)
             return
         self._check_guard(s)
-        seen = {v for e in expressions(s) for v in self.reader.others(e)}
-        if isinstance(s, ir.IfStmt) and seen:
+        foreign = {v for e in expressions(s) for v in self.reader.others(e)}
+        if isinstance(s, ir.IfStmt) and foreign:
             yield from self._both_branches(s)
             return
-        # the guards and counters of faults: no step is lost without faults so far
+        # Fault guards and counters are evaluated before any fault, where they disable no step.
         if isinstance(s, ir.Require | ir.Assign):
-            seen = {v for v in seen if variables[v].hidden != "fault"}
-        if seen:
-            raise NotIsolated(f"{name} reads `{min(seen)}`")
+            foreign = {v for v in foreign if variables[v].hidden != "fault"}
+        if foreign:
+            raise NotIsolated(f"{name} reads `{min(foreign)}`")
         if kinds := sorted(m for e in expressions(s) for m in queried_messages(e)):
-            raise NotIsolated(f"{name} asks for `sent {kinds[0]}`")
+            raise NotIsolated(f"{name} reads `sent {kinds[0]}`")
         match s:
             case ir.IfStmt():
                 yield replace(s, then=self.block(s.then), orelse=self.block(s.orelse))
             case ir.ForAll():
                 yield replace(s, body=self.block(s.body))
-                for again in statements(s.body):
-                    self._check_guard(again)
+                for next_iteration in statements(s.body):
+                    self._check_guard(next_iteration)
             case ir.Send():
                 yield s
                 # it matters which messages are sent before the condition
@@ -273,8 +275,7 @@ class _Body:
                 yield s
 
     def _both_branches(self, s: ir.IfStmt) -> Iterator[ir.Stmt]:
-        """An `if` whose condition depends on the rest of the system, such as a bound: either branch
-        may be taken.
+        """Allows both branches of an `if` that depends on the rest of the system, as a bound does.
 
         The local values that the condition reads become choices, because a step that faults keeps
         its choices but not its notes.
@@ -288,8 +289,9 @@ class _Body:
         yield ir.IfStmt(either, self.block(s.then), self.block(s.orelse), span=s.span)
 
     def _check_guard(self, s: ir.Stmt) -> None:
-        """Refuses a guard after a statement that may fault unseen: the real action would fault
-        before the guard can disable it.
+        """Rejects a guard that follows a statement whose fault is not detected in isolation.
+
+        The real action would fault before the guard can disable it.
         """
         if self.may_have_faulted and isinstance(s, ir.Require | ir.Choose):
             raise NotIsolated(
@@ -300,7 +302,7 @@ class _Body:
         """A note with the local values that the statement reads, not counting nested statements."""
         if any(self.total.uncertain(e) for e in expressions(s)) or self._may_index_sequence(s):
             self.may_have_faulted = "an assignment to a ghost that may fault"
-        parts_read = dict.fromkeys(x for e in expressions(s) for x in self.reader.owned(e))
+        parts_read = dict.fromkeys(x for e in expressions(s) for x in self.reader.own_reads(e))
         for e in expressions(s):
             names = free_names(e) - {"", "self"}
             parts_read |= dict.fromkeys(
@@ -313,7 +315,7 @@ class _Body:
         return ir.Send(name, values, span=s.span)
 
     def _may_index_sequence(self, s: ir.Stmt) -> bool:
-        """May the statement assign to an element of a sequence? Its index can be out of range."""
+        """Whether the statement may assign to a sequence element, at an index out of range."""
         if not isinstance(s, ir.Assign):
             return False
         outer = [self.reader.instance.vars[s.var].type]

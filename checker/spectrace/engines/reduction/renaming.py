@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from itertools import combinations, permutations, product
+from itertools import chain, combinations, permutations, product
 
 from spectrace.core.typed.renaming import rename_identities
 from spectrace.core.typed.values import Id, Value
@@ -14,16 +13,16 @@ Permutation = dict[Id, Id]
 class Renaming:
     """Applies one permutation of identities, with a cache."""
 
-    def __init__(self, to: Permutation) -> None:
-        self.to = to
-        self.known = dict[Value, Value]()
+    def __init__(self, permutation: Permutation) -> None:
+        self.permutation = permutation
+        self.cache: dict[Value, Value] = {}
 
-    def __call__(self, v: Value) -> Value:
-        if isinstance(v, bool | int | str | None):
-            return v
-        if v not in self.known:
-            self.known[v] = rename_identities(v, self.to)
-        return self.known[v]
+    def __call__(self, value: Value) -> Value:
+        if isinstance(value, bool | int | str | None):
+            return value
+        if value not in self.cache:
+            self.cache[value] = rename_identities(value, self.permutation)
+        return self.cache[value]
 
 
 def exchange(a: Id, b: Id) -> Renaming:
@@ -32,20 +31,22 @@ def exchange(a: Id, b: Id) -> Renaming:
 
 def transpositions(sorts: dict[str, int], fixed: Value) -> list[Renaming]:
     """All transpositions of two identities other than `fixed`."""
-    by_sort = (list(_others(s, n, fixed)) for s, n in sorts.items())
-    return [exchange(a, b) for ids in by_sort for a, b in combinations(ids, 2)]
+    by_sort = _movable_identities(sorts, fixed)
+    return [exchange(a, b) for identities in by_sort for a, b in combinations(identities, 2)]
 
 
 def all_renamings(sorts: dict[str, int], fixed: Value) -> list[Renaming]:
     """All permutations that do not move `fixed`."""
-    groups = []
-    for s, n in sorts.items():
-        ids = list(_others(s, n, fixed))
-        groups.append([dict(zip(ids, p, strict=True)) for p in permutations(ids)])
+    by_sort = _movable_identities(sorts, fixed)
+    sources = list(chain.from_iterable(by_sort))
     return [
-        Renaming({a: b for part in parts for a, b in part.items()}) for parts in product(*groups)
+        Renaming(dict(zip(sources, chain.from_iterable(images), strict=True)))
+        for images in product(*map(permutations, by_sort))
     ]
 
 
-def _others(sort: str, n: int, fixed: Value) -> Iterator[Id]:
-    return (x for i in range(n) if (x := Id(sort, i)) != fixed)
+def _movable_identities(sorts: dict[str, int], fixed: Value) -> list[list[Id]]:
+    """For each sort, its identities other than `fixed`."""
+    return [
+        [Id(sort, i) for i in range(size) if Id(sort, i) != fixed] for sort, size in sorts.items()
+    ]

@@ -16,28 +16,36 @@ from spectrace.engines.reduction.renaming import all_renamings, transpositions
 MAX_RENAMED = 200_000  # above this many renamed states, only transpositions are tried
 
 
-def representatives(
-    states: list[Local], of: list[int], sorts: dict[str, int], me: Value
+def choose_representatives(
+    states: list[Local], classes: list[int], sorts: dict[str, int], me: Value
 ) -> dict[int, Local]:
     """The representative of each class that has one.
 
-    `of`: the class of each state. `me`: the identity of the process.
+    `classes`: the class of each state. `me`: the identity of the process.
     """
+    class_of = dict(zip(states, classes, strict=True))
     members: dict[int, list[Local]] = {}
-    for s, c in zip(states, of, strict=True):
-        members.setdefault(c, []).append(s)
-    number = dict(zip(states, of, strict=True))
-    large = prod(factorial(n) for n in sorts.values()) * len(states) > MAX_RENAMED
-    renamings = transpositions(sorts, me) if large else all_renamings(sorts, me)
-    chosen = {c: mine[0] for c, mine in members.items() if len(mine) == 1}
-    for c, mine in members.items():
-        if c not in chosen:
-            fixed = (
-                s for s in mine if all(number.get(x := r(s)) != c or x == s for r in renamings)
-            )
-            if (best := next(fixed, None)) is not None:
-                chosen[c] = best
-                for x in (r(best) for r in renamings):
-                    if x in number:
-                        chosen.setdefault(number[x], x)
+    for state, c in class_of.items():
+        members.setdefault(c, []).append(state)
+    if prod(factorial(size) for size in sorts.values()) * len(states) > MAX_RENAMED:
+        renamings = transpositions(sorts, me)
+    else:
+        renamings = all_renamings(sorts, me)
+
+    def can_represent(state: Local) -> bool:
+        images = (rename(state) for rename in renamings)
+        return all(image == state or class_of.get(image) != class_of[state] for image in images)
+
+    chosen = {c: candidates[0] for c, candidates in members.items() if len(candidates) == 1}
+    for c, candidates in members.items():
+        if c in chosen:
+            continue
+        representative = next(filter(can_represent, candidates), None)
+        if representative is None:
+            continue
+        chosen[c] = representative
+        for rename in renamings:
+            image = rename(representative)
+            if image in class_of:
+                chosen.setdefault(class_of[image], image)
     return chosen

@@ -38,47 +38,42 @@ def inline_lets(e: ir.Expr) -> ir.Expr:
 
 
 def wholly_read(
-    e: ir.Expr, mine: frozenset[str], bound: frozenset[str] = frozenset()
+    e: ir.Expr, variables: frozenset[str], bound: frozenset[str] = frozenset()
 ) -> Iterator[str]:
-    """The variables in `mine` that are read other than as `variable[name]` with a quantified
-    name.
-    """
+    """The `variables` that are read other than as `variable[name]` with a quantified name."""
     read = cell(e)
     if read and read[1] in bound:
         return
-    if isinstance(e, ir.Read) and e.var in mine:
+    if isinstance(e, ir.Read) and e.var in variables:
         yield e.var
     inner = bound | {e.name} if isinstance(e, BINDERS) else bound
-    for p in parts(e):
-        yield from wholly_read(p, mine, inner)
+    for part in parts(e):
+        yield from wholly_read(part, variables, inner)
 
 
-def roles(e: ir.Expr, mine: frozenset[str]) -> Iterator[tuple[str, ir.Expr]]:
-    """The quantified names that index a variable in `mine`, each with the expression that is its
-    scope.
-    """
+def roles(e: ir.Expr, variables: frozenset[str]) -> Iterator[tuple[str, ir.Expr]]:
+    """The quantified names that index one of the `variables`, each with its scope."""
     if isinstance(e, BINDERS):
-        inner = [x for x in (getattr(e, "where", None), e.body) if x is not None]
-        for x in inner:
-            if any(c[1] == e.name and c[0] in mine for c in cells(x)):
-                yield e.name, x
-    for p in parts(e):
-        yield from roles(p, mine)
+        for scope in (getattr(e, "where", None), e.body):
+            if scope is None:
+                continue
+            if any(index == e.name and var in variables for var, index in cells(scope)):
+                yield e.name, scope
+    for part in parts(e):
+        yield from roles(part, variables)
 
 
 def cells(e: ir.Expr) -> Iterator[tuple[str, str]]:
     if read := cell(e):
         yield read
-    for p in parts(e):
-        yield from cells(p)
+    for part in parts(e):
+        yield from cells(part)
 
 
 def residue(e: ir.Expr, role: str | None, me: Value, values: dict[str, Value]) -> ir.Expr:
-    """Partially evaluates the expression with process `me` in `role` and these values of its
-    variables.
-    """
+    """Partially evaluates `e`, with process `me` in `role` and these values of its variables."""
 
-    def known(x: ir.Expr) -> ir.Expr:
+    def substitute_values(x: ir.Expr) -> ir.Expr:
         read = cell(x)
         if read and read[1] == role and read[0] in values:
             return ir.Const(x.type, values[read[0]])
@@ -89,7 +84,7 @@ def residue(e: ir.Expr, role: str | None, me: Value, values: dict[str, Value]) -
     def substitute_names(x: ir.Expr) -> ir.Expr:
         return ir.Const(x.type, me) if isinstance(x, ir.Local) and x.name == role else x
 
-    return rewrite(rewrite(rewrite(e, known), substitute_names), fold_constants)
+    return rewrite(rewrite(rewrite(e, substitute_values), substitute_names), fold_constants)
 
 
 def fold_constants(e: ir.Expr) -> ir.Expr:
@@ -101,10 +96,8 @@ def fold_constants(e: ir.Expr) -> ir.Expr:
     if isinstance(e, ir.Let) and isinstance(e.value, ir.Const):
         name = e.name
         value = e.value
-        return rewrite(
-            rewrite(e.body, lambda x: value if isinstance(x, ir.Local) and x.name == name else x),
-            fold_constants,
-        )
+        body = rewrite(e.body, lambda x: value if isinstance(x, ir.Local) and x.name == name else x)
+        return rewrite(body, fold_constants)
     if free_names(e):
         return e
     try:
