@@ -1,9 +1,8 @@
-"""Compares the native engine with the oracle on a spec: `agree(text)` raises AssertionError if they
-differ.
+"""Compares the native engine with the oracle, the reference engine, on a spec.
 
-The oracle (`meaning`) is the definition.  If a state space is too large for it, both explore to the
-depth that it reaches.  Renamings of identities are computed here by brute force, independently of
-the native canonical form.
+`agree(text)` raises AssertionError if they differ. If a state space is too large for the oracle,
+both explore to the depth that it reaches. Renamings of identities are computed here by brute force,
+independently of the native canonical form.
 """
 
 from __future__ import annotations
@@ -18,7 +17,6 @@ from spectrace.core.instantiate.bind import bind
 from spectrace.core.semantics.initial import initial_states
 from spectrace.core.semantics.interpreter import (
     ActionOutcome,
-    EvaluationError,
     EvaluationScope,
     State,
     evaluate,
@@ -32,8 +30,7 @@ from spectrace.engines.results import Finding, Limits, Result, Trace, Verdict
 from spectrace.language.load import load_model
 
 MAX_STATES = 300
-# of 800 random specs, two take more (one of them millions in its first level), the others up to
-# 15,000
+# Of 800 random specs, all but two take at most 15,000 steps; one of those takes millions.
 MAX_STEPS = 30_000
 
 
@@ -51,22 +48,21 @@ class Oracle(ReferenceSearch):
             raise TooLarge
         super()._check_step(state, action, outcome)
 
-    def _add_finding(self, *found: Any) -> None:
+    def _add_finding(self, *arguments: Any) -> None:
         if len(self.findings) > self.max_steps:
             raise TooLarge
-        super()._add_finding(*found)
+        super()._add_finding(*arguments)
 
 
 @dataclass
 class Comparison:
-    """`result`: that of the oracle.
-
-    `states`, `orbits`: how many were compared; `orbits` is None without symmetry.
-    """
+    """What `agree` has compared."""
 
     result: Result
+    """The oracle's result."""
     states: int
     orbits: int | None
+    """None without symmetry."""
 
 
 def instance_of(text: str) -> Instance:
@@ -77,12 +73,13 @@ def agree(text: str, max_states: int = MAX_STATES) -> Comparison:
     """Compares all counts, states, verdicts and traces of the engines.  Raises TooLarge."""
     instance = instance_of(text)
     deadlock = "deadlock: off" not in text.split("\n")[0]
-    oracle, result, limits = explored(instance, deadlock, max_states)
+    oracle, result, limits = run_oracle(instance, deadlock, max_states)
     native = Exploration(instance, deadlock=deadlock)
     symmetry = native.symmetry
     orbits = None
     try:
-        native.compiled  # noqa: B018  # compiles while symmetry is on, so that the code serves both runs
+        # Compile while symmetry is on, so that the code serves both runs.
+        native.compiled  # noqa: B018
         native.symmetry = False
         compare_plain(native, oracle, result, limits)
         if symmetry:
@@ -93,7 +90,7 @@ def agree(text: str, max_states: int = MAX_STATES) -> Comparison:
     return Comparison(result, len(oracle.states), orbits)
 
 
-def explored(
+def run_oracle(
     instance: Instance, deadlock: bool, max_states: int
 ) -> tuple[ReferenceSearch, Result, Limits]:
     """Explores with the oracle to the end of a level.
@@ -116,17 +113,17 @@ def explored(
 def compare_plain(
     native: Exploration, oracle: ReferenceSearch, expected: Result, limits: Limits
 ) -> None:
-    found = native.run(limits)
-    assert_equal(numbers(found), numbers(expected), "native and oracle")
+    actual = native.run(limits)
+    assert_equal(numbers(actual), numbers(expected), "native and oracle")
     assert {state_key(s) for s in native.states()} == set(oracle.states)
-    assert_same_end(native, oracle, found)
+    assert_same_end(native, oracle, actual)
     native.close()
     assert_equal(numbers(native.run(limits, threads=2)), numbers(expected), "with 2 threads")
     native.close()
 
 
-def assert_equal(found: dict[str, Any], expected: dict[str, Any], what: str) -> None:
-    wrong = {k: (found[k], expected[k]) for k in expected if found[k] != expected[k]}
+def assert_equal(actual: dict[str, Any], expected: dict[str, Any], what: str) -> None:
+    wrong = {k: (actual[k], expected[k]) for k in expected if actual[k] != expected[k]}
     assert not wrong, f"{what}: {wrong}"
 
 
@@ -147,12 +144,12 @@ def numbers(r: Result) -> dict[str, Any]:
     }
 
 
-def assert_same_end(native: Exploration, oracle: ReferenceSearch, found: Result) -> None:
+def assert_same_end(native: Exploration, oracle: ReferenceSearch, actual: Result) -> None:
     instance = native.instance
-    if found.trace is not None:
-        assert_behaviour(instance, found.trace)
-        assert_end(instance, oracle, found)
-    for name, depth in found.witnesses.items():
+    if actual.trace is not None:
+        assert_behaviour(instance, actual.trace)
+        assert_end(instance, oracle, actual)
+    for name, depth in actual.witnesses.items():
         trace = native.witness(name)
         assert_behaviour(instance, trace)
         assert len(trace) == depth
@@ -160,18 +157,16 @@ def assert_same_end(native: Exploration, oracle: ReferenceSearch, found: Result)
 
 
 def assert_behaviour(instance: Instance, trace: Trace) -> None:
-    """Asserts that the trace starts in an initial state, and that each step is one of the
-    definition.
-    """
+    """Asserts that the trace starts in an initial state and takes only steps of the spec."""
     assert state_key(trace.initial) in {state_key(s) for s in initial_states(instance)}
     state = trace.initial
     for step in trace.steps:
         actions = [a for a in instance.actions if a.name == step.action]
         after = {
-            state_key(o.state)
+            state_key(outcome.state)
             for a in actions
-            for o in successors(instance, a, state)
-            if o.state is not None
+            for outcome in successors(instance, a, state)
+            if outcome.state is not None
         }
         assert state_key(step.state) in after, f"{step.action} does not lead there"
         state = step.state
@@ -188,21 +183,23 @@ def holds(
     return bool(evaluate(expr, {}, EvaluationScope(instance, state, after)))
 
 
-def assert_end(instance: Instance, oracle: ReferenceSearch, found: Result) -> None:
+def assert_end(instance: Instance, oracle: ReferenceSearch, actual: Result) -> None:
     """Asserts that the end of the trace matches the verdict."""
-    trace = found.trace
+    trace = actual.trace
     assert trace is not None
     end = last(trace)
-    if found.verdict == Verdict.DEADLOCK:
+    if actual.verdict == Verdict.DEADLOCK:
         assert not any(True for a in instance.actions for _ in successors(instance, a, end))
-    elif found.verdict == Verdict.SPEC_FAULT:
-        said = found.message, found.place
-        assert said in faults(oracle, len(trace)), f"{said} is none of {faults(oracle, len(trace))}"
-    elif found.property in {p.name for p in instance.properties if p.kind == "step"}:
+    elif actual.verdict == Verdict.SPEC_FAULT:
+        fault = actual.message, actual.place
+        assert fault in faults(oracle, len(trace)), (
+            f"{fault} is none of {faults(oracle, len(trace))}"
+        )
+    elif actual.property in {p.name for p in instance.properties if p.kind == "step"}:
         before = trace.steps[-2].state if len(trace) > 1 else trace.initial
-        assert not holds(instance, found.property, before, end)
-    elif found.property:
-        assert not holds(instance, found.property, end)
+        assert not holds(instance, actual.property, before, end)
+    elif actual.property:
+        assert not holds(instance, actual.property, end)
 
 
 def faults(oracle: ReferenceSearch, steps: int) -> set[tuple[str, str | None]]:
@@ -221,23 +218,22 @@ def compare_symmetric(
     native: Exploration, oracle: ReferenceSearch, expected: Result, limits: Limits
 ) -> int:
     orbits = count_orbits(native.instance, oracle)
-    found = native.run(limits)
-    assert found.distinct_states == orbits, (
-        f"{found.distinct_states} orbits, {orbits} by brute force"
+    actual = native.run(limits)
+    assert actual.distinct_states == orbits, (
+        f"{actual.distinct_states} orbits, {orbits} by brute force"
     )
     same = ("verdict", "property", "depth", "stopped by", "exhaustive", "witnesses", "length")
     assert_equal(
-        {k: numbers(found)[k] for k in same},
+        {k: numbers(actual)[k] for k in same},
         {k: numbers(expected)[k] for k in same},
         "with symmetry",
     )
-    assert has_sort_param(native.instance) or {state_key(s) for s in native.states()} <= set(
-        oracle.states
-    )
-    assert_same_end(native, oracle, found)
+    if not has_sort_param(native.instance):
+        assert {state_key(s) for s in native.states()} <= set(oracle.states)
+    assert_same_end(native, oracle, actual)
     native.close()
     assert_equal(
-        numbers(native.run(limits, threads=2)), numbers(found), "with symmetry and 2 threads"
+        numbers(native.run(limits, threads=2)), numbers(actual), "with symmetry and 2 threads"
     )
     return orbits
 
@@ -248,8 +244,9 @@ def has_sort_param(instance: Instance) -> bool:
 
 
 def count_orbits(instance: Instance, oracle: ReferenceSearch) -> int:
-    """The number of states up to renaming.  Asserts that every renaming of a state is reachable,
-    unless a `param` has a sort as its type.
+    """The number of states up to renaming.
+
+    Asserts that every renaming of a state is reachable, unless a `param` has a sort as its type.
     """
     seen: set[Any] = set()
     orbits = 0
@@ -258,8 +255,8 @@ def count_orbits(instance: Instance, oracle: ReferenceSearch) -> int:
             continue
         orbits += 1
         images = {
-            state_key({v: renamed(x, how) for v, x in state.items()})
-            for how in renamings(instance.sorts)
+            state_key({v: renamed(x, renaming) for v, x in state.items()})
+            for renaming in renamings(instance.sorts)
         }
         assert has_sort_param(instance) or images <= set(oracle.states), (
             "a renamed state is not reachable"
@@ -276,21 +273,18 @@ def renamings(sorts: dict[str, int]) -> Iterator[dict[Id, Id]]:
         }
 
 
-def renamed(v: Any, how: dict[Id, Id]) -> Any:
+def renamed(v: Any, renaming: dict[Id, Id]) -> Any:
     """A value with its identities renamed."""
     if isinstance(v, Id):
-        return how[v]
+        return renaming[v]
     if isinstance(v, Rec):
-        return Rec(v.name, tuple(renamed(x, how) for x in v.values))
+        return Rec(v.name, tuple(renamed(x, renaming) for x in v.values))
     if isinstance(v, frozenset):
-        return frozenset(renamed(x, how) for x in v)
+        return frozenset(renamed(x, renaming) for x in v)
     if isinstance(v, Map):
-        return Map((renamed(k, how), renamed(x, how)) for k, x in v.items())
+        return Map((renamed(k, renaming), renamed(x, renaming)) for k, x in v.items())
     if isinstance(v, Bag):
-        return Bag({renamed(k, how): v[k] for k in v})
+        return Bag({renamed(k, renaming): v[k] for k in v})
     if type(v) is tuple:
-        return tuple(renamed(x, how) for x in v)
+        return tuple(renamed(x, renaming) for x in v)
     return v
-
-
-__all__ = ["Comparison", "EvaluationError", "TooLarge", "agree", "instance_of"]

@@ -1,6 +1,4 @@
-"""Checks that a reduction is a bisimulation: `check(instance, forgetting)` raises AssertionError if
-it is not.
-"""
+"""Checks that a reduction is a bisimulation."""
 
 from __future__ import annotations
 
@@ -19,42 +17,43 @@ class TooLarge(Exception):
 
 
 def check(
-    instance: Instance, forgetting: Reduction, max_states: int = MAX_STATES
+    instance: Instance, reduction: Reduction, max_states: int = MAX_STATES
 ) -> tuple[int, int]:
-    """Asserts that each state and its representative agree on all properties, and that their
-    successors have the same representatives.  Returns the numbers of states and of representatives
-    that were visited.
+    """Asserts that each state and its representative are bisimilar.
+
+    They must agree on all properties, and their successors must have the same representatives.
+    Returns the numbers of visited states and representatives.
     """
     seen: dict[frozenset, State] = {}
-    todo = list(initial_states(instance))
+    stack = list(initial_states(instance))
     representatives = set()
-    known = {}
+    cached = {}
 
-    def observed(state: State) -> tuple[set, list[State]]:
-        if key(state) not in known:
-            known[key(state)] = observations(instance, forgetting, state)
-        return known[key(state)]
+    def observe(state: State) -> tuple[set, list[State]]:
+        if key(state) not in cached:
+            cached[key(state)] = observations(instance, reduction, state)
+        return cached[key(state)]
 
-    while todo and len(seen) < max_states:
-        state = todo.pop()
+    while stack and len(seen) < max_states:
+        state = stack.pop()
         if key(state) in seen:
             continue
         seen[key(state)] = state
-        other = forgetting.light(state)
-        representatives.add(key(other))
-        assert key(forgetting.light(other)) == key(other)
-        mine, after = observed(state)
-        theirs, _ = observed(other)
-        assert mine == theirs, f"{state}\nis not like\n{other}\n{mine ^ theirs}"
+        representative = reduction.light(state)
+        representatives.add(key(representative))
+        assert key(reduction.light(representative)) == key(representative)
+        original, after = observe(state)
+        reduced, _ = observe(representative)
+        assert original == reduced, f"{state}\ndiffers from\n{representative}\n{original ^ reduced}"
         if (
-            forgetting.exact
-            and other != state
-            and not any(terminal_faults(instance, x) for x in (state, other))
+            reduction.exact
+            and representative != state
+            and not any(terminal_faults(instance, x) for x in (state, representative))
         ):
-            assert is_deadlock(instance, state) == is_deadlock(instance, other), (
-                f"{state}\nis stuck, or\n{other}"
+            assert is_deadlock(instance, state) == is_deadlock(instance, representative), (
+                f"only one is a deadlock:\n{state}\n{representative}"
             )
-        todo += after
+        stack += after
     return len(seen), len(representatives)
 
 
@@ -74,38 +73,36 @@ def value(instance: Instance, e: object, state: State, after: State | None = Non
         return fault
 
 
-def observations(
-    instance: Instance, forgetting: Reduction, state: State
-) -> tuple[set, list[State]]:
-    """What a state and its representative must agree on (values of properties, faults, and the
-    steps that lead to another representative), and the state's successors within the bound.
+def observations(instance: Instance, reduction: Reduction, state: State) -> tuple[set, list[State]]:
+    """What a state and its representative must agree on, and its successors within the bound.
+
+    They must agree on the values of properties, on faults, and on the steps that lead to another
+    representative.
     """
-    found = set()
+    observed = set()
     after = []
     for p, index in instance.asked():
         x = value(instance, p.expr, state)
-        found.add((index, "fault" if isinstance(x, EvaluationError) else x))
+        observed.add((index, "fault" if isinstance(x, EvaluationError) else x))
     steps = [p for p in instance.properties if p.kind == "step"]
-    here = key(forgetting.light(state))
+    source = key(reduction.light(state))
     for p in steps:
         x = value(instance, p.expr, state, state)
-        found.add((p.name, isinstance(x, EvaluationError) or x))
-    for n, (a, o) in enumerate(outcomes(instance, state)):
+        observed.add((p.name, isinstance(x, EvaluationError) or x))
+    for n, (action, outcome) in enumerate(outcomes(instance, state)):
         if n == MAX_STEPS:
             raise TooLarge
-        if o.state is None:
-            found.add((a.name, "fault"))
+        if outcome.state is None:
+            observed.add((action.name, "fault"))
             continue
-        after.append(o.state)
-        if within_bound(instance, o.state):
-            there = key(forgetting.light(o.state))
-            judged = tuple(
-                isinstance(x := value(instance, p.expr, state, o.state), EvaluationError) or x
-                for p in steps
-            )
-            if there != here or (forgetting.exact and not all(judged)):
-                found.add((a.name, there, judged))
-    return found, [s for s in after if within_bound(instance, s)]
+        after.append(outcome.state)
+        if within_bound(instance, outcome.state):
+            target = key(reduction.light(outcome.state))
+            values = [value(instance, p.expr, state, outcome.state) for p in steps]
+            verdicts = tuple(isinstance(x, EvaluationError) or x for x in values)
+            if target != source or (reduction.exact and not all(verdicts)):
+                observed.add((action.name, target, verdicts))
+    return observed, [s for s in after if within_bound(instance, s)]
 
 
 def within_bound(instance: Instance, state: State) -> bool:

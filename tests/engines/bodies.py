@@ -118,7 +118,7 @@ class Body:
         """Adds to a set or sequence the elements of one with another capacity, if there is such a
         pair.
         """
-        found = [
+        candidates = [
             (p, path, t)
             for p in self.writable
             for path, t in parts(p.type, 2)
@@ -127,14 +127,14 @@ class Body:
                 differ_in_capacity(t, x) for q in self.phrases.places for _, x in parts(q.type, 2)
             )
         ]
-        found = [
+        candidates = [
             f
-            for f in found
+            for f in candidates
             if self.phrases.has_keys(f[1]) and not any(str(s).startswith("[") for s in f[1])
         ]
-        if not found:
+        if not candidates:
             return self.assign()
-        p, path, t = self.dice.pick(found)
+        p, path, t = self.dice.pick(candidates)
         text = self.phrases.read((p, path))
         other = self.phrases.pick_place(lambda x: differ_in_capacity(t, x))
         if other is None:
@@ -293,10 +293,10 @@ class Body:
 
     def _sendable(self, name: str, of: Type) -> list[Message]:
         mine = self.process.name if self.process else ""
-        found = [m for m in self.w.messages if mine in m.senders]
+        candidates = [m for m in self.w.messages if mine in m.senders]
         return [
             m
-            for m in found
+            for m in candidates
             if (m.addressed and m.receivers[0].ident == of)
             or (self.w.network != "fifo" and not m.addressed)
         ]

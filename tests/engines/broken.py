@@ -243,31 +243,24 @@ class Concrete:
 
 
 def excluded(u: Unbounded, e: Event) -> str | None:
-    """A description of the part of an event that the encoding excludes; None if it allows the
-    event.
-    """
+    """Describes the part of an event that the encoding excludes; None if it allows the event."""
     c = Concrete(u, e.where)
     if e.before is None:
         assert e.after is not None
         here, rules = u.initially
-        return (
-            None
-            if c.possible([*rules, *c.equals_state(here.state, here.net, e.after)])
-            else "the start"
-        )
+        if c.possible([*rules, *c.equals_state(here.state, here.net, e.after)]):
+            return None
+        return "the start"
     before = list(c.equals_state(u.state, u.net, e.before))
     expected = {
         x.name: (u.good[x.name], bool(_truth_value(x.expr, e.where, e.before)))
         for x in e.where.properties
         if x.name in u.good
     }
-    for x in (
-        x for x, _ in e.where.asked() if x.name not in expected and x.name not in u.unencoded
-    ):
-        expected[x.name] = (
-            u.defined.get(x.name, TRUE),
-            _truth_value(x.expr, e.where, e.before) is not None,
-        )
+    for x, _ in e.where.asked():
+        if x.name not in expected and x.name not in u.unencoded:
+            is_defined = _truth_value(x.expr, e.where, e.before) is not None
+            expected[x.name] = (u.defined.get(x.name, TRUE), is_defined)
     steps = [i for i, s in enumerate(u.steps) if s.name == e.action]
     paths = [w for i in steps for w in u.paths[i][e.after is None]]
     for w in paths:

@@ -343,12 +343,13 @@ class Writer:
     def _filters(self, places: list[Place]) -> list[str]:
         """Sometimes, statements that filter sets by conditions on other variables."""
         d = self.dice
-        found = list[str]()
+        statements = list[str]()
         sets = [p for p in places if isinstance(p.type, Set)]
         if not sets or not d.chance(40):
-            return found
+            return statements
         for _ in range(1 + d.upto(2)):
-            p, x = d.pick(sets), self.world.fresh("x")
+            p = d.pick(sets)
+            x = self.world.fresh("x")
             inside = Phrases(
                 d,
                 self.world,
@@ -360,8 +361,8 @@ class Writer:
                     if d.chance(50)
                     else inside.condition(2)
                 )
-                found.append(f"{p.text} := {{{x} for {x} in {p.text} if {where}}}")
-        return found
+                statements.append(f"{p.text} := {{{x} for {x} in {p.text} if {where}}}")
+        return statements
 
     def _kept_by(self, x: str, p: Place, others: list[Place]) -> str:
         """A condition on an element that reads other sets, which may be filtered too."""
@@ -474,12 +475,12 @@ class Writer:
 
     def everywhere(self) -> list[Place]:
         """The variables of processes, as seen from outside."""
-        found = [
+        variables = [
             (self._outer_name(p, v), MapOf(p.ident, v.type) if p.ident else v.type)
             for p in self.processes
             for v in p.vars
         ]
-        return [Place(name, t, name) for name, t in found]
+        return [Place(name, t, name) for name, t in variables]
 
     def _outer_name(self, p: Process, v: Place) -> str:
         """The name of a process variable outside the process."""

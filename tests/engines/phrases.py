@@ -203,21 +203,21 @@ class Types:
         if isinstance(elem, BagOf):
             return elem
         cap = 1 + self.dice.upto(2)
-        made: list[Type] = [
+        candidates: list[Type] = [
             Set(elem, cap) if card(elem) > cap else Set(elem),
             Seq(elem, cap),
             BagOf(elem, cap),
         ]
-        made += [
+        candidates += [
             Tuple((elem, BOOL)) if isinstance(elem, Option | MapOf) else Option(elem),
             Tuple((Int(0, 1 << 50), elem)),
         ]
-        made += [
+        candidates += [
             MapOf(self.key(), Seq(elem, cap)),
             MapOf(self.key(), Int(-3, 1 << 33)),
             Seq(Tuple((elem, Int(0, 1 << 20))), 3),
         ]
-        return self.dice.pick(made)  # type: ignore[no-any-return]
+        return self.dice.pick(candidates)  # type: ignore[no-any-return]
 
     def near(self) -> Int:
         """A small range around one of the BOUNDARIES."""
@@ -336,10 +336,10 @@ class Phrases:
         sorts = {p.type for p in self.places}
         return all(step in sorts for step in path if isinstance(step, Sort))
 
-    def read(self, found: tuple[Place, tuple[Any, ...]]) -> str:
+    def read(self, match: tuple[Place, tuple[Any, ...]]) -> str:
         """The text of a part of a place."""
-        path = found[1]
-        text = found[0].text
+        path = match[1]
+        text = match[0].text
         for step in path:
             if isinstance(step, Type):
                 text = f"{text}[{self.value(step, -1)}]"
@@ -351,8 +351,8 @@ class Phrases:
         """The text of a random place, or part of one, whose type satisfies `wanted`; None if there
         is none.
         """
-        found = self.matching(wanted)
-        return self.read(self.dice.pick(found)) if found else None
+        matches = self.matching(wanted)
+        return self.read(self.dice.pick(matches)) if matches else None
 
     def place_of(self, t: Type) -> str | None:
         return self.pick_place(lambda x: x == t)
@@ -512,13 +512,9 @@ class Phrases:
         return text
 
     def option_(self, t: Option, depth: int) -> str:
-        return (
-            "none"
-            if self.dice.chance(40)
-            else self.value(t.elem, depth - 1)
-            if self.can_make(t.elem)
-            else "none"
-        )
+        if self.dice.chance(40) or not self.can_make(t.elem):
+            return "none"
+        return self.value(t.elem, depth - 1)
 
     def can_make(self, t: Type) -> bool:
         """Can a value of this type be written at all?"""
@@ -545,10 +541,10 @@ class Phrases:
 
     def union_(self, t: Union, depth: int) -> str:
         """One of the records that can be made here."""
-        made = [r for r in t.variants if self.can_make(r)]
-        if not made:
+        candidates = [r for r in t.variants if self.can_make(r)]
+        if not candidates:
             raise Impossible
-        return self.value(self.dice.pick(made), depth - 1)
+        return self.value(self.dice.pick(candidates), depth - 1)
 
     def tuple_(self, t: Tuple, depth: int) -> str:
         if depth > 0 and self.dice.chance(20) and (text := self.place_of(t)):
@@ -591,7 +587,7 @@ class Phrases:
         if how == 3:
             return self.guarded(f"len({text}) > 0", f"{text}[1:len({text})]", text)
         if d.chance(40):
-            return self._selected(text, t, depth)
+            return self._select(text, t, depth)
         if how == 4:
             return self.guarded(
                 f"len({text}) > 0", f"({text} with [0] = {self.value(t.elem, depth - 1)})", text
@@ -602,7 +598,7 @@ class Phrases:
             "[]",
         )
 
-    def _selected(self, text: str, t: Seq, depth: int) -> str:
+    def _select(self, text: str, t: Seq, depth: int) -> str:
         """A comprehension over a sequence, or the sequence reversed or sorted."""
         x = self.world.fresh("x")
         d = self.dice
@@ -650,7 +646,7 @@ class Phrases:
             return f"({a} {d.pick(['|', '&', '-', '+'])} {b})"
         if how == 6 and isinstance(t.elem, Set) and t.elem.cap is None and card(t) <= 1 << 8:
             return f"subsets({self.value(t.elem, depth - 1)})"
-        if how == 7 and (text := self._gathered(t)):
+        if how == 7 and (text := self._gather(t)):
             return text
         return self._comprehension(t, depth) if depth > 0 else "{}"
 
@@ -666,7 +662,7 @@ class Phrases:
             return f"elems({text})"
         return self.pick_place(lambda x: differ_in_capacity(t, x))
 
-    def _gathered(self, t: Set) -> str | None:
+    def _gather(self, t: Set) -> str | None:
         """The elements of another collection."""
         text = self.pick_place(lambda x: isinstance(x, Seq) and x.elem == t.elem)
         if text:
@@ -677,10 +673,10 @@ class Phrases:
         if text:
             return f"{self.dice.pick(['union', 'intersection'])}(values({text}))"
         text = self.pick_place(lambda x: isinstance(x, MapOf) and t.elem in (x.val, x.key))
-        found = text and next(
-            iter(self.matching(lambda x: isinstance(x, MapOf) and x.val == t.elem)), None
-        )
-        return f"values({self.read(found)})" if found else f"keys({text})" if text else None
+        if not text:
+            return None
+        maps = self.matching(lambda x: isinstance(x, MapOf) and x.val == t.elem)
+        return f"values({self.read(maps[0])})" if maps else f"keys({text})"
 
     def _comprehension(self, t: Set, depth: int) -> str:
         x = self.world.fresh("x")
@@ -724,9 +720,9 @@ class Phrases:
         d = self.dice
         w = self.world
         if wanted is not None:
-            found = self.pick_place(lambda x: isinstance(x, Set) and x.elem == wanted)
-            if found and d.chance(50):
-                return found, wanted
+            collection = self.pick_place(lambda x: isinstance(x, Set) and x.elem == wanted)
+            if collection and d.chance(50):
+                return collection, wanted
             if named(wanted, w):
                 return w.show(wanted), wanted
         if w.row and d.chance(35):
@@ -770,7 +766,7 @@ class Phrases:
         if how == 7:
             return f"(-{self.number(depth - 1)})"
         if how == 8:
-            return self._counted()
+            return self._count()
         if how == 9:
             return self._fold(depth)
         if how == 10:
@@ -780,20 +776,16 @@ class Phrases:
             f"{self.number(depth - 1)})"
         )
 
-    def _counted(self) -> str:
+    def _count(self) -> str:
         bag = self.matching(lambda x: isinstance(x, BagOf) and self.can_make(x.elem))
         if bag and self.dice.chance(50):
             place, path = self.dice.pick(bag)
             t = dict(parts(place.type, 2))[path]
             return f"count({self.read((place, path))}, {self.value(t.elem, 0)})"
         text = self.pick_place(lambda x: isinstance(x, Set | Seq | BagOf))
-        return (
-            f"len({text})"
-            if text
-            else f"len({self.world.sorts[0].name})"
-            if self.world.sorts
-            else "0"
-        )
+        if text:
+            return f"len({text})"
+        return f"len({self.world.sorts[0].name})" if self.world.sorts else "0"
 
     def _fold(self, depth: int) -> str:
         x = self.world.fresh("x")
@@ -852,7 +844,7 @@ class Phrases:
         if how == 11 and self.world.quorums:
             return self._quorum(depth)
         if how == 12:
-            return self._ordered(depth)
+            return self._order(depth)
         return self._subset(depth)
 
     def equality(self, depth: int) -> str:
@@ -876,16 +868,16 @@ class Phrases:
         return f"{text} {self.dice.pick(['==', '!='])} {other}"
 
     def _membership(self, depth: int) -> str:
-        found = self.matching(
+        matches = self.matching(
             lambda x: (
                 isinstance(x, Set | Seq | BagOf)
                 and self.can_make(x.elem)
                 and not isinstance(x.elem, BagOf)
             )
         )
-        if not found:
+        if not matches:
             return self.equality(depth)
-        place, path = self.dice.pick(found)
+        place, path = self.dice.pick(matches)
         t = dict(parts(place.type, 2))[path]
         x = (
             self.number(depth - 1)
@@ -894,13 +886,13 @@ class Phrases:
         )
         return f"{x} {self.dice.pick(['in', 'not in'])} {self.read((place, path))}"
 
-    def _ordered(self, depth: int) -> str:
-        found = self.matching(
+    def _order(self, depth: int) -> str:
+        matches = self.matching(
             lambda x: isinstance(x, Enum) or (isinstance(x, Option | Tuple) and is_ordered(x))
         )
-        if not found:
+        if not matches:
             return self.equality(depth)
-        place, path = self.dice.pick(found)
+        place, path = self.dice.pick(matches)
         t = dict(parts(place.type, 2))[path]
         return (
             f"{self.read((place, path))} {self.dice.pick(['<', '<=', '>', '>='])} "
@@ -908,10 +900,10 @@ class Phrases:
         )
 
     def _subset(self, depth: int) -> str:
-        found = self.matching(lambda x: isinstance(x, Set))
-        if not found:
+        matches = self.matching(lambda x: isinstance(x, Set))
+        if not matches:
             return self.equality(depth)
-        place, path = self.dice.pick(found)
+        place, path = self.dice.pick(matches)
         t = dict(parts(place.type, 2))[path]
         return f"{self.read((place, path))} subset {self.value(t, depth - 1)}"
 
@@ -942,7 +934,7 @@ class Phrases:
 
     def _about(self, x: str, of: Type, depth: int) -> str:
         """A condition on an element that reads the state."""
-        found = self.pick_place(
+        collection = self.pick_place(
             lambda t: (
                 isinstance(t, Set)
                 and (t.elem == of or (isinstance(t.elem, Int) and isinstance(of, Int)))
@@ -953,8 +945,8 @@ class Phrases:
             if isinstance(of, Int)
             else None
         )
-        if found and self.dice.chance(70):
-            return f"{x} in {found}"
+        if collection and self.dice.chance(70):
+            return f"{x} in {collection}"
         return (
             f"{x} + {self.dice.upto(3)} in {mapped}"
             if mapped and self.dice.chance(50)

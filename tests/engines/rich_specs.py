@@ -60,12 +60,12 @@ class RichWriter(Writer):
         return super().start(t)
 
     def _definition(self):
-        found = super()._definition()
+        definition = super()._definition()
         if self.arithmetic and self.chance(40):
             self.scope = [] if self.processes else list(self.variables)
             self.may_use_sent = False
             self._recursive()
-        return found
+        return definition
 
     def _recursive(self):
         name = self.name()
