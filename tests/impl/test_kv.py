@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from rotation import rotating
 from shipped import load
 
 from spectrace.base.spec_files import shipped_specs
@@ -296,7 +297,7 @@ def test_money_is_neither_made_nor_lost(name: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ORDERED)
+@pytest.mark.parametrize("name", [ORDERED[0], *(rotating(n, seconds=10) for n in ORDERED[1:])])
 def test_money_is_never_made_nor_lost(name: str) -> None:
     assert (
         sum(

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from rotation import chunks
 from shipped import load
 
 from spectrace.base.errors import UsageError
@@ -70,10 +71,10 @@ def test_records_are_accepted(simulate: Any, tmp_path: Path, name: str) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", PROTOCOLS)
-def test_records_are_always_accepted(simulate: Any, tmp_path: Path, name: str) -> None:
-    assert_records_are_accepted(
-        simulate, tmp_path, name, range(100, 140 if name != "multi_paxos" else 120)
-    )
+@pytest.mark.parametrize("chunk", chunks(4, seconds=5))
+def test_records_are_always_accepted(simulate: Any, tmp_path: Path, name: str, chunk: int) -> None:
+    end = 120 if name == "multi_paxos" else 140
+    assert_records_are_accepted(simulate, tmp_path, name, range(100 + chunk, end, 4))
 
 
 def test_a_single_raft_server_serves_clients(simulate: Any, tmp_path: Path) -> None:
