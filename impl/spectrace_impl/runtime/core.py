@@ -15,12 +15,13 @@ from __future__ import annotations
 
 import random
 from collections.abc import Callable, Iterable, Iterator
-from itertools import islice
+from itertools import chain, islice
 from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.conformance.monitor.start import no_initial_state
 from spectrace.core.semantics.interpreter import EvaluationError
+from spectrace.core.typed.traversal import guard_variables
 from spectrace.core.typed.types import Sort, Type
 from spectrace.core.typed.values import Bag, Id, Map, Rec, Value
 from spectrace.engines.python.node import BlockedStep, LocalAction, LocalStep, State
@@ -88,6 +89,12 @@ class Core:
         self.sent = 0
         # messages at the start of the inbox that no handler accepts in the current state
         self.refused_count = 0
+        # the variables on which it depends whether a handler accepts a message
+        self.guard_variables = {
+            name
+            for handler in chain.from_iterable(self.process.handlers.values())
+            for name in guard_variables(handler.action.body)
+        }
         self.changes = 0  # steps so far that changed the state
         self.next_drop = 0  # value of `changes` at which old messages are dropped again
         # message id → value of `changes` when it was first left in the inbox
@@ -133,7 +140,7 @@ class Core:
                         del self.inbox[at]
                     else:
                         self.inbox.remove(e)
-                    self.refused_count = 0 if ready.changed else at
+                    self.refused_count = 0 if self._may_unblock(ready) else at
                     return ready
                 if self._is_discarded(e):
                     self._drop([self.inbox.pop(at)])
@@ -146,6 +153,10 @@ class Core:
             self._drop_old()
         self.refused_count = len(self.inbox)
         return None
+
+    def _may_unblock(self, step: Ready) -> bool:
+        """After this step, might a handler accept a message that it refused before?"""
+        return not self.guard_variables.isdisjoint(step.changed)
 
     def _drop_old(self) -> None:
         """Drops messages that were refused for a long time."""
@@ -175,7 +186,8 @@ class Core:
                 continue
             ready = self._run(action, self.state, params, None)
             if ready is not None:
-                self.refused_count = 0 if ready.changed else self.refused_count
+                if self._may_unblock(ready):
+                    self.refused_count = 0
                 return ready
         return None
 

@@ -414,7 +414,8 @@ class Simulator:
         if self.plan.network == "fifo":
             e = channel.popleft()
         else:
-            channel.remove(e)
+            # `remove` would compare whole envelopes, which is slow.
+            del channel[next(i for i, queued in enumerate(channel) if queued.id == e.id)]
         self._arrive(e)
 
     def _arrive(self, e: Envelope) -> None:
