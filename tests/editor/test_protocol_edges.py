@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
 from editing import Editor, File
 
 
+@pytest.mark.slow
 def test_an_empty_change_and_an_exit_without_shutdown(tmp_path: Path) -> None:
     editor = Editor(tmp_path)
     file = File(editor, tmp_path / "a.spec", "protocol a\nvar lit: bool = false\n")

@@ -206,7 +206,7 @@ def test_the_protocol_of_the_guide(guide_spec: Path) -> None:
     [
         ("[timers]\nAgian = '50ms'", "fixed_leader.run.toml:2: there is no action `Agian`"),
         ("[timers]\nAgain = '2s..1s'", "fixed_leader.run.toml:2: Again: this is not a timer"),
-        ("[sizes]\nslot = 3", "fixed_leader.run.toml:1: slot=3: `slot` is no sort or parameter"),
+        ("[sizes]\nslot = 3", "fixed_leader.run.toml:1: slot=3: `slot` is not a sort or parameter"),
         ("accepts = 'Again'", "no action has a command as its"),
         ("timer = 1", "fixed_leader.run.toml:1: there is no key `timer`"),
         ("[timers", "fixed_leader.run.toml: not TOML"),

@@ -231,7 +231,7 @@ def without_a_restart(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
         (forgetting, "state", "after the step in the spec, but none in the log"),
         (another_vote, "state", "`vote` is Vote("),
         (handled_twice, "behaviour", "`bal > promised` is false"),
-        (without_a_restart, "behaviour", "does not run"),
+        (without_a_restart, "behaviour", "is not running"),
     ],
 )
 def test_reasons_for_a_rejection(
@@ -325,14 +325,14 @@ def late_index(lines: list[dict[str, Any]], **wanted: Any) -> int:
         (
             {"event": "return", "result": True},
             {"result": False},
-            "has the answer true, and not false",
+            "should return true, not false",
         ),
-        ({"event": "return", "result": True}, {"number": 1}, "has not asked number 1 here"),
-        ({"event": "return"}, {"node": "client9"}, "has not asked number"),
+        ({"event": "return", "result": True}, {"number": 1}, "has no pending request 1 here"),
+        ({"event": "return"}, {"node": "client9"}, "has no pending request"),
         ({"event": "return"}, {"node": "Server1"}, "is a node, not a client"),
         ({"event": "invoke"}, {"number": 1}, "comes first"),
         ({"event": "invoke", "op": "put"}, {"op": "get"}, "the store has no such operation"),
-        ({"event": "invoke", "op": "put"}, {"args": ["a", "never"]}, "where it was asked, and"),
+        ({"event": "invoke", "op": "put"}, {"args": ["a", "never"]}, "but the node takes"),
     ],
 )
 def test_requests_and_answers_are_compared_with_the_steps_of_nodes(

@@ -54,7 +54,7 @@ EXPECTED_REPORT = """\
   s.toml:4: run 1, spec: no file and no shipped protocol is called `two_phase_comit` (did you mean `two_phase_commit`?)
   s.toml:7: run 2, instance: two_phase_commit has no instance `fiv` (did you mean `five`?)
   s.toml:8: run 2, sizes.RM: RM=0: RM is a sort, and its size is a number from 1 (for example RM = 3)
-  s.toml:8: run 2, sizes.RN: RN=3: `RN` is no sort or parameter of two_phase_commit (two_phase_commit has RM, wait_for_all)
+  s.toml:8: run 2, sizes.RN: RN=3: `RN` is not a sort or parameter of two_phase_commit (two_phase_commit has RM, wait_for_all)
   s.toml:9: run 2, threads: "x" is not a whole number from 1 to 64
   s.toml:10: run 2, max_states: 3.5 is not a whole number of at least 1
   s.toml:11: run 2, symmetry: "no" is neither true nor false

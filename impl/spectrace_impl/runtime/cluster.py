@@ -332,13 +332,6 @@ def run_cluster(
     return _summarize(cluster, reports, options)
 
 
-def launch(plan: ClusterPlan, *args: Any) -> dict[str, Any]:
-    """`run_cluster` with the first eight options and `report` as positional arguments."""
-    *values, report = args
-    names = ClusterOptions.__dataclass_fields__
-    return vars(run_cluster(plan, ClusterOptions(**dict(zip(names, values))), report))
-
-
 def _summarize(
     cluster: Supervisor, reports: dict[str, dict[str, Any]], options: ClusterOptions
 ) -> ClusterSummary:

@@ -219,7 +219,7 @@ def plan_for(
 @lru_cache(maxsize=16)
 def _compile_processes(instance: Same[Instance]) -> CompiledProcesses:
     """Cached, as runs with many seeds need the same processes."""
-    return CompiledProcesses(instance.it)
+    return CompiledProcesses(instance.value)
 
 
 def _name(process: str, identity: Value) -> str:

@@ -14,7 +14,7 @@ from spectrace.conformance.records.record import is_record, read_in_order
 from spectrace.conformance.records.replay import Replay
 from spectrace.conformance.records.versions import sizes_from_json
 from spectrace.conformance.validation.instance import without_capacity
-from spectrace.conformance.validation.validate import LogResult, Validation, find_binding
+from spectrace.conformance.validation.validate import Validation, find_binding
 from spectrace.core.instantiate.bind import bind
 from spectrace.core.semantics.initial import initial_states
 from spectrace.core.typed import types
@@ -45,26 +45,16 @@ def explore_from_log(
     if not isinstance(binding, Binding):
         binding = load_binding(binding or find_binding(model.source.name, [file]))
     validation = Validation(model, binding, [log], instance)
-    validation.outside = False  # the messages in transit are part of the state
-    search = validation.search(thorough=bool(binding.silent))
-    frontier = validation.start(search)
-    result = LogResult("accept", validation.instance, binding, search.rules, search)
-    last_line = 0
-    rejected = False
-    for event, rule in validation.events(search, result):
-        number = event.lines[-1].number
-        if line is not None and number > line:
-            break
-        successors = search.advance(frontier, event, rule)
-        if not successors:
-            if line is not None:
-                hint = f"--from {file}:{last_line} starts before it"
-                raise UsageError(f"no step matches line {number} of {file}", hint)
-            rejected = True
-            break
-        frontier = successors
-        last_line = number
-    states = [dict(config.state) for config in frontier if config.waiting == frontier[0].waiting]
+    result = validation.run_until(line)
+    last_line = result.last_explained.lines[-1].number if result.last_explained else 0
+    if result.stopped and line is not None:
+        number = result.stopped.event.lines[-1].number
+        problem = f"no step matches line {number} of {file}"
+        if result.verdict == "inconclusive":
+            problem += f", but the search was incomplete: {result.why}"
+        raise UsageError(problem, f"--from {file}:{last_line} starts before it")
+    rejected = result.stopped is not None
+    states = [dict(config.state) for config in result.search.frontier]
     distinct = list({frozenset(state.items()): state for state in states}.values())
     return Explorer(validation.instance, distinct, _describe_start(log, last_line, rejected))
 

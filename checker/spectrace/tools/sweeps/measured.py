@@ -177,11 +177,11 @@ def _measure_prove(model: Model, run: SweepRun) -> Row:
     assert isinstance(outcome, Inductive)
     proof = outcome.proof
     refuted = outcome.proof.status("refuted")
-    violated = proof.found.result.property if proof.found else None
+    violated = proof.counterexample.result.property if proof.counterexample else None
     return {
         **common,
         "property": violated or next((x.query.target for x in refuted), None),
-        "stopped_by": "time" if proof.late else None,
+        "stopped_by": "time" if proof.stopped else None,
         "sizes": {} if run.settings.get("unbounded") else sizes_of(proof.instance),
         "queries": len(proof.answered),
         "open_queries": len(proof.status("unknown")),
