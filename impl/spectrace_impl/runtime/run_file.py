@@ -41,9 +41,9 @@ LEADS = "leads"
 
 
 def read_run_file(model: Model) -> str | None:
-    """The text of the file beside a spec, if there is one. Raises UsageError."""
-    beside = run_file(model.source.name)
-    return read_toml(beside) if beside else None
+    """The text of the run file beside a spec, if there is one. Raises UsageError."""
+    file = run_file(model.source.name)
+    return read_toml(file) if file else None
 
 
 def protocol_for(model: Model, text: str | None = None) -> Protocol:
@@ -52,56 +52,57 @@ def protocol_for(model: Model, text: str | None = None) -> Protocol:
     Raises UsageError.
     """
     protocol = protocol_of(model.name)
-    table = RunFile(model, text, protocol) if text is not None else None
-    protocol = table.protocol() if table else protocol
+    settings = None
+    if text is not None:
+        settings = RunFile(model, text, protocol)
+        protocol = settings.protocol()
     decided = find_definition(model, DECIDED)
     if protocol.service or protocol.operations or decided is None:
         return protocol
-    served = table.accepts if table else None
+    accepts = settings.accepts if settings else None
     if isinstance(decided.body.type, Seq):
-        action, sort = find_accepting_action(model, decided, served)
+        action, sort = find_accepting_action(model, decided, accepts)
         sizes = {**protocol.sizes, sort: COMMANDS}
         return replace(
             protocol,
             sizes=sizes,
-            complete=lambda p, nodes: _with_service(p, nodes, decided, action, sort),
+            complete=lambda base, nodes: _with_service(base, nodes, decided, action, sort),
         )
     if not isinstance(decided.body.type, Bool | Option):
         raise UsageError(
             f"{model.place(decided)}: `{DECIDED}` is neither a sequence nor a bool nor an option"
         )
-    begins = table.begins if table else ()
-    return replace(protocol, complete=lambda p, nodes: _with_operation(p, nodes, decided, begins))
+    begins = settings.begins if settings else ()
+    return replace(
+        protocol, complete=lambda base, nodes: _with_operation(base, nodes, decided, begins)
+    )
 
 
 def find_definition(model: Model, name: str) -> Def | None:
     """The definition with this name, if it belongs to a process and has no parameters."""
     definition = model.defs.get(name)
-    return (
-        definition
-        if definition and definition.process and all(n == "self" for n, _ in definition.params)
-        else None
-    )
+    if definition and definition.process and all(n == "self" for n, _ in definition.params):
+        return definition
+    return None
 
 
-# decisions
+# ── `decided` and `leads` ──
 
 
 def find_accepting_action(model: Model, decided: Def, name: str | None) -> tuple[str, str]:
     """The action that takes a command, and the sort of commands. Raises UsageError."""
     assert isinstance(decided.body.type, Seq)
-    held = {t.name for t in _field_types(decided.body.type.elem) if isinstance(t, Sort)}
+    entry_sorts = {t.name for t in _field_types(decided.body.type.elem) if isinstance(t, Sort)}
     candidates = {
-        a.name: t.name for a in model.actions if (t := _parameter_sort(a)) and t.name in held
+        a.name: t.name for a in model.actions if (t := _parameter_sort(a)) and t.name in entry_sorts
     }
     if name is not None:
         candidates = {n: s for n, s in candidates.items() if n == name}
     if len(candidates) != 1:
-        why = (
-            f"{', '.join(candidates)} could each take the commands"
-            if candidates
-            else "no action has a command as its only parameter"
-        )
+        if candidates:
+            why = f"{', '.join(candidates)} could each take the commands"
+        else:
+            why = "no action has a command as its only parameter"
         raise UsageError(
             f"{model.place(decided)}: `{DECIDED}`: {why}",
             f'name it in the file NAME{RUN_FILE}: accepts = "ACTION"',
@@ -124,47 +125,53 @@ def _field_types(t: Type) -> list[Type]:
 
 
 def _with_service(
-    p: Protocol, nodes: CompiledProcesses, decided: Def, action: str, sort: str
+    protocol: Protocol, nodes: CompiledProcesses, decided: Def, action: str, sort: str
 ) -> Protocol:
     assert isinstance(decided.body.type, Seq)
     value = nodes.definition(decided, True)
     elem = decided.body.type.elem
-    part = next(
+    command_index = next(
         i for i, t in enumerate(_field_types(elem)) if isinstance(t, Sort) and t.name == sort
     )
 
     def committed(state: dict[str, Value], after: int) -> list[Value]:
         entries = value(state, None)[after:]
-        return [x.values[part] for x in entries] if isinstance(elem, Record) else list(entries)
+        return (
+            [x.values[command_index] for x in entries]
+            if isinstance(elem, Record)
+            else list(entries)
+        )
 
     accepts = next(process for process in nodes.processes.values() if action in process.spontaneous)
     ((param, _),) = accepts.spontaneous[action].params
     # an action that is not enabled refuses by itself
-    leads = _leads(nodes) or (lambda state, me: True)
+    leads = _compile_leads(nodes) or (lambda state, me: True)
     replica = None if accepts.name == decided.process else decided.process
     return replace(
-        p,
+        protocol,
         service=Service(action, param, sort, leads, committed, replica),
-        leads=p.leads or _leads(nodes),
+        leads=protocol.leads or _compile_leads(nodes),
     )
 
 
 def _with_operation(
-    p: Protocol, nodes: CompiledProcesses, decided: Def, begins: tuple[str, ...]
+    protocol: Protocol, nodes: CompiledProcesses, decided: Def, begins: tuple[str, ...]
 ) -> Protocol:
     process = nodes.processes[str(decided.process)]
     value = nodes.definition(decided, True)
-    every = [
+    all_actions = [
         *process.spontaneous,
         *(a.action.name for handlers in process.handlers.values() for a in handlers),
     ]
     operation = Operation(
-        process.name, begins or tuple(every), lambda state: value(state, None) or None
+        process.name, begins or tuple(all_actions), lambda state: value(state, None) or None
     )
-    return replace(p, operations={DECIDED: operation}, leads=p.leads or _leads(nodes))
+    return replace(
+        protocol, operations={DECIDED: operation}, leads=protocol.leads or _compile_leads(nodes)
+    )
 
 
-def _leads(nodes: CompiledProcesses) -> Callable[[dict[str, Any], Any], bool] | None:
+def _compile_leads(nodes: CompiledProcesses) -> Callable[[dict[str, Any], Any], bool] | None:
     """`leads()` of a process as a function of the variables of any node."""
     definition = find_definition(nodes.instance.model, LEADS)
     if definition is None:
@@ -174,14 +181,14 @@ def _leads(nodes: CompiledProcesses) -> Callable[[dict[str, Any], Any], bool] | 
     return lambda state, me: own <= state.keys() and bool(value(state, me))
 
 
-# the file
+# ── the run file ──
 
 
 @dataclass
 class RunFile:
     """The content of NAME.run.toml.
 
-    `base`: the settings of the protocol's package, which the file overrides.
+    `base`: the settings of the protocol's module, which the file overrides.
     """
 
     model: Model
@@ -213,17 +220,15 @@ class RunFile:
             sizes = validate_sizes(self.model, self.data.get("sizes", {}))
         except Error as why:
             raise self.file.error(why.text.removeprefix("-D "), "sizes", why.hint) from None
+        own_timers = {name: self._read_timer(name, given) for name, given in timers.items()}
+        replaces_leader = self._read_names("replaces_leader", self.actions())
+        one_machine = self._read_names("one_machine", self.model.processes)
         return replace(
             self.base,
-            timers={
-                **self.base.timers,
-                **{name: self._read_timer(name, given) for name, given in timers.items()},
-            },
+            timers={**self.base.timers, **own_timers},
             sizes={**self.base.sizes, **sizes},
-            replaces_leader=self._read_names("replaces_leader", self.actions())
-            or self.base.replaces_leader,
-            one_machine=self._read_names("one_machine", self.model.processes)
-            or self.base.one_machine,
+            replaces_leader=replaces_leader or self.base.replaces_leader,
+            one_machine=one_machine or self.base.one_machine,
         )
 
     def _read_timer(self, name: str, given: Any) -> Timer:
@@ -232,22 +237,18 @@ class RunFile:
         after = table.get("after")
         resets = table.get("resets", [])
         each = table.get("each", False)
-        every = [a.name for a in self.model.actions]
+        all_actions = [a.name for a in self.model.actions]
         if after == "eager":
             return EAGER
-        try:
-            low, high = (parse_duration(part) for part in (str(after).split("..", 1) * 2)[:2])
-        except UsageError:
-            low = 1.0
-            high = 0.0
-        if low > high or not isinstance(each, bool) or not isinstance(resets, list):
+        interval = _parse_interval(str(after))
+        if interval is None or not isinstance(each, bool) or not isinstance(resets, list):
             hint = (
                 f'for example {name} = "50ms", "50ms..100ms", "eager" or '
-                f'{{ after = "150ms..300ms", resets = ["{every[-1]}"] }}'
+                f'{{ after = "150ms..300ms", resets = ["{all_actions[-1]}"] }}'
             )
             raise self.file.error(f"{name}: this is not a timer", name, hint)
-        self._check_names(dict.fromkeys(map(str, resets)), every, "action")
-        return Timer(low, high, tuple(resets), each=each)
+        self._check_names(dict.fromkeys(map(str, resets)), all_actions, "action")
+        return Timer(*interval, tuple(resets), each=each)
 
     def _read_names(self, key: str, allowed: Any) -> tuple[str, ...]:
         given = self.data.get(key, [])
@@ -267,6 +268,17 @@ class RunFile:
                     name,
                     suggest_name(name, allowed) or f"there are {', '.join(allowed)}",
                 )
+
+
+def _parse_interval(text: str) -> tuple[float, float] | None:
+    """The bounds of `50ms` or `50ms..100ms` in seconds; None if the text is invalid."""
+    first, dots, second = text.partition("..")
+    try:
+        low = parse_duration(first)
+        high = parse_duration(second) if dots else low
+    except UsageError:
+        return None
+    return (low, high) if low <= high else None
 
 
 __all__ = ["protocol_for", "read_run_file"]

@@ -120,14 +120,15 @@ class Disk:
     # reading
 
     def boot(self, lines: JournalChunk = NO_LINES) -> int:
-        """Increments and returns the number of starts. Synced at once, as message ids contain it.
-        `lines`: the position in the record.
+        """Increments and returns the number of starts.
+
+        It is synced at once, because message ids contain it. `lines`: the position in the record.
         """
         n = self.count("boots")
         self.commit(WriteBatch(lines=lines))
         return n
 
-    def recorded(self) -> JournalChunk | None:
+    def last_lines(self) -> JournalChunk | None:
         """The latest lines of the record; None if there is no record yet."""
         row = self.db.execute("select piece, place, lines from recorded").fetchone()
         return JournalChunk(*row) if row and row != NO_LINES else None
@@ -168,7 +169,7 @@ class Disk:
         """
         t = self.types[name]
         # older files have the whole map here
-        if isinstance(t, MapOf) and isinstance(about := DECODER.decode(data), int | dict):
+        if isinstance(t, MapOf) and isinstance(header := DECODER.decode(data), int | dict):
             rows = self.db.execute(
                 "select key, value from pairs where name = ? order by key", (name,)
             )
@@ -176,16 +177,15 @@ class Disk:
                 (unpack(DECODER.decode(k), t.key), unpack(DECODER.decode(x), t.val))
                 for k, x in rows
             ]
-            self.maps[name] = (
-                Sparse(unpack(about["rest"], t.val), pairs)
-                if isinstance(about, dict)
-                else Map(pairs)
-            )
+            if isinstance(header, dict):
+                self.maps[name] = Sparse(unpack(header["rest"], t.val), pairs)
+            else:
+                self.maps[name] = Map(pairs)
             return self.maps[name]
         if not isinstance(t, Seq):
             return unpack(DECODER.decode(data), t)
-        ask = "select value from items where name = ? and number < ? order by number"
-        rows = self.db.execute(ask, (name, DECODER.decode(data)))
+        query = "select value from items where name = ? and number < ? order by number"
+        rows = self.db.execute(query, (name, DECODER.decode(data)))
         self.sequences[name] = tuple(unpack(DECODER.decode(x), t.elem) for (x,) in rows)
         return self.sequences[name]
 
@@ -193,12 +193,12 @@ class Disk:
         return self.db.execute("select * from inbox order by source, number").fetchall()
 
     def outbox(self, target: str, after: int = 0) -> list[tuple[int, bytes]]:
-        ask = "select number, body from outbox where target = ? and number > ? order by number"
-        return self.db.execute(ask, (target, after)).fetchall()
+        query = "select number, body from outbox where target = ? and number > ? order by number"
+        return self.db.execute(query, (target, after)).fetchall()
 
     # writing
 
-    def started(self) -> None:
+    def mark_started(self) -> None:
         """Marks the next batch as containing the node's first start."""
         self.count("started", 1)
 

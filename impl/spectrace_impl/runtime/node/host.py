@@ -175,7 +175,7 @@ class Host:
         ready, recorded = self.recording.filter(ready)
         batch.persist |= ready.persist
         if ready.action.action.kind == "start":
-            self.disk.started()
+            self.disk.mark_started()
         if self.plan.reliable:
             self._store_messages(ready)
         if recorded:

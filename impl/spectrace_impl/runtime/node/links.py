@@ -43,7 +43,7 @@ class PeerLink:
             try:
                 reader, writer = await asyncio.open_connection(*self.endpoint)
                 pause = MIN_PAUSE
-                self.opened()
+                self.on_open()
                 writer.write(encode_frame(self.me))
                 self.writer = writer
                 await self._send(reader, writer)
@@ -71,21 +71,21 @@ class PeerLink:
 
     async def _listen(self, reader: asyncio.StreamReader) -> None:
         while True:
-            self.acknowledged(await read_frame(reader, MAX_SHORT_FRAME, NUMBER))
+            self.on_acknowledgement(await read_frame(reader, MAX_SHORT_FRAME, NUMBER))
 
     def send_now(self, data: bytes) -> None:
         """Sends a frame if the link is up."""
         if self.writer and not self.writer.is_closing():
             self.writer.write(data)
 
-    def opened(self) -> None:
+    def on_open(self) -> None:
         """Called when a new connection has been opened."""
 
     def due(self) -> list[bytes]:
         """The frames to send now."""
         raise NotImplementedError
 
-    def acknowledged(self, number: int) -> None:
+    def on_acknowledgement(self, number: int) -> None:
         """Called when the receiver reports that it has all messages up to this number on disk."""
 
 
@@ -119,7 +119,7 @@ class ReliableLink(PeerLink):
         self.commits = commits
         self.sent = 0  # the last number sent over this connection
 
-    def opened(self) -> None:
+    def on_open(self) -> None:
         self.sent = 0
 
     def due(self) -> list[bytes]:
@@ -128,10 +128,11 @@ class ReliableLink(PeerLink):
         except sqlite3.Error as why:
             self.commits.fail(why)
             return []
-        self.sent = rows[-1][0] if rows else self.sent
+        if rows:
+            self.sent = rows[-1][0]
         return [encode_frame([n, body]) for n, body in rows]
 
-    def acknowledged(self, number: int) -> None:
+    def on_acknowledgement(self, number: int) -> None:
         self.commits.batch.acknowledged[self.target] = number
 
 

@@ -39,7 +39,7 @@ class Recording:
 
     def boot(self, disk: Disk) -> tuple[int, State | None]:
         """Opens the record. Returns the number of starts, and the variables on disk."""
-        complete = self.journal is None or self.journal.open(disk.recorded())
+        complete = self.journal is None or self.journal.open(disk.last_lines())
         boots = disk.boot(self.journal.lines(b"") if self.journal else NO_LINES)
         stored = disk.state()
         if self.recorder:

@@ -62,27 +62,15 @@ class Run(CommandResult):
     def lines(self) -> list[str]:
         outcome = self.outcome
         instance = self.plan.nodes.instance
-        seconds = f"{round(outcome.seconds, 6):g} simulated seconds"
-        place = f" ({self.place})" if self.place else ""
-        verdicts = {
-            "nothing_found": f"nothing wrong seen in {seconds}, which proves nothing",
-            "violated": f"{self.property} is violated after {seconds}"
-            + (f": {self.message}" if self.message else ""),
-            "diverged": f"a node diverges from the spec, after {seconds}: {self.message}",
-            "spec_fault": f"spec fault: {self.message}{place}",
-        }
-        events = "".join(
-            f", {report.format_count(outcome.counts[e], *names)}"
-            for e, names in EVENTS.items()
-            if outcome.counts[e]
-        )
+        counts = [report.format_count(outcome.steps, "step")]
+        for event, names in EVENTS.items():
+            if outcome.counts[event]:
+                counts.append(report.format_count(outcome.counts[event], *names))
         bug = f"; with the bug {self.bug}" if self.bug else ""
         lines: list[str | Text] = [
-            f"{instance.model.name} · {instance.name}: {', '.join(self.plan.addresses)}"
-        ]
-        lines += [
-            verdicts[self.verdict],
-            f"  {report.format_count(outcome.steps, 'step')}{events}; seed {outcome.seed}{bug}",
+            f"{instance.model.name} · {instance.name}: {', '.join(self.plan.addresses)}",
+            self._format_verdict(),
+            f"  {', '.join(counts)}; seed {outcome.seed}{bug}",
         ]
         lines += [f"  {name} was reached by step {n:,}" for name, n in outcome.witnesses.items()]
         if self.unchecked:
@@ -94,6 +82,19 @@ class Run(CommandResult):
         if self.recorded:
             lines.append(f"  recorded in {self.recorded}")
         return to_lines([*lines, *self._format_last_steps()])
+
+    def _format_verdict(self) -> str:
+        seconds = f"{round(self.outcome.seconds, 6):g} simulated seconds"
+        match self.verdict:
+            case "nothing_found":
+                return f"nothing wrong seen in {seconds}, which proves nothing"
+            case "violated":
+                detail = f": {self.message}" if self.message else ""
+                return f"{self.property} is violated after {seconds}{detail}"
+            case "diverged":
+                return f"a node diverges from the spec, after {seconds}: {self.message}"
+        location = f" ({self.place})" if self.place else ""
+        return f"spec fault: {self.message}{location}"
 
     def _format_last_steps(self) -> list[Text]:
         """The last steps, as `check` shows a trace."""
@@ -114,16 +115,13 @@ class Run(CommandResult):
 
         instance = self.plan.nodes.instance
         title, claim, *facts = self.lines()
-        if not self.trace:
-            return render_diagram(
-                Diagram(title, claim, self.verdict != "nothing_found", facts), form
-            )
-        return render_diagram(
-            diagram_from_trace(
+        if self.trace:
+            diagram = diagram_from_trace(
                 instance, self.trace, title=title, claim=claim, wrong=True, facts=facts[:1]
-            ),
-            form,
-        )
+            )
+        else:
+            diagram = Diagram(title, claim, self.verdict != "nothing_found", facts)
+        return render_diagram(diagram, form)
 
     def data(self) -> dict[str, Any]:
         outcome = self.outcome

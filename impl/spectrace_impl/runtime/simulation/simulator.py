@@ -1,10 +1,11 @@
-"""A whole cluster in one thread with simulated time. Network, disks, clocks and faults are drawn
-from one seed, so a run can be repeated byte for byte.
+"""A whole cluster in one thread, with simulated time.
+
+Network, disks, clocks and faults are drawn from one seed, so a run can be repeated byte for byte.
 
 A step that changes durable variables occupies its node until the disk has synced; then its messages
 leave. A crash in between loses the step, or with the probability `torn` only its messages. In a
-reliable network (`Plan.reliable`) a lost message is sent again until it arrives, and messages that
-a node had not handled before a crash are delivered again.
+reliable network (`ClusterPlan.reliable`) a lost message is sent again until it arrives, and
+messages that a node had not handled before a crash are delivered again.
 """
 
 from __future__ import annotations
@@ -80,7 +81,7 @@ class Simulator:
     clients: how many clients use the key-value store, each with `workload`.
     """
 
-    # bugs.py replaces them
+    # The injected bugs in bugs.py override these.
     make_core = Core
     make_replica = Replica
     make_client = SimulatedClient
@@ -149,11 +150,11 @@ class Simulator:
             for client in self.clients:
                 self.after(0.0, client.begin)
             while self.queue and not self.outcome.finding:
-                at, _, act, args = heapq.heappop(self.queue)
+                at, _, callback, args = heapq.heappop(self.queue)
                 if at > self.end:
                     break
                 self.now = at
-                act(*args)
+                callback(*args)
         except SpecFault as fault:
             self.outcome.fault = fault
         except EvaluationError as fault:  # in `decided` or `leads`
@@ -166,9 +167,8 @@ class Simulator:
             if self.recorder:
                 self.recorder.flush()
         self._check_whole_run()
-        self.outcome.seconds = (
-            min(self.end, self.now) if self.outcome.finding or self.outcome.fault else self.end
-        )
+        ended_early = self.outcome.finding or self.outcome.fault
+        self.outcome.seconds = min(self.end, self.now) if ended_early else self.end
         self.outcome.latencies = [
             operation.returned - operation.invoked
             for c in self.clients
@@ -185,21 +185,21 @@ class Simulator:
             self.outcome.finding = self.shadow.end()
         if self.outcome.finding:
             return
-        bad = find_nonlinearizable(call for client in self.clients for call in client.history)
-        if bad:
-            asked = f"{bad.client}: {bad.op} {' '.join(map(str, bad.args))}"
+        violation = find_nonlinearizable(call for client in self.clients for call in client.history)
+        if violation:
+            request = f"{violation.client}: {violation.op} {' '.join(map(str, violation.args))}"
             self.report_violation(
-                "Linearizable", f"{asked}: no linearization allows the result {bad.result}"
+                "Linearizable", f"{request}: no linearization allows the result {violation.result}"
             )
 
     def report_violation(self, name: str, text: str) -> None:
         """Records that clients saw a guarantee of the store violated."""
         self.outcome.finding = self.outcome.finding or PropertyFinding("service", name, text)
 
-    def after(self, delay: float, act: Callable[..., None], *args: Any) -> None:
+    def after(self, delay: float, callback: Callable[..., None], *args: Any) -> None:
         """Schedules a call."""
         self.number += 1
-        heapq.heappush(self.queue, (self.now + delay, self.number, act, args))
+        heapq.heappush(self.queue, (self.now + delay, self.number, callback, args))
 
     def note(self, event: str, node: str | None, **more: Any) -> None:
         """Counts and records an event that is not a step."""
@@ -216,8 +216,8 @@ class Simulator:
         service = self.plan.protocol.service
         node.replica = self.make_replica(service, node.core.process) if service else None
         ready = node.core.boot(self._stored(node), node.boots, node.clock)
-        for e in node.undelivered:
-            node.core.deliver(e)
+        for envelope in node.undelivered:
+            node.core.deliver(envelope)
         node.undelivered = []
         self._take(node, ready)
         for name in node.core.process.spontaneous:
@@ -292,10 +292,12 @@ class Simulator:
         ):
             self.former_leaders = set()
             self.outcome.leaderless.append(self.now - self.leader_crashed_at)
-        for name in self.resets.get((node.address.process, ready.name), ()) if node.core else ():
-            self._arm(node, name)
-        for e in ready.send if send else ():
-            self.send(e)
+        if node.core:
+            for name in self.resets.get((node.address.process, ready.name), ()):
+                self._arm(node, name)
+        if send:
+            for envelope in ready.send:
+                self.send(envelope)
         if node.replica and node.core:
             node.replica.advance(ready.state)
 
@@ -326,13 +328,8 @@ class Simulator:
             return
         self.number += 1
         node.timers[name] = self.number
-        self.after(
-            self.rng.uniform(timer.low, timer.high) * node.clock_rate,
-            self._expire,
-            node,
-            name,
-            self.number,
-        )
+        delay = self.rng.uniform(timer.low, timer.high) * node.clock_rate
+        self.after(delay, self._expire, node, name, self.number)
 
     def _expire(self, node: SimulatedNode, name: str, number: int) -> None:
         if node.core is None or node.timers.get(name) != number:
@@ -363,70 +360,67 @@ class Simulator:
     def _pulses(self, node: SimulatedNode) -> dict[Any, Any]:
         """The pulses of the peers that run and can be reached."""
         pulse = self.plan.protocol.pulse
-        out = {}
-        for a in self.plan.peers(node.address):
-            other = self.nodes[a.name]
-            if (
-                pulse
-                and other.core
-                and not (self.sides and self.sides[a.name] != self.sides[node.address.name])
-            ):
-                out[a.identity] = pulse(other.core.state)
-        return out
+        pulses = {}
+        for peer in self.plan.peers(node.address):
+            core = self.nodes[peer.name].core
+            is_cut_off = self.sides and self.sides[peer.name] != self.sides[node.address.name]
+            if pulse and core and not is_cut_off:
+                pulses[peer.identity] = pulse(core.state)
+        return pulses
 
     # the network
 
-    def send(self, e: Envelope) -> None:
+    def send(self, envelope: Envelope) -> None:
         """Sends a message. It may be lost or duplicated."""
-        if self.is_local(e):
-            self.after(0.0, self._arrive, e)
+        if self.is_local(envelope):
+            self.after(0.0, self._arrive, envelope)
         elif self.plan.reliable:
-            self._queue(e)
-        elif self._is_partitioned(e) or self.rng.random() < self.faults.loss:
-            self.note("lost", e.target, id=e.id)
+            self._queue(envelope)
+        elif self._is_partitioned(envelope) or self.rng.random() < self.faults.loss:
+            self.note("lost", envelope.target, id=envelope.id)
         else:
-            self.after(self.delay(e), self._arrive, e)
+            self.after(self.delay(envelope), self._arrive, envelope)
             if self.rng.random() < self.faults.duplicate:
-                self.note("duplicated", e.target, id=e.id)
-                self.after(self.delay(e), self._arrive, e)
+                self.note("duplicated", envelope.target, id=envelope.id)
+                self.after(self.delay(envelope), self._arrive, envelope)
 
-    def is_local(self, e: Envelope) -> bool:
+    def is_local(self, envelope: Envelope) -> bool:
         """Does a message bypass the network?"""
-        return e.source == e.target
+        return envelope.source == envelope.target
 
-    def delay(self, e: Envelope | None = None) -> float:
+    def delay(self, envelope: Envelope | None = None) -> float:
         """Seconds that a message takes (None: one from or to a client)."""
         return 0.0002 + self.rng.expovariate(1 / self.faults.delay) if self.faults.delay else 0.0
 
-    def _is_partitioned(self, e: Envelope) -> bool:
-        return bool(self.sides) and self.sides[e.source] != self.sides[e.target]
+    def _is_partitioned(self, envelope: Envelope) -> bool:
+        return bool(self.sides) and self.sides[envelope.source] != self.sides[envelope.target]
 
-    def _queue(self, e: Envelope) -> None:
+    def _queue(self, envelope: Envelope) -> None:
         """Sends a message over a reliable channel, which a fifo network keeps in order."""
-        self.channels.setdefault((e.source, e.target), deque()).append(e)
-        self.after(self.delay(e), self._deliver, e)
+        self.channels.setdefault((envelope.source, envelope.target), deque()).append(envelope)
+        self.after(self.delay(envelope), self._deliver, envelope)
 
-    def _deliver(self, e: Envelope) -> None:
-        if self._is_partitioned(e) or self.rng.random() < self.faults.loss:
-            self.after(RESEND_DELAY, self._deliver, e)
+    def _deliver(self, envelope: Envelope) -> None:
+        if self._is_partitioned(envelope) or self.rng.random() < self.faults.loss:
+            self.after(RESEND_DELAY, self._deliver, envelope)
             return
-        channel = self.channels[e.source, e.target]
+        channel = self.channels[envelope.source, envelope.target]
         if self.plan.network == "fifo":
-            e = channel.popleft()
+            envelope = channel.popleft()
         else:
             # `remove` would compare whole envelopes, which is slow.
-            del channel[next(i for i, queued in enumerate(channel) if queued.id == e.id)]
-        self._arrive(e)
+            del channel[next(i for i, queued in enumerate(channel) if queued.id == envelope.id)]
+        self._arrive(envelope)
 
-    def _arrive(self, e: Envelope) -> None:
-        node = self.nodes[e.target]
+    def _arrive(self, envelope: Envelope) -> None:
+        node = self.nodes[envelope.target]
         if node.core is not None:
-            node.core.deliver(e)
+            node.core.deliver(envelope)
             self.work(node)
         elif self.plan.reliable:
-            node.undelivered.append(e)
+            node.undelivered.append(envelope)
         else:
-            self.note("lost", e.target, id=e.id)
+            self.note("lost", envelope.target, id=envelope.id)
 
     # faults
 
