@@ -12,16 +12,16 @@ from editing import MUTEX, Editor, File
 @pytest.fixture(scope="session")
 def editor(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Editor]:
     pytest.importorskip("pygls")
-    found = Editor(tmp_path_factory.mktemp("folder"))
-    yield found
-    File(found, Path("/nowhere/last.spec"), MUTEX).change(
+    opened = Editor(tmp_path_factory.mktemp("folder"))
+    yield opened
+    File(opened, Path("/nowhere/last.spec"), MUTEX).change(
         MUTEX + "# its diagnostics are pending when the server ends"
     )
-    assert found.leave() == (0, "")
+    assert opened.leave() == (0, "")
 
 
 @pytest.fixture
 def spec(editor: Editor, tmp_path: Path) -> Iterator[File]:
-    found = File(editor, tmp_path / "mutex.spec", MUTEX)
-    yield found
-    editor.tell("textDocument/didClose", textDocument={"uri": found.uri})
+    opened = File(editor, tmp_path / "mutex.spec", MUTEX)
+    yield opened
+    editor.tell("textDocument/didClose", textDocument={"uri": opened.uri})

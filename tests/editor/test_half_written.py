@@ -31,14 +31,10 @@ def half_written(draw: st.DrawFn) -> tuple[str, int]:
     offset = draw(st.integers(0, len(text)))
     for _ in range(draw(st.integers(1, 3))):
         offset = draw(st.integers(0, len(text)))
-        end = offset + len(
-            re.match(
-                draw(st.sampled_from([r"\w*", r"[^\n]*", r"\W*", r"\w*\W*\w*"])), text[offset:]
-            )[0]
-        )  # type: ignore[index]
-        text = (
-            text[:offset] + draw(st.sampled_from(["", ".", "(", "x", "\n", "\n    "])) + text[end:]
-        )
+        pattern = draw(st.sampled_from([r"\w*", r"[^\n]*", r"\W*", r"\w*\W*\w*"]))
+        end = re.compile(pattern).match(text, offset).end()  # type: ignore[union-attr]
+        replacement = draw(st.sampled_from(["", ".", "(", "x", "\n", "\n    "]))
+        text = text[:offset] + replacement + text[end:]
     return text, min(offset + 1, len(text))
 
 

@@ -11,7 +11,7 @@ def labels(items: list[dict[str, Any]]) -> set[str]:
     return {item["label"] for item in items}
 
 
-def test_mistakes_while_typing(spec: File) -> None:
+def test_diagnostics_while_typing(spec: File) -> None:
     """All errors are reported with their ranges, for the editor's text and not the file on disk."""
     assert spec.problems() == []
     spec.change(
@@ -19,37 +19,37 @@ def test_mistakes_while_typing(spec: File) -> None:
         .replace("/* 🦀 */", "")
         .replace("+= {c}", "+= c")
     )
-    found = spec.problems()
-    assert [(p["code"], spec.text_at(p["range"]), p["severity"]) for p in found] == [
+    problems = spec.problems()
+    assert [(p["code"], spec.text_at(p["range"]), p["severity"]) for p in problems] == [
         ("E203", "wating", 1),
         ("E302", "c", 1),
     ]
-    assert "did you mean `waiting`?" in found[0]["message"]
+    assert "did you mean `waiting`?" in problems[0]["message"]
     spec.change(MUTEX.replace("{c}", "{c", 1))
     assert [p["code"] for p in spec.problems()] == ["E106"]
 
 
-def test_corrections(spec: File) -> None:
+def test_quick_fixes(spec: File) -> None:
     spec.change(
         MUTEX.replace(
             "    require c in waiting and free()", "    require c in wating && free()  # 🦀"
         )
     )
     line = spec.at("|wating &&")["line"]
-    found = spec.ask(
+    actions = spec.ask(
         "codeAction",
         range={k: {"line": line, "character": 0} for k in ("start", "end")},
         context={"diagnostics": []},
     )
-    assert [(a["title"], a["edit"]["changes"][spec.uri][0]["newText"]) for a in found] == [
+    assert [(a["title"], a["edit"]["changes"][spec.uri][0]["newText"]) for a in actions] == [
         ("Replace `&&` by `and`", "and")
     ]
 
 
 def test_hover(spec: File) -> None:
     def hover_text(at: str) -> str:
-        found = spec.ask("hover", at)
-        return str(found["contents"]["value"]) if found else ""
+        hover = spec.ask("hover", at)
+        return str(hover["contents"]["value"]) if hover else ""
 
     assert "var owner: Owner?" in hover_text("ow|ner != none") and "🦀 at most one" in hover_text(
         "ow|ner != none"
@@ -63,8 +63,8 @@ def test_hover(spec: File) -> None:
 
 def test_definition_and_references(spec: File) -> None:
     assert spec.text_at(spec.ask("definition", "owner).cl|ient")["range"]) == "client"
-    found = spec.ask("references", "var wait|ing", context={"includeDeclaration": True})
-    assert len(found) == 6 and {spec.text_at(x["range"]) for x in found} == {"waiting"}
+    references = spec.ask("references", "var wait|ing", context={"includeDeclaration": True})
+    assert len(references) == 6 and {spec.text_at(x["range"]) for x in references} == {"waiting"}
     assert len(spec.ask("documentHighlight", "Ask(|c")) == 3
 
 
@@ -122,13 +122,15 @@ def test_verdicts(spec: File, editor: Editor) -> None:
     check()
     while "checking … (stop)" in titles():
         editor.wait("workspace/codeLens/refresh")
-    found = titles()
-    assert found[0].startswith("violates Served, expected holds, 6 orbits, ") and found[1:] == [
+    lens_titles = titles()
+    assert lens_titles[0].startswith("violates Served, expected holds, 6 orbits, ") and lens_titles[
+        1:
+    ] == [
         "show the counterexample",
         "check",
     ]
     spec.change(MUTEX + "\n# more\n")
-    assert titles() == [f"before the last changes: {found[0]}", "check"]
+    assert titles() == [f"before the last changes: {lens_titles[0]}", "check"]
     check()
     spec.change(MUTEX)
-    assert titles() == found
+    assert titles() == lens_titles

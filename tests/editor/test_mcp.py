@@ -34,14 +34,14 @@ def test_tools() -> None:
         async with Client(stdio_client(how)) as client:
 
             async def ask(tool: str, **given: Any) -> Any:
-                found = await client.call_tool(tool, given)
-                assert not found.is_error, found
-                return found.structured_content
+                response = await client.call_tool(tool, given)
+                assert not response.is_error, response
+                return response.structured_content
 
             tools = {t.name for t in (await client.list_tools()).tools}
             assert tools == {"check", "explain", "scenario", "prove", "validate", "guide"}
-            found = await ask("check", spec=SPEC + "instance one:\n    expect violates Small\n")
-            assert found["verdict"] == "violated" and "2  Up" in found["lines"]
+            response = await ask("check", spec=SPEC + "instance one:\n    expect violates Small\n")
+            assert response["verdict"] == "violated" and "2  Up" in response["lines"]
             failed = await client.call_tool("check", {"spec": SPEC.replace("n < 3", "n <> 3")})
             assert (
                 failed.is_error
@@ -56,20 +56,22 @@ def test_tools() -> None:
                 t.input_schema["additionalProperties"] is False
                 for t in (await client.list_tools()).tools
             )
-            found = await ask("prove", spec="two_phase_commit", sizes={"RM": 2})
-            assert "RM = 2" in found["lines"][0]
-            found = await ask(
+            response = await ask("prove", spec="two_phase_commit", sizes={"RM": 2})
+            assert "RM = 2" in response["lines"][0]
+            response = await ask(
                 "scenario",
                 spec=SPEC + "instance one:\n",
                 steps=["Up", "...", "expect n == 3", "Up"],
             )
-            assert found["verdict"] == "impossible" and "n < 3" in "".join(found["lines"])
+            assert response["verdict"] == "impossible" and "n < 3" in "".join(response["lines"])
             assert (await ask("prove", spec="lock_server", instance="fenced"))["verdict"] == "holds"
             assert "n: 1 → 2" in (await ask("explain", spec=SPEC + "instance one:\n"))["result"]
             trace = "traces/two_phase_commit/accepted/abort.ndjson"
             binding = "traces/two_phase_commit/binding.toml"
-            found = await ask("validate", spec="two_phase_commit", traces=[trace], binding=binding)
-            assert found["verdict"] == "accept"
+            response = await ask(
+                "validate", spec="two_phase_commit", traces=[trace], binding=binding
+            )
+            assert response["verdict"] == "accept"
             assert "protocol election" in (await ask("guide"))["result"]
 
     asyncio.run(session())

@@ -77,18 +77,18 @@ instance two: Node = 2
 def unknown(document: Document) -> list[str]:
     """The names in the text that do not resolve to a declaration."""
     places = {(span.line, span.column) for row in document.names.values() for span in row}
-    found = []
+    new_texts = []
     for number, line in enumerate(document.source.lines, 1):
         text = re.sub(r'"[^"]*"', lambda m: " " * len(m[0]), code(line))
         if document.block(number)[0].startswith("instance"):
             # display names of identities
             text = re.sub(r"\{.*?\}", lambda m: " " * len(m[0]), text)
-        found += [
+        new_texts += [
             f"{number}: {m[0]}"
             for m in re.finditer(r"(?<!\w)[A-Za-z_]\w*", text)
             if (number, m.start() + 1) not in places
         ]
-    return [x for x in found if x.split()[1] not in WORDS]
+    return [x for x in new_texts if x.split()[1] not in WORDS]
 
 
 @pytest.mark.parametrize(
@@ -120,39 +120,42 @@ def renamed(specs: Specs, folder: Path, file: str, text: str, new: str) -> dict[
     name = document.name_at(document.places.at(offset))
     assert name
     edits = rename(specs, document, name, new)
-    return {Path(path).name: apply_edits(specs.text(path), found) for path, found in edits.items()}
+    return {
+        Path(path).name: apply_edits(specs.text(path), file_edits)
+        for path, file_edits in edits.items()
+    }
 
 
 def test_renaming_a_variable_changes_nothing_else(specs: Specs, tmp_path: Path) -> None:
-    found = renamed(specs, tmp_path, "leased.spectrace", "|phase := busy", "state")
+    new_texts = renamed(specs, tmp_path, "leased.spectrace", "|phase := busy", "state")
     text = re.sub(r"\bphase\b(?! of)", "state", CONCRETE)
-    assert found == {"leased.spectrace": text}
+    assert new_texts == {"leased.spectrace": text}
 
 
 def test_renaming_a_process_renames_its_sort(specs: Specs, tmp_path: Path) -> None:
     """The abstract spec keeps the old name, so the refinement gets an explicit mapping."""
-    found = renamed(specs, tmp_path, "leased.spectrace", "process |Node", "Server")
+    new_texts = renamed(specs, tmp_path, "leased.spectrace", "process |Node", "Server")
     text = CONCRETE.replace("Node", "Server").replace(
         "refines cell", "refines cell\n    Node = Server"
     )
-    assert found == {"leased.spectrace": text}
+    assert new_texts == {"leased.spectrace": text}
     load_model(Source(str(tmp_path / "leased.spectrace"), text))
 
 
 def test_renaming_a_name_of_the_abstract_spec(specs: Specs, tmp_path: Path) -> None:
     """A rename that starts in either file changes both."""
-    there = ABSTRACT.replace("taken", "used")
+    renamed_abstract = ABSTRACT.replace("taken", "used")
     here = CONCRETE.replace("taken", "used")
     assert renamed(specs, tmp_path, "cell.spec", "free, |taken", "used") == {
-        "cell.spec": there,
+        "cell.spec": renamed_abstract,
         "leased.spectrace": here,
     }
     assert renamed(specs, tmp_path, "leased.spectrace", "(|taken if", "used") == {
-        "cell.spec": there,
+        "cell.spec": renamed_abstract,
         "leased.spectrace": here,
     }
-    found = renamed(specs, tmp_path, "cell.spec", "sort |Node", "Cell")
-    assert found["leased.spectrace"] == CONCRETE.replace(
+    new_texts = renamed(specs, tmp_path, "cell.spec", "sort |Node", "Cell")
+    assert new_texts["leased.spectrace"] == CONCRETE.replace(
         "refines cell", "refines cell\n    Cell = Node"
     )
 

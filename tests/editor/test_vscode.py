@@ -32,13 +32,13 @@ def test_the_grammar_is_up_to_date() -> None:
 
 def words(text: str) -> list[dict[str, Any]]:
     """The words of a spec and whether they are keywords, as the parser reads them."""
-    found = []
+    matches = []
     lines = text.splitlines()
     for t in parser().parse_interactive(text, start="start").iter_parse():
         # a parameter may be called `asks`
         setting = t.type != "NAME" and lines[t.line - 1][t.end_column - 1 :].startswith(" =")
         if str(t).isidentifier() and t not in NAMED and not setting:
-            found.append(
+            matches.append(
                 {
                     "line": t.line - 1,
                     "column": t.column - 1,
@@ -46,7 +46,7 @@ def words(text: str) -> list[dict[str, Any]]:
                     "keyword": t.type != "NAME",
                 }
             )
-    return found
+    return matches
 
 
 @pytest.mark.slow

@@ -43,13 +43,13 @@ def test_a_violation_exits_12(capsys: Any, tmp_path: Path) -> None:
     assert last["at"] == data["seconds"]
 
 
-def test_a_spec_fault_exits_75_with_its_place(capsys: Any) -> None:
+def test_a_spec_fault_exits_75_with_its_location(capsys: Any) -> None:
     code, out, _ = spectrace(capsys, "run", "ricart_agrawala", "-D", "max_clock=4", "--simulate")
     assert code == 75 and "does not fit `number` (" in out and "ricart_agrawala.spec:42)" in out
 
 
 @pytest.mark.parametrize(
-    ("argv", "code", "said"),
+    ("argv", "code", "message"),
     [
         (["die_hard", "--simulate"], 2, "die_hard.spec:14"),
         (["paxos", "--simulate", "--faults", "los"], 1, "did you mean `loss`"),
@@ -74,9 +74,9 @@ def test_a_spec_fault_exits_75_with_its_place(capsys: Any) -> None:
         (["nowhere", "--simulate"], 1, "no file and no shipped protocol"),
     ],
 )
-def test_mistakes(capsys: Any, argv: list[str], code: int, said: str) -> None:
-    found, _, err = spectrace(capsys, "run", *argv)
-    assert (found, said in err) == (code, True), err
+def test_usage_errors(capsys: Any, argv: list[str], code: int, message: str) -> None:
+    exit_code, _, err = spectrace(capsys, "run", *argv)
+    assert (exit_code, message in err) == (code, True), err
 
 
 @pytest.mark.parametrize("argv", ["two_phase_commit", "paxos -D rounds=1"])

@@ -48,13 +48,13 @@ class Running:
         assert self.process.stdout
         for line in self.process.stdout:
             self.note(line)
-            if found := re.match(pattern, line):
-                return found
+            if match := re.match(pattern, line):
+                return match
         raise AssertionError(f"it ended without a line like `{pattern}`")
 
     def note(self, line: str) -> None:
-        if found := re.match(r"(\S+) is up, process (\d+)", line):
-            self.pids[found[1]] = int(found[2])
+        if match := re.match(r"(\S+) is up, process (\d+)", line):
+            self.pids[match[1]] = int(match[2])
 
     def stop(self) -> str:
         self.process.send_signal(signal.SIGINT)
@@ -65,15 +65,15 @@ class Running:
 
 @contextmanager
 def running(name: str, folder: Path, *more: str) -> Iterator[Running]:
-    found = Running(name, folder, *more)
+    cluster = Running(name, folder, *more)
     try:
-        yield found
+        yield cluster
     finally:
-        found.process.kill()
+        cluster.process.kill()
 
 
 def assert_survives_leader_kill(name: str, folder: Path) -> None:
-    """The leader is killed.  The cluster goes on with all data, and a lock is still held."""
+    """The leader is killed.  The cluster continues with all data, and a lock is still held."""
     with running(name, folder) as cluster:
         leader = cluster.until(r"(\S+) leads$")[1]
         one = Session(folder, 60)
@@ -91,10 +91,10 @@ def assert_survives_leader_kill(name: str, folder: Path) -> None:
         ) == [True, "x"]
         assert one.do(release("l", first.token))
         cluster.stop()
-    found = validate_record(
+    result = validate_record(
         load(name), [Log(str(folder / f"{node}.ndjson")) for node in cluster.pids]
     )
-    assert found.verdict == "accept", (found.place, found.rejected)
+    assert result.verdict == "accept", (result.place, result.rejected)
 
 
 def test_raft_survives_kill_9_of_its_leader(tmp_path: Path) -> None:
@@ -117,7 +117,7 @@ def test_requests_on_the_command_line(tmp_path: Path, capsys: Any) -> None:
     """Every request of `spectrace client`.  A second cluster in the same folder is refused."""
     with running("raft", tmp_path) as cluster:
         cluster.until(r"(\S+) leads$")
-        for argv, code, said in [
+        for argv, code, message in [
             ("put colour red", 0, "ok"),
             ("get colour", 0, "red"),
             ("cas colour green blue", 1, "another value"),
@@ -137,17 +137,17 @@ def test_requests_on_the_command_line(tmp_path: Path, capsys: Any) -> None:
         ]:
             assert spectrace(capsys, "client", "--data", str(tmp_path), *argv.split()) == (
                 code,
-                said + "\n",
+                message + "\n",
             ), argv
-        code, said = spectrace(
+        code, message = spectrace(
             capsys, "run", "raft", "--nodes", "3", "--data", str(tmp_path), "--duration", "1s"
         )
-        assert code == 1 and "is already running" in said
+        assert code == 1 and "is already running" in message
         cluster.stop()
 
 
 @pytest.mark.parametrize(
-    ("argv", "said"),
+    ("argv", "message"),
     [
         ("put k", "`put k` is not a request"),
         ("fetch k", "`fetch` is not a request"),
@@ -157,6 +157,6 @@ def test_requests_on_the_command_line(tmp_path: Path, capsys: Any) -> None:
         ("get k", "no running cluster"),
     ],
 )
-def test_mistakes(argv: str, said: str, tmp_path: Path, capsys: Any) -> None:
+def test_usage_errors(argv: str, message: str, tmp_path: Path, capsys: Any) -> None:
     code, out = spectrace(capsys, "client", "--data", str(tmp_path), *argv.split())
-    assert code == 1 and said in out
+    assert code == 1 and message in out

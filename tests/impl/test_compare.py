@@ -41,12 +41,12 @@ instance three: Node = 3
 
 
 def figures(spec: str, condition: str, seed: int = 1) -> dict[str, Any]:
-    found = measure_run(
+    row = measure_run(
         load(spec),
         SweepRun("compare", spec, settings={"condition": condition, "seed": seed, "nodes": 3}),
     )
-    assert found["verdict"] == "nothing_found", found
-    return found
+    assert row["verdict"] == "nothing_found", row
+    return row
 
 
 @pytest.mark.parametrize(
@@ -57,28 +57,28 @@ def test_costs_of_a_request(spec: str, messages: int, syncs: int) -> None:
     needs a proposal, an acknowledgement and a commit for each of 2 followers.  Raft also
     acknowledges the commit.  Acceptors of Multi-Paxos answer all proposers.
     """
-    found = figures(spec, "one_client")
-    assert (found["rounds"], found["messages"], found["syncs"]) == (4, messages, syncs)
-    assert 0 < found["busiest"] <= messages and found["bytes"] > 100
+    row = figures(spec, "one_client")
+    assert (row["rounds"], row["messages"], row["syncs"]) == (4, messages, syncs)
+    assert 0 < row["busiest"] <= messages and row["bytes"] > 100
 
 
 def test_time_without_service() -> None:
     """Clients notice only if the leader stops: then nobody answers until another one is elected."""
     assert figures("raft", "node_stops")["silence"] < 15
-    found = figures("raft", "leader_stops")
+    row = figures("raft", "leader_stops")
     assert (
-        25 < found["silence"] < 300
-        and found["latency"] < 10 < found["latency_99"]
-        and found["unanswered"] == 0
+        25 < row["silence"] < 300
+        and row["latency"] < 10 < row["latency_99"]
+        and row["unanswered"] == 0
     )
-    assert found == figures("raft", "leader_stops") | {n: found[n] for n in ("seconds", "started")}
+    assert row == figures("raft", "leader_stops") | {n: row[n] for n in ("seconds", "started")}
 
 
 def test_how_many_machines_may_stop() -> None:
     assert figures("zab", "stops")["survived"] == 1
 
 
-def test_a_difference_needs_support() -> None:
+def test_only_significant_differences_are_reported() -> None:
     same = [5.0, 5.3, 4.9, 5.1, 5.2, 4.8]
     higher = [7.0, 7.3, 6.9, 7.1, 7.2, 6.8]
     rows = {
@@ -89,7 +89,7 @@ def test_a_difference_needs_support() -> None:
     assert not find_significant({"x": {"a": [4.0] * 9, "b": [4.0] * 9}})
 
 
-def test_order_as_text() -> None:
+def test_format_ranking() -> None:
     assert format_ranking("bca", {("b", "a"), ("c", "a")}) == "b, c < a"
     assert format_ranking("abc", {("a", "c")}) == "a < c"
     assert format_ranking("abc", set()) == ""
@@ -98,12 +98,12 @@ def test_order_as_text() -> None:
 def test_what_a_spec_tolerates() -> None:
     """Two-phase commit stays consistent, but blocks if any process stops."""
     model = load("two_phase_commit")
-    found = measure(model)
-    assert (found["proof"], found["orbits"]) == ("yes", 80) and count_spec_lines(model) == found[
-        "lines"
-    ] < 60
+    metrics = measure(model)
+    assert (metrics["proof"], metrics["orbits"]) == ("yes", 80) and count_spec_lines(
+        model
+    ) == metrics["lines"] < 60
     tolerated = {
-        (name, t.fault): t for t in decode_tolerances(found["tolerates"]) for name in t.properties
+        (name, t.fault): t for t in decode_tolerances(metrics["tolerates"]) for name in t.properties
     }
     assert (
         tolerated["Consistent", "stop"].most == {"TM": 1, "RM": 3}
@@ -130,19 +130,19 @@ def here(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.mark.usefixtures("here")
 def test_table() -> None:
-    found = spectrace.compare("raft", "zab", seed=range(1, 6), condition=["one_client"])
-    assert found.verdict == "done" and found.exit == 0 and len(found) == 10
-    ((title, (head, *rows)),) = found.tables()
+    comparison = spectrace.compare("raft", "zab", seed=range(1, 6), condition=["one_client"])
+    assert comparison.verdict == "done" and comparison.exit == 0 and len(comparison) == 10
+    ((title, (head, *rows)),) = comparison.tables()
     assert title == "Costs" and head == ["", "raft", "zab", "differences"]
     assert ["messages per request", "8", "6", "zab < raft"] in rows
     assert ["network delays until the answer", "4", "4", ""] in rows
-    data = next(x for x in found.data()["compared"] if x["figure"] == "messages")
+    data = next(x for x in comparison.data()["compared"] if x["figure"] == "messages")
     assert (
         data["supported"] == [{"lower": "zab", "higher": "raft"}]
         and data["protocols"]["zab"]["runs"] == 5
     )
     assert (
-        found.rows[0]["repeated_by"]
+        comparison.rows[0]["repeated_by"]
         == "spectrace compare raft -i small --nodes 3 --seed 1 --condition one_client"
     )
 
@@ -151,15 +151,15 @@ def test_table() -> None:
 def test_protocols_of_several_kinds() -> None:
     """Each family has its own tables.  A family of one protocol has no column of differences."""
     several = ["raft", "raft:crash", "zab", "multi_paxos", "viewstamped_replication"]
-    found = spectrace.compare(*several, "two_phase_commit", seed=1, condition="one_client")
-    (_, (requests, *_)), (title, (transactions, *costs)) = found.tables()
+    comparison = spectrace.compare(*several, "two_phase_commit", seed=1, condition="one_client")
+    (_, (requests, *_)), (title, (transactions, *costs)) = comparison.tables()
     assert requests == ["", *several, "differences"] and title == "transactions: Costs"
     assert transactions == ["", "two_phase_commit"] and ["messages per request", "6"] in costs
-    assert "No difference is significant; more seeds may reveal some." in found.lines()
+    assert "No difference is significant; more seeds may reveal some." in comparison.lines()
 
 
 @pytest.mark.parametrize(
-    ("given", "said"),
+    ("given", "message"),
     [
         ({"protocols": []}, "nothing to compare"),
         ({"protocols": ["die_hard"]}, "global"),
@@ -168,8 +168,8 @@ def test_protocols_of_several_kinds() -> None:
         ({"protocols": ["raft"], "nodes": 0}, "--nodes"),
     ],
 )
-def test_mistakes(given: dict[str, Any], said: str) -> None:
-    with pytest.raises(spectrace.Error, match=said):
+def test_usage_errors(given: dict[str, Any], message: str) -> None:
+    with pytest.raises(spectrace.Error, match=message):
         spectrace.compare(*given.pop("protocols"), **given)
 
 
@@ -192,17 +192,17 @@ def test_the_protocol_of_the_guide(guide_spec: Path) -> None:
     """The figures are those in docs/how-to/compare.md."""
     assert not spectrace.load(guide_spec).warnings
     model = spectrace.load(guide_spec)
-    found = {
+    row = {
         c: measure_run(model, SweepRun("compare", "", settings={"condition": c}))
         for c in ("one_client", "leader_stops")
     }
-    assert (found["one_client"]["rounds"], found["one_client"]["messages"]) == (4, 4)
-    assert found["leader_stops"]["unanswered"] == 1 and found["leader_stops"]["latency"] > 500
+    assert (row["one_client"]["rounds"], row["one_client"]["messages"]) == (4, 4)
+    assert row["leader_stops"]["unanswered"] == 1 and row["leader_stops"]["latency"] > 500
     assert spectrace.run(guide_spec, clients=2, duration=3).outcome.counts["return"] > 50
 
 
 @pytest.mark.parametrize(
-    ("text", "said"),
+    ("text", "message"),
     [
         ("[timers]\nAgian = '50ms'", "fixed_leader.run.toml:2: there is no action `Agian`"),
         ("[timers]\nAgain = '2s..1s'", "fixed_leader.run.toml:2: Again: this is not a timer"),
@@ -212,18 +212,16 @@ def test_the_protocol_of_the_guide(guide_spec: Path) -> None:
         ("[timers", "fixed_leader.run.toml: not TOML"),
     ],
 )
-def test_mistakes_in_the_file_beside_a_spec(
-    guide_spec: Path, tmp_path: Path, text: str, said: str
-) -> None:
+def test_errors_in_the_run_file(guide_spec: Path, tmp_path: Path, text: str, message: str) -> None:
     spec = tmp_path / guide_spec.name
     spec.write_text(guide_spec.read_text())
     (tmp_path / "fixed_leader.run.toml").write_text(text)
-    with pytest.raises(spectrace.Error, match=re.escape(said)):
+    with pytest.raises(spectrace.Error, match=re.escape(message)):
         spectrace.compare(spec, condition="normal", seed=1)
 
 
 @pytest.mark.parametrize(
-    ("decided", "said"),
+    ("decided", "message"),
     [
         ("self == 0", "`decided` depends on `self`"),
         ("committed", "b.spec:21: `decided` is neither a sequence nor a bool nor an option"),
@@ -231,30 +229,33 @@ def test_mistakes_in_the_file_beside_a_spec(
         ("log[0:committed + 5]", "slice 0:5 of a sequence of length 0"),
     ],
 )
-def test_mistakes_in_what_is_decided(
-    guide_spec: Path, tmp_path: Path, decided: str, said: str
+def test_errors_in_the_definition_of_decided(
+    guide_spec: Path, tmp_path: Path, decided: str, message: str
 ) -> None:
     spec = tmp_path / "b.spec"
     spec.write_text(
         guide_spec.read_text().replace("decided() = log[0:committed]", f"decided() = {decided}")
     )
-    found = measure_run(spectrace.load(spec), SweepRun("compare", "", settings={"nodes": 3}))
-    assert found["verdict"] in ("error", "spec_fault") and said in found["message"]
+    row = measure_run(spectrace.load(spec), SweepRun("compare", "", settings={"nodes": 3}))
+    assert row["verdict"] in ("error", "spec_fault") and message in row["message"]
 
 
-def test_a_decision_that_is_no_log(tmp_path: Path) -> None:
+def test_a_decision_that_is_not_a_log(tmp_path: Path) -> None:
     """A node that decides once: the votes of all take one delay."""
     spec = tmp_path / "votes.spec"
     spec.write_text(VOTES)
-    found = measure_run(
+    row = measure_run(
         spectrace.load(spec), SweepRun("compare", "", settings={"condition": "one_client"})
     )
-    assert (found["family"], found["rounds"], found["messages"]) == ("decisions", 1, 6)
+    assert (row["family"], row["rounds"], row["messages"]) == ("decisions", 1, 6)
 
 
 def test_a_spec_without_clients_is_compared_as_the_one_that_has_them() -> None:
-    found = spectrace.compare("primary_backup", seed=1, condition="one_client", jobs=1)
-    assert str(found).startswith("primary_backup (as pacifica)") and found.rows[0]["messages"] == 4
+    comparison = spectrace.compare("primary_backup", seed=1, condition="one_client", jobs=1)
+    assert (
+        str(comparison).startswith("primary_backup (as pacifica)")
+        and comparison.rows[0]["messages"] == 4
+    )
 
 
 def test_an_empty_list_names_no_action(guide_spec: Path, tmp_path: Path) -> None:

@@ -131,7 +131,7 @@ def test_a_waiting_message_of_a_bag_network_does_not_block() -> None:
     assert core.state["got"] == (2, 1)
 
 
-def test_a_spec_fault_has_a_place() -> None:
+def test_a_spec_fault_has_a_location() -> None:
     core = core_of(QUEUE, "Sender")
     for _ in range(3):
         assert core.attempt("Go") is not None

@@ -61,10 +61,10 @@ def test_a_damaged_step_is_rejected(lines: Lines, tmp_path: Path, damage: dict[s
     at = next(
         i for i, x in enumerate(lines) if (x.get("node"), x.get("action")) == ("RM1", "Prepare")
     )
-    found = validated_lines(
+    result = validated_lines(
         tmp_path / "record", [lines[0] | {"part": True}, *lines[1:at], lines[at] | damage]
     )
-    assert found.verdict == "reject" and found.place.endswith(f"record:{at + 1}")
+    assert result.verdict == "reject" and result.place.endswith(f"record:{at + 1}")
 
 
 @pytest.mark.parametrize(
@@ -86,7 +86,7 @@ def test_a_damaged_step_is_rejected(lines: Lines, tmp_path: Path, damage: dict[s
 def test_another_damaged_event_is_rejected(
     lines: Lines, tmp_path: Path, event: dict[str, Any]
 ) -> None:
-    found = validated_lines(
+    result = validated_lines(
         tmp_path / "record", [lines[0] | {"part": True}, {"n": 2, "at": 0, **event}]
     )
-    assert found.verdict == "reject" and found.place.endswith("record:2")
+    assert result.verdict == "reject" and result.place.endswith("record:2")

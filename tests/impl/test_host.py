@@ -70,31 +70,31 @@ def hosts(plan: ClusterPlan, folder: Path, lines: list[bytes]) -> dict[str, Host
     }
 
 
-def run_until(found: dict[str, Host], done: Callable[[], bool]) -> None:
+def run_until(nodes: dict[str, Host], done: Callable[[], bool]) -> None:
     """Runs the nodes in this process until `done`."""
 
     async def go() -> None:
-        running = [asyncio.create_task(h.run()) for h in found.values()]
+        running = [asyncio.create_task(h.run()) for h in nodes.values()]
         end = time.monotonic() + TIMEOUT
         while not done():
-            assert time.monotonic() < end and not any(h.fault for h in found.values())
+            assert time.monotonic() < end and not any(h.fault for h in nodes.values())
             await asyncio.sleep(0.01)
-        for h in found.values():
+        for h in nodes.values():
             h.finished.set()
         await asyncio.gather(*running)
 
     asyncio.run(go())
-    for h in found.values():
+    for h in nodes.values():
         h.disk.close()
 
 
 def test_paxos_chooses_a_value_over_tcp(tmp_path: Path) -> None:
     lines: list[bytes] = []
-    found = hosts(make_plan(load("paxos"), None, None), tmp_path, lines)
-    run_until(found, lambda: sum(h.counts["on Accept"] > 0 for h in found.values()) >= 2)
-    votes = [h.core.state["vote"] for n, h in found.items() if n.startswith("Acceptor")]
+    nodes = hosts(make_plan(load("paxos"), None, None), tmp_path, lines)
+    run_until(nodes, lambda: sum(h.counts["on Accept"] > 0 for h in nodes.values()) >= 2)
+    votes = [h.core.state["vote"] for n, h in nodes.items() if n.startswith("Acceptor")]
     assert sum(v is not None for v in votes) >= 2
-    for h in found.values():
+    for h in nodes.values():
         again = Disk(tmp_path / f"{h.address.name}.db", h.core.process.vars)
         kept = again.state()
         assert kept is not None
@@ -125,21 +125,21 @@ def test_a_fifo_network_survives_restarts(tmp_path: Path) -> None:
     """Each message is handled exactly once and in order.  The receiver accepts no other order."""
     plan = make_plan(load_model(Source("queue", QUEUE)), None, None)
     for _ in range(3):
-        found = hosts(plan, tmp_path, [])
+        nodes = hosts(plan, tmp_path, [])
         run_until(
-            {"Sender": found["Sender"]}, lambda found=found: found["Sender"].counts["Go"] >= 2
+            {"Sender": nodes["Sender"]}, lambda nodes=nodes: nodes["Sender"].counts["Go"] >= 2
         )  # type: ignore[misc]
-        found["Receiver"].disk.close()
-        found = hosts(plan, tmp_path, [])
-        before = found["Receiver"].disk.counter("from Sender")
+        nodes["Receiver"].disk.close()
+        nodes = hosts(plan, tmp_path, [])
+        before = nodes["Receiver"].disk.counter("from Sender")
         run_until(
-            found,
-            lambda found=found, before=before: found["Receiver"].counts["on Ping"] > before % 2,
+            nodes,
+            lambda nodes=nodes, before=before: nodes["Receiver"].counts["on Ping"] > before % 2,
         )  # type: ignore[misc]
-    found = hosts(plan, tmp_path, [])
+    nodes = hosts(plan, tmp_path, [])
     sent = Disk(tmp_path / "Sender.db", plan.process(plan.addresses["Sender"]).vars).state()
     assert sent is not None
-    run_until(found, lambda: found["Receiver"].core.state.get("got", 0) >= sent["n"])
+    run_until(nodes, lambda: nodes["Receiver"].core.state.get("got", 0) >= sent["n"])
 
 
 def test_a_killed_node_continues_from_its_disk(tmp_path: Path) -> None:
@@ -212,14 +212,14 @@ def test_a_file_of_another_node_is_refused(content: bytes, tmp_path: Path) -> No
 def test_a_node_with_a_full_disk_stops_and_records_nothing(tmp_path: Path) -> None:
     plan = make_plan(load("paxos"), None, None)
     lines = list[bytes]()
-    found = hosts(plan, tmp_path, lines)
-    one = found["Acceptor1"]
+    nodes = hosts(plan, tmp_path, lines)
+    one = nodes["Acceptor1"]
 
     def full(batch: WriteBatch) -> None:
         raise sqlite3.OperationalError("database or disk is full")
 
     one.disk.commit = full  # type: ignore[method-assign]
-    run_until(found, lambda: one.finished.is_set())
+    run_until(nodes, lambda: one.finished.is_set())
     assert one.failure == "Acceptor1 cannot write to its disk: database or disk is full"
     assert not any(b'"node":"Acceptor1"' in x for x in lines)
 
@@ -258,8 +258,8 @@ def test_merged_records_are_in_causal_order(tmp_path: Path) -> None:
         file.write_text(
             "".join(json.dumps(x) + "\n" for x in lines[file.name]) + '{"at": 9, "cut off'
         )
-    found = [json.loads(x) for x in merge_records(files)]
-    assert [(x["n"], x["at"]) for x in found] == [(1, 1.0), (2, 5.0), (3, 2.0)]
+    merged = [json.loads(x) for x in merge_records(files)]
+    assert [(x["n"], x["at"]) for x in merged] == [(1, 1.0), (2, 5.0), (3, 2.0)]
 
 
 @given(st.lists(st.lists(st.integers(0, 2), max_size=6), max_size=5))
@@ -270,7 +270,7 @@ def test_a_sequence_on_disk_is_what_was_written_last(
     """Only new items are written.  Sequences also get shorter."""
     file = tmp_path_factory.mktemp("store") / "db"
     store = Disk(file, {"log": Seq(Int(0, 2), 6)})
-    store.started()
+    store.mark_started()
     for i, log in enumerate(written):
         store.commit(WriteBatch({"log": tuple(log)}))
         if i % 2:  # a restart
@@ -309,7 +309,7 @@ def test_a_map_on_disk_is_what_was_written_last(
     types: dict[str, Type] = {"votes": MapOf(Int(0, 299), Option(Tuple((Int(0, 299), Int(0, 2)))))}
     store = Disk(file, types)
     kept = Map((k, None) for k in range(300))
-    store.started()
+    store.mark_started()
     store.commit(WriteBatch(persist={"votes": kept}))
     for key, value, how in steps:
         kept = (
@@ -324,9 +324,9 @@ def test_a_map_on_disk_is_what_was_written_last(
         if how == "again":  # a restart continues with the map that it has read
             store.close()
             store = Disk(file, types)
-        found = store.state()
-        assert found == {"votes": kept}
-        kept = found["votes"]
+        stored = store.state()
+        assert stored == {"votes": kept}
+        kept = stored["votes"]
     store.close()
 
 
@@ -337,8 +337,8 @@ def test_unpacked_values_are_the_packed_ones(data: Any) -> None:
     v = data.draw(
         st.integers(-(1 << 80), 1 << 80) if t == TYPES[0] else st.sampled_from(list(values(t)))
     )
-    there = ENCODER.encode(pack(v, t))
-    assert unpack(DECODER.decode(there), t) == v
+    encoded = ENCODER.encode(pack(v, t))
+    assert unpack(DECODER.decode(encoded), t) == v
 
 
 def test_a_variable_at_the_limit_of_a_size_is_reported() -> None:
@@ -357,32 +357,32 @@ def test_a_forgotten_session_is_replaced(tmp_path: Path) -> None:
     """
     plan = make_plan(load("multi_paxos"), None, 1, {"slots": 16})
     lines = list[bytes]()
-    found = hosts(plan, tmp_path, lines)
-    replica = found["Replica1"]
+    nodes = hosts(plan, tmp_path, lines)
+    replica = nodes["Replica1"]
     assert replica.clients.replica
     replica.clients.replica.machine.max_sessions = 1
-    endpoints = {name: host.server.endpoint for name, host in found.items()}
+    endpoints = {name: host.server.endpoint for name, host in nodes.items()}
     (tmp_path / "cluster.json").write_bytes(
         msgspec.json.encode(ClusterConfig("multi_paxos", None, [], 1, endpoints))
     )
-    said: list[Any] = []
+    reports: list[Any] = []
 
     def use() -> None:
         one = Session(tmp_path, TIMEOUT)
         other = Session(tmp_path, TIMEOUT)
-        said.append(
+        reports.append(
             [
                 s.ask("cas", "k", *values)
                 for s, *values in ((one, None, 1), (other, 1, 2), (one, 2, 3), (other, 3, 4))
             ]
         )
-        said.append([one.session, other.session])
+        reports.append([one.session, other.session])
 
     thread = Thread(target=use, daemon=True)
     thread.start()
-    run_until(found, lambda: not thread.is_alive())
-    assert said[0] == [True] * 4
-    one, other = map(began, said[1])
+    run_until(nodes, lambda: not thread.is_alive())
+    assert reports[0] == [True] * 4
+    one, other = map(began, reports[1])
     # both sessions were replaced; `began` counts the commands before a session
     assert one >= 2 and other >= 4
     record = tmp_path / "record.ndjson"

@@ -89,14 +89,14 @@ def test_in_flight_means_the_same_in_a_run_and_in_an_instance(
         )
         assert outcome.finding is None and outcome.counts["on Tell"] > 0
         record.write_bytes(lines)
-        found = validate_record(load_model(Source("counted", text)), [Log(str(record))])
-        assert found.verdict == "accept", found.rejected
+        result = validate_record(load_model(Source("counted", text)), [Log(str(record))])
+        assert result.verdict == "accept", result.rejected
     spec.write_text(text.replace(f"<= {CASES[case]['most']}", "<= 0"))
     outcome, _, _ = simulate(str(spec))
     assert outcome.finding and outcome.finding.name == "Less"
 
 
-def test_a_run_shows_the_behaviour_that_broke_a_property(capsys: Any) -> None:
+def test_a_run_shows_its_counterexample(capsys: Any) -> None:
     """The last step shown is the one that violates the property."""
     argv = [
         "run",

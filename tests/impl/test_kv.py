@@ -111,7 +111,7 @@ def test_a_forgotten_session_is_refused_and_nothing_is_executed_twice(data: Any)
         answer = m.apply(c)
         assert max(m.done.values()) == 1
         other._execute(c.session, c.number, c.op, list(c.args))
-        assert {(s, n) for s, known in other.answers.items() for n in known} == m.done.keys()
+        assert {(s, n) for s, numbers in other.answers.items() for n in numbers} == m.done.keys()
         assert answer is True or (answer is EXPIRED and not remembered)
         if m.done.total() > before:
             served = [s for s in served if s != c.session] + [c.session]
@@ -123,7 +123,7 @@ def test_a_session_may_have_any_name(name: str) -> None:
     assert began(name) == 0 and StateMachine().apply(Command(name, 1, "get", ("k",))) is None
 
 
-def test_a_transaction_is_done_whole_or_not_at_all() -> None:
+def test_a_transaction_is_atomic() -> None:
     m = StateMachine()
     assert m.apply(
         Command("s", 1, "txn", ([["a", None]], [["put", "a", 1], ["put", "b", 2], ["get", "a"]]))
@@ -140,8 +140,8 @@ def linearizable(history: list[ClientOperation]) -> bool:
     """Is there an order of the operations that respects real time and explains every answer?  An
     operation without an answer may take effect at any later time, or never.
     """
-    ops = sorted(history, key=lambda o: o.invoked)
-    ends = [float("inf") if o.returned is None else o.returned for o in ops]
+    ops = sorted(history, key=lambda operation: operation.invoked)
+    ends = [float("inf") if operation.returned is None else operation.returned for operation in ops]
 
     @cache
     def search(left: frozenset[int], pairs: tuple[tuple[str, Any], ...]) -> bool:
@@ -159,9 +159,9 @@ def linearizable(history: list[ClientOperation]) -> bool:
     return search(frozenset(range(len(ops))), ())
 
 
-def effect(o: ClientOperation, pairs: dict[str, Any]) -> tuple[Any, dict[str, Any]]:
+def effect(operation: ClientOperation, pairs: dict[str, Any]) -> tuple[Any, dict[str, Any]]:
     """The answer to an operation, and the key-value pairs after it."""
-    match o.op, o.args:
+    match operation.op, operation.args:
         case "get", (k,):
             return pairs.get(k), pairs
         case "put", (k, v):
@@ -176,7 +176,7 @@ def effect(o: ClientOperation, pairs: dict[str, Any]) -> tuple[Any, dict[str, An
                 answers.append(True if what == "put" else pairs.get(k))
                 pairs = {**pairs, k: v[0]} if what == "put" else pairs
             return answers, pairs
-    raise AssertionError(o)
+    raise AssertionError(operation)
 
 
 def test_both_checkers_reject_a_history() -> None:
@@ -186,13 +186,13 @@ def test_both_checkers_reject_a_history() -> None:
     assert not linearizable([put, late]) and linearizable([put, early])
     assert find_nonlinearizable([put, late]) == late and find_nonlinearizable([put, early]) is None
     unanswered = ClientOperation("a", "put", ("k", "2"), 0.0)
-    some = [
+    histories = [
         unanswered,
         put,
         ClientOperation("b", "get", ("k",), 5.0, 6.0, "2"),
         ClientOperation("b", "get", ("k",), 7.0, 8.0, "2"),
     ]
-    assert linearizable(some) and find_nonlinearizable(some) is None
+    assert linearizable(histories) and find_nonlinearizable(histories) is None
 
 
 def test_two_checkers_of_histories_agree() -> None:
@@ -203,15 +203,20 @@ def test_two_checkers_of_histories_agree() -> None:
     for seed in range(12):
         simulation = Simulator(plan, seed, parse_faults("loss,delay,partition=1"), None, None, 3)
         simulation.run(1.5)
-        history = [o for c in simulation.clients for o in c.history]
-        a = rng.choice([o for o in history if o.returned])
-        b = rng.choice([o for o in history if o.returned])
-        for some in (
+        history = [operation for c in simulation.clients for operation in c.history]
+        a = rng.choice([operation for operation in history if operation.returned])
+        b = rng.choice([operation for operation in history if operation.returned])
+        for histories in (
             history,
-            [replace(o, result=b.result) if o is a and o.op == b.op else o for o in history],
+            [
+                replace(operation, result=b.result)
+                if operation is a and operation.op == b.op
+                else operation
+                for operation in history
+            ],
         ):
-            refused += not linearizable(some)
-            assert linearizable(some) == (find_nonlinearizable(some) is None)
+            refused += not linearizable(histories)
+            assert linearizable(histories) == (find_nonlinearizable(histories) is None)
     assert refused
 
 
@@ -239,10 +244,12 @@ def checked_run(
 def answered(name: str, seed: int, seconds: float) -> int:
     """Asserts that the history of a run is linearizable, and returns its number of answers."""
     history = [
-        o for c in checked_run(name, seed, seconds, follow_spec=seed < 2).clients for o in c.history
+        operation
+        for c in checked_run(name, seed, seconds, follow_spec=seed < 2).clients
+        for operation in c.history
     ]
     assert linearizable(history), seed
-    return sum(o.returned is not None for o in history)
+    return sum(operation.returned is not None for operation in history)
 
 
 @pytest.mark.parametrize("name", ORDERED)
@@ -271,9 +278,9 @@ def bank(client: SimulatedClient) -> Script:
     """Moves money between accounts.  The sum of all accounts is always the same."""
     yield "txn", ([[a, None] for a in ACCOUNTS], [["put", a, 10] for a in ACCOUNTS])
     while True:
-        found = yield "txn", ([], [["get", a] for a in ACCOUNTS])
-        assert sum(found) == 30, found
-        have = dict(zip(ACCOUNTS, found, strict=True))
+        balances = yield "txn", ([], [["get", a] for a in ACCOUNTS])
+        assert sum(balances) == 30, balances
+        have = dict(zip(ACCOUNTS, balances, strict=True))
         a, b = client.rng.sample(ACCOUNTS, 2)
         n = client.rng.randint(0, have[a])
         yield (
@@ -285,12 +292,14 @@ def bank(client: SimulatedClient) -> Script:
 
 def transfers(simulation: Simulator) -> int:
     return sum(
-        o.op == "txn" and o.result == [True, True] for c in simulation.clients for o in c.history
+        operation.op == "txn" and operation.result == [True, True]
+        for c in simulation.clients
+        for operation in c.history
     )
 
 
 @pytest.mark.parametrize("name", ORDERED)
-def test_money_is_neither_made_nor_lost(name: str) -> None:
+def test_transfers_conserve_money(name: str) -> None:
     assert (
         sum(transfers(checked_run(name, seed, 4, bank, follow_spec=False)) for seed in range(6)) > 5
     )
@@ -298,7 +307,7 @@ def test_money_is_neither_made_nor_lost(name: str) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [ORDERED[0], *(rotating(n, seconds=10) for n in ORDERED[1:])])
-def test_money_is_never_made_nor_lost(name: str) -> None:
+def test_transfers_always_conserve_money(name: str) -> None:
     assert (
         sum(
             transfers(checked_run(name, seed, 5, bank, follow_spec=False))

@@ -16,7 +16,7 @@ FAULTS = "crash=1,partition,loss,duplicate"
     ("protocol", "faults", "clients"),
     [("raft", "", 0), ("zab", "", 0), ("raft", FAULTS, 0), ("raft", FAULTS, 2), ("zab", "", 2)],
 )
-def test_changes_of_a_record_are_noticed(
+def test_mutations_of_a_record_are_detected(
     simulate: Any, tmp_path: Path, protocol: str, faults: str, clients: int
 ) -> None:
     file = tmp_path / "run.ndjson"

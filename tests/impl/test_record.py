@@ -59,9 +59,9 @@ def assert_records_are_accepted(simulate: Any, tmp_path: Path, name: str, seeds:
     for seed in seeds:
         file = tmp_path / f"{seed}.ndjson"
         lines = recorded(simulate, file, name, seed)
-        found = validation(name, file)
-        assert found.verdict == "accept", (seed, found.place, found.rejected)
-        assert found.lines == len(lines) > 5
+        result = validation(name, file)
+        assert result.verdict == "accept", (seed, result.place, result.rejected)
+        assert result.lines == len(lines) > 5
 
 
 @pytest.mark.parametrize("name", PROTOCOLS)
@@ -173,9 +173,9 @@ def test_an_altered_value_is_found(simulate: Any, tmp_path: Path, name: str) -> 
     ]
     for i, path in rng.sample(places, 8):
         bad = [*lines[:i], altered(lines[i], path), *lines[i + 1 :]]
-        found = validation(name, write(tmp_path / "bad", bad))
-        assert found.verdict == "reject", (i + 1, path)
-        assert found.place == f"{tmp_path / 'bad'}:{i + 1}", (path, found.rejected)
+        result = validation(name, write(tmp_path / "bad", bad))
+        assert result.verdict == "reject", (i + 1, path)
+        assert result.place == f"{tmp_path / 'bad'}:{i + 1}", (path, result.rejected)
 
 
 Change = Callable[[list[dict[str, Any]]], list[dict[str, Any]]]
@@ -225,7 +225,7 @@ def without_a_restart(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
 
 
 @pytest.mark.parametrize(
-    ("change", "about", "said"),
+    ("change", "about", "message"),
     [
         (without_a_write, "message", "no node has sent"),
         (forgetting, "state", "after the step in the spec, but none in the log"),
@@ -235,23 +235,23 @@ def without_a_restart(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
     ],
 )
 def test_reasons_for_a_rejection(
-    simulate: Any, tmp_path: Path, change: Change, about: str, said: str
+    simulate: Any, tmp_path: Path, change: Change, about: str, message: str
 ) -> None:
     lines = recorded(simulate, tmp_path / "good", "paxos", 1, 8)
     file = write(tmp_path / "bad", change(lines))
     answer = validate("paxos", [str(file)], None, None)
     assert isinstance(answer, RecordAnswer) and answer.exit == 14
     why = answer.data()["diagnosis"]
-    assert why["about"] == about and said in why["reasons"][0], why
+    assert why["about"] == about and message in why["reasons"][0], why
 
 
 def test_a_missing_line_is_found(simulate: Any, tmp_path: Path) -> None:
     lines = recorded(simulate, tmp_path / "good", "paxos", 1, 2)
     at = first_index(lines, event="lost")
-    found = validation(
+    result = validation(
         "paxos", write(tmp_path / "bad", lines[:at] + lines[at + 1 :], renumber=False)
     )
-    assert found.rejected and "a line is missing" in found.rejected.reasons[0]
+    assert result.rejected and "a line is missing" in result.rejected.reasons[0]
 
 
 def test_a_node_can_crash_during_a_restart(simulate: Any, tmp_path: Path) -> None:
@@ -269,9 +269,9 @@ def test_a_broken_property_is_found_in_the_record(simulate: Any, tmp_path: Path)
         outcome, raw, _ = simulate("paxos", "amnesia", seed, "crash=0.3,loss", 20)
         if outcome.finding:
             (tmp_path / "bad").write_bytes(raw)
-            found = validation("paxos", tmp_path / "bad")
-            assert found.rejected and found.rejected.property == outcome.finding.name
-            assert found.lines == raw.count(b"\n")
+            result = validation("paxos", tmp_path / "bad")
+            assert result.rejected and result.rejected.property == outcome.finding.name
+            assert result.lines == raw.count(b"\n")
             return
     pytest.fail("no run violated Agreement")
 
@@ -309,9 +309,9 @@ def test_each_spontaneous_step_has_a_cause(simulate: Any, tmp_path: Path) -> Non
         (handler, "timer"),
     ]
     for at, cause in wrong:
-        found = validation("raft", write(tmp_path / "bad", with_cause(lines, at, cause)))
-        assert found.rejected and "cause" in found.rejected.reasons[0], (at, cause)
-        assert found.place == f"{tmp_path / 'bad'}:{at + 1}"
+        result = validation("raft", write(tmp_path / "bad", with_cause(lines, at, cause)))
+        assert result.rejected and "cause" in result.rejected.reasons[0], (at, cause)
+        assert result.place == f"{tmp_path / 'bad'}:{at + 1}"
 
 
 def late_index(lines: list[dict[str, Any]], **wanted: Any) -> int:
@@ -320,7 +320,7 @@ def late_index(lines: list[dict[str, Any]], **wanted: Any) -> int:
 
 
 @pytest.mark.parametrize(
-    ("wanted", "change", "said"),
+    ("wanted", "change", "message"),
     [
         (
             {"event": "return", "result": True},
@@ -336,20 +336,20 @@ def late_index(lines: list[dict[str, Any]], **wanted: Any) -> int:
     ],
 )
 def test_requests_and_answers_are_compared_with_the_steps_of_nodes(
-    simulate: Any, tmp_path: Path, wanted: dict[str, Any], change: dict[str, Any], said: str
+    simulate: Any, tmp_path: Path, wanted: dict[str, Any], change: dict[str, Any], message: str
 ) -> None:
     lines = [
         json.loads(x) for x in simulate("raft", faults="", seconds=2, clients=2)[1].splitlines()
     ]
     at = late_index(lines, **wanted)
-    found = validation(
+    result = validation(
         "raft", write(tmp_path / "bad", [*lines[:at], {**lines[at], **change}, *lines[at + 1 :]])
     )
     assert (
-        found.rejected
-        and found.rejected.about in ("client", "behaviour")
-        and said in found.rejected.reasons[0]
-    ), found.rejected
+        result.rejected
+        and result.rejected.about in ("client", "behaviour")
+        and message in result.rejected.reasons[0]
+    ), result.rejected
 
 
 def test_an_answer_before_its_command_is_executed_is_rejected(
@@ -359,17 +359,17 @@ def test_an_answer_before_its_command_is_executed_is_rejected(
         json.loads(x) for x in simulate("raft", faults="", seconds=3, clients=1)[1].splitlines()
     ]
     back = late_index(lines, event="return")
-    asked = max(i for i in range(back) if lines[i]["event"] == "invoke")
-    early = {**lines[back], "at": lines[asked]["at"]}
-    found = validation(
+    invoked = max(i for i in range(back) if lines[i]["event"] == "invoke")
+    early = {**lines[back], "at": lines[invoked]["at"]}
+    result = validation(
         "raft",
         write(
             tmp_path / "bad",
-            [*lines[: asked + 1], early, *lines[asked + 1 : back], *lines[back + 1 :]],
+            [*lines[: invoked + 1], early, *lines[invoked + 1 : back], *lines[back + 1 :]],
         ),
     )
-    assert found.rejected and "no node has executed" in found.rejected.reasons[0]
-    assert found.place == f"{tmp_path / 'bad'}:{asked + 2}"
+    assert result.rejected and "no node has executed" in result.rejected.reasons[0]
+    assert result.place == f"{tmp_path / 'bad'}:{invoked + 2}"
 
 
 def test_ids_of_messages_are_consecutive(simulate: Any, tmp_path: Path) -> None:
@@ -377,15 +377,15 @@ def test_ids_of_messages_are_consecutive(simulate: Any, tmp_path: Path) -> None:
     at = next(i for i, x in enumerate(lines) if len(x.get("sent", ())) > 1)
     for wrong in ("Acceptor1.1.99999", lines[at]["sent"][0]["id"], "x", ""):
         sent = [lines[at]["sent"][0], {**lines[at]["sent"][1], "id": wrong}, *lines[at]["sent"][2:]]
-        found = validation(
+        result = validation(
             "paxos",
             write(tmp_path / "bad", [*lines[:at], {**lines[at], "sent": sent}, *lines[at + 1 :]]),
         )
-        assert found.rejected and "is not the id of" in found.rejected.reasons[0]
+        assert result.rejected and "is not the id of" in result.rejected.reasons[0]
 
 
 @pytest.mark.parametrize(
-    ("change_pairs", "said"),
+    ("change_pairs", "message"),
     [
         (lambda x: [], "a list of its changed pairs"),
         (lambda x: [["Server9", x[0][1]]], "should list each changed key once"),
@@ -394,7 +394,7 @@ def test_ids_of_messages_are_consecutive(simulate: Any, tmp_path: Path) -> None:
     ],
 )
 def test_the_changed_pairs_of_a_map_are_checked(
-    simulate: Any, tmp_path: Path, change_pairs: Callable[[Any], Any], said: str
+    simulate: Any, tmp_path: Path, change_pairs: Callable[[Any], Any], message: str
 ) -> None:
     lines = [
         json.loads(x) for x in simulate("raft", faults="", seconds=3, clients=2)[1].splitlines()
@@ -406,8 +406,8 @@ def test_the_changed_pairs_of_a_map_are_checked(
         **lines[at],
         "state": {**lines[at]["state"], "progress": change_pairs(lines[at]["state"]["progress"])},
     }
-    found = validation("raft", write(tmp_path / "bad", [*lines[:at], bad, *lines[at + 1 :]]))
-    assert found.rejected and said in found.rejected.reasons[0], found.rejected
+    result = validation("raft", write(tmp_path / "bad", [*lines[:at], bad, *lines[at + 1 :]]))
+    assert result.rejected and message in result.rejected.reasons[0], result.rejected
 
 
 def test_a_record_of_another_spec_is_refused(simulate: Any, tmp_path: Path) -> None:
@@ -416,7 +416,7 @@ def test_a_record_of_another_spec_is_refused(simulate: Any, tmp_path: Path) -> N
         validation("zab", tmp_path / "good")
 
 
-def test_other_logs_are_no_records() -> None:
+def test_other_logs_are_not_records() -> None:
     assert not is_record(Log("traces/two_phase_commit/rejected/early_commit.ndjson"))
 
 
@@ -430,13 +430,13 @@ def assert_real_run_is_accepted(name: str, folder: Path, seconds: float) -> None
         spec=name, seconds=seconds, data=folder / "data", record=folder / "all.ndjson"
     )
     assert run_cluster(plan, options).exit == 0
-    found = validation(name, folder / "all.ndjson")
-    assert found.verdict == "accept", (found.place, found.rejected)
+    result = validation(name, folder / "all.ndjson")
+    assert result.verdict == "accept", (result.place, result.rejected)
     apart = validate_record(
         load(name), [Log(str(folder / "data" / f"{a}.ndjson")) for a in plan.addresses]
     )
     assert apart.verdict == "accept", (apart.place, apart.rejected)
-    assert apart.steps == found.steps >= len(plan.addresses)
+    assert apart.steps == result.steps >= len(plan.addresses)
 
 
 def test_real_nodes_do_what_the_spec_says(tmp_path: Path) -> None:

@@ -67,10 +67,10 @@ def invalid_connections() -> list[bytes]:
 
 def test_invalid_frames_are_reported_and_harmless(tmp_path: Path) -> None:
     lines: list[bytes] = []
-    found = hosts(make_plan(load("paxos"), None, None), tmp_path, lines)
-    one = found["Acceptor1"]
-    told = list[str]()
-    one.server.tell = lambda news: told.append(news["odd"]) if "odd" in news else None
+    nodes = hosts(make_plan(load("paxos"), None, None), tmp_path, lines)
+    one = nodes["Acceptor1"]
+    reports = list[str]()
+    one.server.tell = lambda news: reports.append(news["odd"]) if "odd" in news else None
     done = threading.Event()
 
     def connect() -> None:
@@ -91,10 +91,10 @@ def test_invalid_frames_are_reported_and_harmless(tmp_path: Path) -> None:
 
     before = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
     threading.Thread(target=connect, daemon=True).start()
-    run_until(found, done.is_set)
-    assert len(told) == len(invalid_connections()) and all(
-        "\n" not in x and len(x) < 300 for x in told
-    ), told
+    run_until(nodes, done.is_set)
+    assert len(reports) == len(invalid_connections()) and all(
+        "\n" not in x and len(x) < 300 for x in reports
+    ), reports
     assert one.failure is None and one.fault is None
     assert resource.getrusage(resource.RUSAGE_SELF).ru_maxrss - before < 300_000  # kilobytes
 
@@ -126,8 +126,8 @@ def test_a_folder_of_a_later_version_is_refused_and_not_changed(
         ["run", "paxos", "--data", str(tmp_path)],
         ["client", "--data", str(tmp_path), "get", "k"],
     ):
-        code, said = spectrace(capsys, *argv)
-        assert code == 1 and "written by a later version of spectrace (format 99" in said
+        code, output = spectrace(capsys, *argv)
+        assert code == 1 and "written by a later version of spectrace (format 99" in output
     assert [p.name for p in tmp_path.iterdir()] == ["cluster.json"] and (
         tmp_path / "cluster.json"
     ).read_text() == later
@@ -135,10 +135,10 @@ def test_a_folder_of_a_later_version_is_refused_and_not_changed(
 
 def test_an_unwritable_record_is_refused_at_the_start(tmp_path: Path, capsys: Any) -> None:
     for how in (["--simulate"], ["--data", str(tmp_path / "data")]):
-        code, said = spectrace(
+        code, output = spectrace(
             capsys, "run", "paxos", *how, "--record", str(tmp_path / "none" / "x.ndjson")
         )
-        assert code == 1 and "no such file or directory" in said and "is up" not in said
+        assert code == 1 and "no such file or directory" in output and "is up" not in output
     assert not (tmp_path / "data").exists()
 
 
@@ -232,8 +232,8 @@ def test_the_record_is_valid_whichever_node_is_killed(name: str, size: str, tmp_
         cluster.process.send_signal(signal.SIGINT)
         cluster.process.wait(60)
     for files in ([record], sorted(folder.glob("*.ndjson"))):
-        found = validate_record(load(name), [Log(str(f)) for f in files])
-        assert found.verdict == "accept", (found.place, found.rejected)
+        result = validate_record(load(name), [Log(str(f)) for f in files])
+        assert result.verdict == "accept", (result.place, result.rejected)
 
 
 def test_records_can_be_switched_off(tmp_path: Path) -> None:

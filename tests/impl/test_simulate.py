@@ -1,4 +1,4 @@
-"""Simulated clusters: properties hold, known mistakes are found, and a seed determines the run."""
+"""Simulated clusters: properties hold, known bugs are found, and a seed determines the run."""
 
 from __future__ import annotations
 
@@ -31,10 +31,10 @@ def test_paxos_agrees_with_all_faults(simulate: Any, seed: int) -> None:
 
 
 def test_acceptors_without_durable_variables_disagree(simulate: Any) -> None:
-    found = [
+    outcomes = [
         simulate("paxos", "amnesia", seed, "crash=0.3,loss", 20)[0].finding for seed in range(4)
     ]
-    assert "Agreement" in {f.name for f in found if f}
+    assert "Agreement" in {f.name for f in outcomes if f}
 
 
 def test_paxos_without_bounds(simulate: Any) -> None:
@@ -98,7 +98,7 @@ def test_vector_clocks_order_sending_before_receiving(simulate: Any) -> None:
 
 def test_the_same_seed_gives_the_same_record(tmp_path: Path) -> None:
     """Byte for byte, also in another process, where Python orders sets differently."""
-    found = []
+    outcomes = []
     for at in range(2):
         file = tmp_path / f"{at}.ndjson"
         command = (
@@ -111,8 +111,8 @@ def test_the_same_seed_gives_the_same_record(tmp_path: Path) -> None:
             env={**os.environ, "PYTHONHASHSEED": str(at)},
             stdout=subprocess.DEVNULL,
         )
-        found.append(file.read_bytes())
-    assert found[0] == found[1] and found[0].count(b"\n") > 100
+        outcomes.append(file.read_bytes())
+    assert outcomes[0] == outcomes[1] and outcomes[0].count(b"\n") > 100
 
 
 def test_another_seed_gives_another_record(simulate: Any) -> None:

@@ -27,7 +27,7 @@ REFUSED: list[tuple[str, str, dict[str, Any], str]] = [
 
 @pytest.mark.parametrize(("function", "spec", "given", "message"), REFUSED, ids=range(len(REFUSED)))
 def test_refused(function: str, spec: str, given: dict[str, Any], message: str) -> None:
-    with pytest.raises(spectrace.Mistake, match=message):
+    with pytest.raises(spectrace.UsageError, match=message):
         getattr(spectrace, function)(spec, **given)
 
 

@@ -93,7 +93,9 @@ def without_times(text: str) -> list[str]:
 
 
 @pytest.mark.parametrize("name", REQUESTS)
-def test_an_answer_is_that_of_the_command(name: str, capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_result_matches_the_output_of_the_command(
+    name: str, capsys: pytest.CaptureFixture[str]
+) -> None:
     ask, line = REQUESTS[name]
     answer = ask()
     assert isinstance(answer, spectrace.Answer) and isinstance(answer.verdict, str)
@@ -130,7 +132,7 @@ def copy_spec(tmp_path: Path) -> Path:
     return tmp_path / "copy.spec"
 
 
-def test_proofs_have_pictures(copy_spec: Path) -> None:
+def test_proofs_have_diagrams(copy_spec: Path) -> None:
     step = spectrace.prove(copy_spec, jobs=1)
     bounded = spectrace.prove(LOCK, method="bmc", depth=0)
     assert (
@@ -146,7 +148,7 @@ def test_proofs_have_pictures(copy_spec: Path) -> None:
 @pytest.mark.parametrize(
     "where", ["engines.reduction.explore.build_reduction", "checking.scenarios.check_scenarios"]
 )
-def test_a_limit_outside_the_search_is_no_error(
+def test_a_limit_outside_the_search_does_not_raise(
     where: str, limit: Any, copy_spec: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(f"spectrace.{where}", Mock(side_effect=limit))
@@ -192,8 +194,8 @@ def test_names_are_those_that_are_printed(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("engine", ["native", "python"])
 def test_a_trace_may_have_no_steps(engine: str) -> None:
-    found = spectrace.check(SPECS / "lock.spec", engine=engine, max_states=1)
-    assert found.verdict == "unknown" and not found.exhaustive and found.trace is None
+    result = spectrace.check(SPECS / "lock.spec", engine=engine, max_states=1)
+    assert result.verdict == "unknown" and not result.exhaustive and result.trace is None
     trace = next(iter(spectrace.simulate(LOCK, traces=1, depth=0).traces))
     assert len(trace) == 0 and trace.states == [trace.initial]
 
@@ -208,21 +210,21 @@ def test_limits_work_in_a_thread_and_restore_signal_handlers() -> None:
     """Limits use signals only in the main thread."""
     signals = (signal.SIGINT, signal.SIGALRM, signal.SIGVTALRM)
     before = [signal.getsignal(s) for s in signals]
-    found = []
+    result = []
 
     def work() -> None:
-        found.append(spectrace.check(LOCK, time_limit=60, max_memory=10**9).verdict)
-        found.append(spectrace.simulate(LOCK, traces=2, time_limit=60).verdict)
-        found.append(spectrace.prove("two_phase_commit", time_limit=60).verdict)
-        found.append(spectrace.validate("two_phase_commit", COMMIT, time_limit=60).verdict)
+        result.append(spectrace.check(LOCK, time_limit=60, max_memory=10**9).verdict)
+        result.append(spectrace.simulate(LOCK, traces=2, time_limit=60).verdict)
+        result.append(spectrace.prove("two_phase_commit", time_limit=60).verdict)
+        result.append(spectrace.validate("two_phase_commit", COMMIT, time_limit=60).verdict)
 
     thread = threading.Thread(target=work)
     thread.start()
     thread.join()
-    threaded = found
-    found = []
+    threaded = result
+    result = []
     work()
-    assert threaded == found == ["holds", "nothing_found", "holds", "accept"]
+    assert threaded == result == ["holds", "nothing_found", "holds", "accept"]
     assert before == [signal.getsignal(s) for s in signals]
 
 

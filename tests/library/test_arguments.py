@@ -39,7 +39,7 @@ def assert_refuses_wrong_values(function: Callable[..., Any]) -> None:
     for p in parameters:
         wrong = WRONG[:3] if p.name in TAKE_ANY_ITEMS else WRONG
         for value in wrong + ["a\0b"] * ("Path" in p.annotation):
-            with pytest.raises(s.Mistake, match=f"^{p.name}=.*: it takes "):
+            with pytest.raises(s.UsageError, match=f"^{p.name}=.*: it takes "):
                 function(value) if p.kind is p.VAR_POSITIONAL else function(
                     **{**valid, p.name: value}
                 )
@@ -80,9 +80,9 @@ def test_every_parameter_of_the_methods() -> None:
     ],
 )
 def test_sizes_in_the_wrong_place(name: str) -> None:
-    with pytest.raises(s.Mistake) as found:
+    with pytest.raises(s.UsageError) as raised:
         getattr(s, name)(LOCK, {"Client": 2})
-    assert found.value.hint == "did you mean sizes={'Client': 2}?"
+    assert raised.value.hint == "did you mean sizes={'Client': 2}?"
 
 
 MESSAGES: dict[str, Callable[[], Any]] = {
@@ -111,9 +111,9 @@ MESSAGES: dict[str, Callable[[], Any]] = {
 
 @pytest.mark.parametrize("message", MESSAGES)
 def test_messages(message: str) -> None:
-    with pytest.raises(s.Mistake) as found:
+    with pytest.raises(s.UsageError) as raised:
         MESSAGES[message]()
-    assert message in f"{found.value.text}; {found.value.hint}"
+    assert message in f"{raised.value.text}; {raised.value.hint}"
 
 
 def test_other_forms_of_a_value() -> None:
@@ -165,13 +165,13 @@ OS_ERRORS: dict[str, tuple[Callable[[], Any], int]] = {
 
 
 @pytest.mark.parametrize("case", OS_ERRORS)
-def test_an_os_error_is_both_a_mistake_and_an_oserror(case: str) -> None:
+def test_an_os_error_is_both_a_usage_error_and_an_oserror(case: str) -> None:
     ask, number = OS_ERRORS[case]
-    with pytest.raises(s.Mistake) as found:
+    with pytest.raises(s.UsageError) as raised:
         ask()
-    for why in (found.value, pickle.loads(pickle.dumps(found.value))):
+    for why in (raised.value, pickle.loads(pickle.dumps(raised.value))):
         assert isinstance(why, type(OSError(number, ""))) and why.errno == number
-        assert str(why) == why.text == found.value.text and why.exit == 1
+        assert str(why) == why.text == raised.value.text and why.exit == 1
 
 
 def test_the_command_line_says_the_same(capsys: pytest.CaptureFixture[str]) -> None:

@@ -73,7 +73,7 @@ CALLS_BY_COMMAND: dict[str, Callable[[], s.Answer]] = {
 
 
 @pytest.mark.parametrize("line", CALLS_BY_COMMAND)
-def test_a_function_answers_and_writes_as_its_command(
+def test_a_function_returns_and_writes_the_same_as_its_command(
     line: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     answer = pickle.loads(pickle.dumps(CALLS_BY_COMMAND[line]()))
@@ -90,7 +90,7 @@ def test_a_function_answers_and_writes_as_its_command(
     )
 
 
-def test_what_is_made_is_in_the_result_and_not_on_disk(capsys: pytest.CaptureFixture[str]) -> None:
+def test_output_is_returned_and_not_written_by_default(capsys: pytest.CaptureFixture[str]) -> None:
     before = files()
     assert list(s.export("lock.spec", to="tla", output="-").files) == ["lock.tla", "lock.cfg"]
     assert [event["at"] for event in s.extract("events.toml", "a.log").events] == [
@@ -146,7 +146,7 @@ WRONG: dict[str, Callable[[], object]] = {
 
 
 @pytest.mark.parametrize("message", WRONG)
-def test_a_mistake_says_what_is_wrong(message: str) -> None:
-    with pytest.raises(s.Mistake) as found:
+def test_a_usage_error_says_what_is_wrong(message: str) -> None:
+    with pytest.raises(s.UsageError) as raised:
         WRONG[message]()
-    assert message in found.value.text
+    assert message in raised.value.text

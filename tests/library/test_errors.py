@@ -52,17 +52,17 @@ CALLS_AND_COMMANDS: dict[str, tuple[Callable[[], Any], str]] = {
 @pytest.mark.parametrize("case", CALLS_AND_COMMANDS)
 def test_an_error_is_that_of_the_command(case: str, capsys: pytest.CaptureFixture[str]) -> None:
     ask, line = CALLS_AND_COMMANDS[case]
-    with pytest.raises(s.Error) as found:
+    with pytest.raises(s.Error) as raised:
         ask()
-    assert found.value.exit == command_line(line.split())
+    assert raised.value.exit == command_line(line.split())
     printed = capsys.readouterr().err
-    assert found.value.text in printed and (found.value.hint or "") in printed
-    again = pickle.loads(pickle.dumps(found.value))
+    assert raised.value.text in printed and (raised.value.hint or "") in printed
+    again = pickle.loads(pickle.dumps(raised.value))
     assert (type(again), str(again), again.hint, again.exit) == (
-        type(found.value),
-        str(found.value),
-        found.value.hint,
-        found.value.exit,
+        type(raised.value),
+        str(raised.value),
+        raised.value.hint,
+        raised.value.exit,
     )
 
 
@@ -91,9 +91,9 @@ WRONG: dict[str, Callable[[], Any]] = {
 
 @pytest.mark.parametrize("case", WRONG)
 def test_a_wrong_argument_raises_an_error(case: str) -> None:
-    with pytest.raises(s.Error) as found:
+    with pytest.raises(s.Error) as raised:
         WRONG[case]()
-    assert found.value.text
+    assert raised.value.text
 
 
 def test_numbers_in_other_forms() -> None:

@@ -1,4 +1,4 @@
-"""A Mistake about a file is also the OSError of the system call."""
+"""A UsageError about a file is also the OSError of the system call."""
 
 from __future__ import annotations
 
@@ -20,16 +20,16 @@ CALLS: dict[str, Callable[[Path], object]] = {
 
 @pytest.mark.parametrize("name", CALLS)
 def test_a_missing_file(name: str, tmp_path: Path) -> None:
-    with pytest.raises(spectrace.Mistake, match="gone") as raised:
+    with pytest.raises(spectrace.UsageError, match="gone") as raised:
         CALLS[name](tmp_path / "gone" / "file")
     assert isinstance(raised.value, FileNotFoundError) and raised.value.kind == "usage"
     assert isinstance(pickle.loads(pickle.dumps(raised.value)), FileNotFoundError)
 
 
-def test_an_error_that_the_caller_handles_is_no_cause(tmp_path: Path) -> None:
+def test_an_error_that_the_caller_handles_is_not_chained(tmp_path: Path) -> None:
     try:
         (tmp_path / "gone").read_text()
     except OSError:
-        with pytest.raises(spectrace.Mistake) as raised:
+        with pytest.raises(spectrace.UsageError) as raised:
             spectrace.run("two_phase_commit", faults=["rain"])
     assert not isinstance(raised.value, OSError)

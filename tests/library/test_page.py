@@ -44,10 +44,10 @@ def store(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_the_page(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
-    found = [block.text for block in read_blocks(PAGE, "python")]
-    assert len(found) >= 5
+    examples = [block.text for block in read_blocks(PAGE, "python")]
+    assert len(examples) >= 5
     names: dict[str, object] = {}
-    for example in found:
+    for example in examples:
         exec(example, names)
 
 
@@ -73,6 +73,6 @@ def files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.parametrize("name", FUNCTIONS)
-def test_a_doc_string(name: str, files: None) -> None:
+def test_a_docstring(name: str, files: None) -> None:
     (example,) = examples(inspect.cleandoc(getattr(spectrace, name).__doc__) + "\n")
     exec(example, {"spectrace": spectrace})

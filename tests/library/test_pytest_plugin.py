@@ -56,22 +56,22 @@ def project(pytester: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> pytes
 
 def test_each_instance_is_a_test(project: pytest.Pytester) -> None:
     (project.path / "broken.spectrace").write_text("protocol broken\nvar x: 0..1 = y\n")
-    found = project.runpytest("-p", "no:cacheprovider", "-rs", "--tb=short")
-    found.assert_outcomes(passed=2, failed=2, skipped=1)
-    found.stdout.fnmatch_lines(["*broken.spectrace:2: unknown name `y`"])
-    found.stdout.fnmatch_lines(["*lock.spec:11: expected `holds`, got `violates Exclusive`"])
-    found.stdout.fnmatch_lines(["1  Take(Client1)", "*len(owner) <= 1 is false, as *"])
-    found.stdout.fnmatch_lines(["SKIPPED*specs/lock.spec: slow: --spectrace-slow runs it"])
-    assert "Traceback" not in found.stdout.str()
+    outcome = project.runpytest("-p", "no:cacheprovider", "-rs", "--tb=short")
+    outcome.assert_outcomes(passed=2, failed=2, skipped=1)
+    outcome.stdout.fnmatch_lines(["*broken.spectrace:2: unknown name `y`"])
+    outcome.stdout.fnmatch_lines(["*lock.spec:11: expected `holds`, got `violates Exclusive`"])
+    outcome.stdout.fnmatch_lines(["1  Take(Client1)", "*len(owner) <= 1 is false, as *"])
+    outcome.stdout.fnmatch_lines(["SKIPPED*specs/lock.spec: slow: --spectrace-slow runs it"])
+    assert "Traceback" not in outcome.stdout.str()
 
 
 def test_options(project: pytest.Pytester) -> None:
     chosen = ("-k", "large or nothing", "-m", "spectrace", "--spectrace-slow")
-    found = project.runpytest(*chosen, "--rootdir=specs", "specs/lock.spec")
-    found.assert_outcomes(passed=1, deselected=3)
-    found = project.runpytest("specs/lock.spec::careful", "--spectrace-time-limit", "soon")
-    assert found.ret == pytest.ExitCode.USAGE_ERROR
-    found.stderr.fnmatch_lines(["*`soon` is not a time*"])
+    outcome = project.runpytest(*chosen, "--rootdir=specs", "specs/lock.spec")
+    outcome.assert_outcomes(passed=1, deselected=3)
+    outcome = project.runpytest("specs/lock.spec::careful", "--spectrace-time-limit", "soon")
+    assert outcome.ret == pytest.ExitCode.USAGE_ERROR
+    outcome.stderr.fnmatch_lines(["*`soon` is not a time*"])
 
 
 def test_last_failed_and_other_processes(project: pytest.Pytester) -> None:
@@ -100,14 +100,14 @@ def test_rejected(spectrace, tmp_path):
     (tmp_path / "log.ndjson").write_text(Path({str(log)!r}, "rejected", "hasty.ndjson").read_text())
     spectrace.validate("two_phase_commit", tmp_path / "log.ndjson", "binding.toml")
 """)
-    found = project.runpytest("-p", "no:cacheprovider", "tests/test_it.py")
-    found.assert_outcomes(passed=1, failed=2)
-    found.stdout.fnmatch_lines([">*Client*3*", "E*violates Exclusive*", "E*1  Take(Client1)"])
-    found.stdout.fnmatch_lines([">*spectrace.validate*", "E*REJECT*"])
-    assert "__tracebackhide__" not in found.stdout.str()
+    outcome = project.runpytest("-p", "no:cacheprovider", "tests/test_it.py")
+    outcome.assert_outcomes(passed=1, failed=2)
+    outcome.stdout.fnmatch_lines([">*Client*3*", "E*violates Exclusive*", "E*1  Take(Client1)"])
+    outcome.stdout.fnmatch_lines([">*spectrace.validate*", "E*REJECT*"])
+    assert "__tracebackhide__" not in outcome.stdout.str()
 
 
-def test_projects_that_do_not_switch_it_on(project: pytest.Pytester) -> None:
+def test_projects_that_do_not_enable_it(project: pytest.Pytester) -> None:
     """The plugin has no entry point, because pytest would load that in every project."""
     assert not [e for e in entry_points(group="pytest11") if e.value.startswith("spectrace")]
     text = (Path(__file__).parents[2] / "pyproject.toml").read_text()

@@ -1,4 +1,4 @@
-"""`--ray` without a cluster: mistakes are reported before anything starts, and calls that crash or
+"""`--ray` without a cluster: errors are reported before anything starts, and calls that crash or
 hang are handled.
 """
 
@@ -16,7 +16,7 @@ import numpy as np
 import pytest
 
 import spectrace
-from spectrace import Mistake
+from spectrace import UsageError
 from spectrace.checking.distributed import calls
 from spectrace.checking.distributed.__main__ import main
 from spectrace.checking.distributed.calls import CallPool, RemoteCall
@@ -30,28 +30,28 @@ from spectrace.engines.native.run import Exploration
     "address", ["", "here", "10.0.0.1", "ray://127.0.0.1:10001", ":6379", "127.0.0.1:x"]
 )
 def test_no_address(address: str) -> None:
-    with pytest.raises(Mistake, match="not the address"):
+    with pytest.raises(UsageError, match="not the address"):
         spectrace.check("die_hard", ray=address)
 
 
 def test_nothing_answers() -> None:
     with socket.socket() as taken:
         taken.bind(("127.0.0.1", 0))  # and nobody listens
-        with pytest.raises(Mistake, match="nothing answers"):
+        with pytest.raises(UsageError, match="nothing answers"):
             spectrace.check("die_hard", ray=f"127.0.0.1:{taken.getsockname()[1]}")
 
 
 def test_ray_is_missing(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(sys.modules, "ray", None)
-    with pytest.raises(Mistake, match="not installed"):
+    with pytest.raises(UsageError, match="not installed"):
         spectrace.check("die_hard", ray="local")
     with pytest.raises(SystemExit, match="not installed"):
         main()
 
 
 @pytest.mark.parametrize("other", [{"reduce": True}, {"engine": "python"}, {"disk": "x"}])
-def test_what_does_not_go_together(other: dict[str, Any]) -> None:
-    with pytest.raises(Mistake, match="--ray cannot be combined"):
+def test_incompatible_options(other: dict[str, Any]) -> None:
+    with pytest.raises(UsageError, match="--ray cannot be combined"):
         spectrace.check("die_hard", ray="local", **other)
 
 
@@ -108,13 +108,13 @@ def test_calls_that_crash_or_hang(monkeypatch: pytest.MonkeyPatch) -> None:
         RemoteCall("c", hang, (), 0.01),
         RemoteCall("d", abs, (-2,)),
     ]
-    found = dict(CallPool(RayCluster(ray, []), 2).results(asked))
-    assert (found["a"], found["d"]) == (1, 2)
-    assert not found["b"].late and "killed" in found["b"].why
-    assert found["c"].late and len(ray.ended) == 1
+    replies = dict(CallPool(RayCluster(ray, []), 2).results(asked))
+    assert (replies["a"], replies["d"]) == (1, 2)
+    assert not replies["b"].late and "killed" in replies["b"].why
+    assert replies["c"].late and len(ray.ended) == 1
 
 
-def test_the_sockets_of_ray_fit_with_a_long_tmpdir(
+def test_socket_paths_of_ray_fit_with_a_long_tmpdir(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     long = tmp_path / "folders" / "zz" / "zyxvpxvq6csfxvn_n0000000000000"

@@ -60,8 +60,8 @@ def test_fresh_names_differ() -> None:
     def names() -> list[str]:
         return [fresh_name("x") for _ in range(3000) if advance_name_counter(at_least=1)]
 
-    made = [name for part in at_once([names] * 4) for name in part]
-    assert len(set(made)) == len(made)
+    generated = [name for part in at_once([names] * 4) for name in part]
+    assert len(set(generated)) == len(generated)
 
 
 def test_caches_of_long_sequences() -> None:

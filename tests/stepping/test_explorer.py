@@ -32,20 +32,20 @@ def test_steps(run: Explorer) -> None:
     )
     why = {b.action: b.why for b in run.blocked}
     assert why["DecideCommit"].startswith("line 24: `ready == RM` is false")
-    there = list(run.choices)
-    assert run.back().labels == ["RM1: Prepare"] and run.go(there).labels[1:] == [
+    choices = list(run.choices)
+    assert run.back().labels == ["RM1: Prepare"] and run.go(choices).labels[1:] == [
         "TM receives Prepared(RM1)"
     ]
     assert run.trace[0].state["rm_state"]["RM1"] == "prepared" and "Prepared(RM1)" in str(run)
 
 
 @pytest.mark.parametrize("spec", ["two_phase_commit", "lease_lock", "alternating_bit"])
-def test_it_offers_what_the_definition_allows(spec: str) -> None:
+def test_enabled_steps_match_the_reference_interpreter(spec: str) -> None:
     """Along a random walk with steps back, the offered steps are the reference interpreter's."""
     run = spectrace.explorer(spec)
     rnd = random.Random(4)
     for _ in range(12):
-        expected = [o.state for _, o in outcomes(run.instance, run._state)]
+        expected = [outcome.state for _, outcome in outcomes(run.instance, run._state)]
         assert [m.step.state if m.step else None for m in run.moves] == expected and run.complete
         if not expected:
             break
@@ -73,7 +73,7 @@ def test_usage_errors(run: Explorer) -> None:
         run.reach("tmm == init")
 
 
-def test_the_shortest_way(run: Explorer) -> None:
+def test_reach_takes_a_shortest_path(run: Explorer) -> None:
     run.take("RM1: Prepare")
     assert run.reach("tm == done_commit") and len(run) == 7 and run.labels[0] == "RM1: Prepare"
     assert not run.reach("rm_state[RM2] == aborted") and len(run) == 7
@@ -145,25 +145,25 @@ def test_from_a_record() -> None:
 
 
 def test_the_command(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
-    def found(*words: str) -> tuple[int, dict[str, Any]]:
+    def explore(*words: str) -> tuple[int, dict[str, Any]]:
         code = cli.run(["explore", "two_phase_commit", *words, "--json"])
         return code, json.loads(capsys.readouterr().out)
 
-    code, end = found("-i", "hasty", "--counterexample")
+    code, end = explore("-i", "hasty", "--counterexample")
     assert (
         code == 0
         and len(end["steps"]) == 3
         and not next(p for p in end["properties"] if p["name"] == "Consistent")["holds"]
     )
     at = ".".join(map(str, end["choices"][:2]))
-    assert found("-i", "hasty", "--at", at)[1]["steps"] == end["steps"][:1]
+    assert explore("-i", "hasty", "--at", at)[1]["steps"] == end["steps"][:1]
     for wrong in (
         ["--at", "0,1"],
         ["--at", "0.99"],
         ["--from", "nowhere.json"],
         ["--from", "x", "--counterexample"],
     ):
-        assert found(*wrong)[0] == 1
+        assert explore(*wrong)[0] == 1
 
 
 def test_in_a_terminal(run: Explorer, tmp_path: Path) -> None:
@@ -180,16 +180,16 @@ def test_in_a_terminal(run: Explorer, tmp_path: Path) -> None:
             f"save {tmp_path / 'x.itf.json'}",
         ]
     )
-    said: list[str] = []
+    printed: list[str] = []
 
     def read(prompt: str) -> str:
-        said.append(prompt)
+        printed.append(prompt)
         if (line := next(typed, None)) is None:
             raise EOFError
         return line
 
-    run_terminal(run, read, said.extend)
-    text = "\n".join(said)
+    run_terminal(run, read, printed.extend)
+    text = "\n".join(printed)
     assert (
         "after 2 steps" in text
         and "7  TM: DecideCommit" in text

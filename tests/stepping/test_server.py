@@ -18,10 +18,10 @@ from spectrace.tools.explorer.server import ExplorerServer
 def server() -> Iterator[ExplorerServer]:
     with ExplorerServer(
         spectrace.explorer("two_phase_commit"), "spectrace explore two_phase_commit"
-    ) as found:
-        threading.Thread(target=found.work, daemon=True).start()
-        yield found
-        found.shutdown()
+    ) as running:
+        threading.Thread(target=running.work, daemon=True).start()
+        yield running
+        running.shutdown()
 
 
 def ask(
@@ -83,8 +83,8 @@ def test_the_page_and_its_requests(server: ExplorerServer) -> None:
 def test_other_pages_are_refused(
     server: ExplorerServer, headers: dict[str, str], status: int
 ) -> None:
-    found, text, _ = ask(server, "POST", "/view", {"choices": [0]}, **headers)
-    assert found == status and set(json.loads(text)) == {"error"}
+    actual_status, text, _ = ask(server, "POST", "/view", {"choices": [0]}, **headers)
+    assert actual_status == status and set(json.loads(text)) == {"error"}
     token = headers.get("X_Token", server.token)
     assert ask(server, "GET", f"/?token={token}", **headers)[0] == status
 
@@ -103,18 +103,18 @@ def test_other_pages_are_refused(
         ("/other", {"choices": [0]}, 404),
     ],
 )
-def test_wrong_requests(server: ExplorerServer, path: str, body: Any, status: int) -> None:
+def test_invalid_requests(server: ExplorerServer, path: str, body: Any, status: int) -> None:
     """The answer has an error message, and the server keeps running."""
-    found, text, _ = ask(server, "POST", path, body)
-    assert found == status and json.loads(text)["error"]
+    actual_status, text, _ = ask(server, "POST", path, body)
+    assert actual_status == status and json.loads(text)["error"]
     assert ask(server, "POST", "/view", {"choices": [0]})[0] == 200
 
 
 def test_a_request_that_is_too_long(server: ExplorerServer) -> None:
     """The request is refused by its Content-Length, before the body is read."""
     for length in ("2000000", "-1", "x"):
-        found, text, _ = ask(server, "POST", "/view", b"", Content_Length=length)
-        assert found == 413 and json.loads(text)["error"]
+        actual_status, text, _ = ask(server, "POST", "/view", b"", Content_Length=length)
+        assert actual_status == 413 and json.loads(text)["error"]
 
 
 def test_a_port_that_is_taken(server: ExplorerServer) -> None:

@@ -16,20 +16,20 @@ EXPERIMENTS = Path(__file__).parents[2] / "experiments"
 @pytest.mark.slow
 def test_quorums_of_dynamo(tmp_path: Path) -> None:
     """A read can miss an earlier write exactly if R + W <= N."""
-    found = spectrace.sweep(EXPERIMENTS / "quorums.toml", store=tmp_path / "runs.sqlite")
-    for row in found:
+    results = spectrace.sweep(EXPERIMENTS / "quorums.toml", store=tmp_path / "runs.sqlite")
+    for row in results:
         n = row["Node"]
         r = row["r"]
         w = row["w"]
         wanted = "impossible" if max(r, w) > n else "holds" if r + w > n else "violated"
         assert row["verdict"] == wanted, row
-    assert {row["length"] for row in found if row["verdict"] == "violated"} == {11, 15}
+    assert {row["length"] for row in results if row["verdict"] == "violated"} == {11, 15}
 
 
 @pytest.mark.slow
 def test_the_cost_of_a_commit(tmp_path: Path) -> None:
-    found = spectrace.sweep(EXPERIMENTS / "commit.toml", store=tmp_path / "runs.sqlite")
-    for row in found:
+    results = spectrace.sweep(EXPERIMENTS / "commit.toml", store=tmp_path / "runs.sqlite")
+    for row in results:
         n = row["RM"]
         f = row.get("Acceptor", 1) // 2
         wanted = (2 * n, 2) if row["spec"] == "two_phase_commit" else ((n + 1) * (f + 3) - 2 - n, 3)
@@ -88,8 +88,8 @@ def test_replicas_and_delays_of_pbft(tmp_path: Path) -> None:
 @pytest.mark.slow
 def test_the_fast_path_of_epaxos(tmp_path: Path) -> None:
     """With three replicas, one round trip is always enough."""
-    found = rows("fast_path", tmp_path, first=1, engine="python")
-    assert [row["witness_delays"] for row in found] == [2, 2, 2]
+    results = rows("fast_path", tmp_path, first=1, engine="python")
+    assert [row["witness_delays"] for row in results] == [2, 2, 2]
 
 
 @pytest.mark.slow
@@ -108,26 +108,27 @@ def test_messages_of_an_election_on_a_ring(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_where_kafka_cuts_a_log(tmp_path: Path) -> None:
-    found = rows("truncation", tmp_path, {"truncation": ["high_watermark", "epoch_end"]})
-    assert [row["property"] for row in found] == ["NoLoss", None, "NoLoss", "NoDivergence"]
+def test_log_truncation_in_kafka(tmp_path: Path) -> None:
+    results = rows("truncation", tmp_path, {"truncation": ["high_watermark", "epoch_end"]})
+    assert [row["property"] for row in results] == ["NoLoss", None, "NoLoss", "NoDivergence"]
 
 
 @pytest.mark.slow
 def test_time_without_a_leader(tmp_path: Path) -> None:
     """The paper has a median of 287 ms with 5 ms of randomness, and 513 ms at most with 50 ms."""
-    found = {
+    results = {
         (row["timers"], row["faults"]): row
         for row in rows("election", tmp_path, first=2, duration="60s")
     }
-    row = found["Timeout=150ms..155ms,Heartbeat=75ms", "leader=3,delay=0.001"]
+    row = results["Timeout=150ms..155ms,Heartbeat=75ms", "leader=3,delay=0.001"]
     assert 0.2 < row["leaderless_median"] < 0.4
     assert (
-        found["Timeout=150ms..200ms,Heartbeat=75ms", "leader=3,delay=0.001"]["leaderless_most"]
+        results["Timeout=150ms..200ms,Heartbeat=75ms", "leader=3,delay=0.001"]["leaderless_most"]
         < 0.6
     )
     assert (
-        "leaderless_median" not in found["Timeout=150ms..150ms,Heartbeat=75ms", "leader=3,delay=0"]
+        "leaderless_median"
+        not in results["Timeout=150ms..150ms,Heartbeat=75ms", "leader=3,delay=0"]
     )
 
 

@@ -1,4 +1,4 @@
-"""From a file to its runs: ranges, combinations, and mistakes."""
+"""From a file to its runs: ranges, combinations, and errors."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from spectrace.cli import app
 from spectrace.tools.sweeps.plan import SweepPlan, kind_of, read_plan
 from spectrace.tools.sweeps.registry import MEASURED
 
-MANY_MISTAKES = """\
+MANY_ERRORS = """\
 tim_limit = "3s"
 measure = ["states", "orbit"]
 [[run]]
@@ -72,16 +72,16 @@ symmetry, deadlock, reduce, threads, max_states, max_depth, engine, witness, fau
   s.toml:29: plot 1, name: "../a" cannot be part of a file name (use letters, digits, - and _)"""
 
 
-def test_all_mistakes_are_found_at_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_all_errors_are_found_at_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
-    Path("s.toml").write_text(MANY_MISTAKES)
-    with pytest.raises(spectrace.Mistake) as why:
+    Path("s.toml").write_text(MANY_ERRORS)
+    with pytest.raises(spectrace.UsageError) as why:
         read_plan("s.toml")
     assert why.value.text == EXPECTED_REPORT
 
 
 @pytest.mark.parametrize(
-    ("text", "said"),
+    ("text", "message"),
     [
         ("", "s.toml: there is nothing to run"),
         ("run = 3", "s.toml:1: run: expected a table"),
@@ -97,13 +97,15 @@ def test_all_mistakes_are_found_at_once(tmp_path: Path, monkeypatch: pytest.Monk
         ('[[run]]\nspec = []', "s.toml:2: run 1, spec: an empty list: nothing would run"),
     ],
 )  # fmt: skip
-def test_a_mistake(text: str, said: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_single_error(
+    text: str, message: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.chdir(tmp_path)
     Path("a.spec").write_text("protocol a\nvar x: intt = 0\n")
     Path("s.toml").write_text(text)
-    with pytest.raises(spectrace.Mistake) as why:
+    with pytest.raises(spectrace.UsageError) as why:
         read_plan("s.toml")
-    assert why.value.text.startswith(said)
+    assert why.value.text.startswith(message)
 
 
 def runs(plan: SweepPlan) -> list[dict[str, Any]]:
@@ -119,15 +121,15 @@ def test_lists_and_ranges_are_combined() -> None:
         "sizes": {"RM": [1, "3..4"], "wait_for_all": [True, False]},
         "repeat": 2,
     }
-    found = runs(read_plan({"run": run}))
-    assert len(found) == 12 and found[0] == {
+    planned = runs(read_plan({"run": run}))
+    assert len(planned) == 12 and planned[0] == {
         "instance": "three",
         "RM": 1,
         "wait_for_all": True,
         "n": 1,
     }
-    assert [r["RM"] for r in found] == [1] * 4 + [3] * 4 + [4] * 4
-    assert runs(read_plan({"run": [run, run]})) == found
+    assert [r["RM"] for r in planned] == [1] * 4 + [3] * 4 + [4] * 4
+    assert runs(read_plan({"run": [run, run]})) == planned
 
 
 def test_a_size_with_the_name_of_a_column(tmp_path: Path) -> None:
@@ -154,7 +156,7 @@ def test_settings_are_flags_and_parameters(command: str) -> None:
         assert key.flag is None or (key.flag in flags and name in parameters), name
 
 
-def test_what_is_measured_decides_about_symmetry() -> None:
+def test_requested_figures_determine_symmetry() -> None:
     run = {"spec": "die_hard"}
     assert runs(read_plan({"run": run}))[0] == {"instance": "film", "n": 1}
     assert [r["symmetry"] for r in runs(read_plan({"run": run, "measure": "states"}))] == [False]
@@ -172,9 +174,9 @@ def test_figures_by_message() -> None:
     run = {"spec": "ricart_agrawala", "witness": "Critical"}
     plot = {"x": "nodes", "y": "witness_messages.Reply"}
     assert read_plan({"run": run, "plot": plot, "measure": "witness_messages.Request"}).plots
-    with pytest.raises(spectrace.Mistake, match="no spec here has a message `Replay`"):
+    with pytest.raises(spectrace.UsageError, match="no spec here has a message `Replay`"):
         read_plan({"run": run, "measure": "witness_messages.Replay"})
-    with pytest.raises(spectrace.Mistake, match="there is no column `states"):
+    with pytest.raises(spectrace.UsageError, match="there is no column `states"):
         read_plan({"run": run, "measure": "states.Reply"})
 
 
@@ -205,7 +207,7 @@ def test_files_in_the_guide() -> None:
 @pytest.mark.parametrize(
     "path", sorted((Path(__file__).parents[2] / "experiments").glob("*.toml")), ids=lambda p: p.stem
 )
-def test_experiments_have_no_mistakes(path: Path) -> None:
+def test_experiments_have_no_errors(path: Path) -> None:
     assert read_plan(path).plots
 
 

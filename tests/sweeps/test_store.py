@@ -35,7 +35,7 @@ def test_a_row_is_stored_before_it_is_reported(
     assert seen == list(range(7)) and list(tmp_path.iterdir()) == [store]
 
 
-def test_a_postponed_row_needs_no_later_one(
+def test_a_postponed_commit_happens_without_another_row(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("spectrace.tools.sweeps.store.FREE_COMMIT_SECONDS", -1e9)
@@ -60,7 +60,7 @@ def test_where_flock_conflicts_with_the_locks_of_sqlite(
     (tmp_path / "link").symlink_to(store)
     with RunStore(store):
         assert count_rows(store) == 0
-        with pytest.raises(spectrace.Mistake, match="another sweep"):
+        with pytest.raises(spectrace.UsageError, match="another sweep"):
             RunStore(tmp_path / "link")
     with RunStore(tmp_path / "link"):
         pass

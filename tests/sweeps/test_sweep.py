@@ -30,21 +30,21 @@ PYTHON_RUN = {"spec": "two_phase_commit", "engine": "python"}  # compiles nothin
 def measure(command: str = "check", **run: Any) -> dict[str, Any]:
     """The figures of a single run, in this process."""
     plan = read_plan({"run": {"command": command, "spec": "two_phase_commit", **run}})
-    (found,) = plan.runs.values()
-    return measure_run(plan.models[found.source], found)
+    (only_run,) = plan.runs.values()
+    return measure_run(plan.models[only_run.source], only_run)
 
 
 def test_figures_of_check() -> None:
-    found = measure(engine="python", sizes={"RM": 2})
-    assert (found["verdict"], found["states"], found["transitions"], found["depth"]) == (
+    row = measure(engine="python", sizes={"RM": 2})
+    assert (row["verdict"], row["states"], row["transitions"], row["depth"]) == (
         "holds",
         56,
         153,
         7,
     )
-    assert found["sizes"] == {"RM": 2, "wait_for_all": True} and found["length"] is None
-    found = measure(instance="hasty", engine="python")
-    assert (found["verdict"], found["property"], found["length"], found["exit"]) == (
+    assert row["sizes"] == {"RM": 2, "wait_for_all": True} and row["length"] is None
+    row = measure(instance="hasty", engine="python")
+    assert (row["verdict"], row["property"], row["length"], row["exit"]) == (
         "violated",
         "Consistent",
         3,
@@ -53,32 +53,30 @@ def test_figures_of_check() -> None:
 
 
 def test_faults_that_no_instance_declares() -> None:
-    found = measure(engine="python", faults="stop(TM) <= 1")
-    assert found == {**found, "verdict": "deadlock", "length": 4}
+    row = measure(engine="python", faults="stop(TM) <= 1")
+    assert row == {**row, "verdict": "deadlock", "length": 4}
 
 
 def test_what_a_commit_costs() -> None:
     """Without a request to prepare it takes 2N messages and two delays (Gray and Lamport, section
     3.2).
     """
-    found = measure(sizes={"RM": 2}, witness="Committed")
-    assert [found[f"witness_{name}"] for name in ("steps", "messages", "delays")] == [7, 4, 2]
-    assert found["orbits"] == 34 and "states" not in found
+    row = measure(sizes={"RM": 2}, witness="Committed")
+    assert [row[f"witness_{name}"] for name in ("steps", "messages", "delays")] == [7, 4, 2]
+    assert row["orbits"] == 34 and "states" not in row
 
 
 def test_figures_of_other_commands() -> None:
-    found = measure("run", seed=3, duration="5s")
-    assert (
-        found["verdict"] == "nothing_found" and found["messages"] == 6 and found["sizes"]["RM"] == 3
-    )
-    assert (found["messages.Prepared"], found["messages.Commit"]) == (
+    row = measure("run", seed=3, duration="5s")
+    assert row["verdict"] == "nothing_found" and row["messages"] == 6 and row["sizes"]["RM"] == 3
+    assert (row["messages.Prepared"], row["messages.Commit"]) == (
         3,
         3,
-    ) and "latency_median" not in found
-    found = measure("simulate", traces=2, depth=5)
-    assert (found["walks"], found["steps"]) == (2, 10) and "messages" not in found
-    found = measure("prove", method="bmc", depth=1, sizes={"RM": 1})
-    assert found["verdict"] == "unknown" and found["prove_seconds"] > 0
+    ) and "latency_median" not in row
+    row = measure("simulate", traces=2, depth=5)
+    assert (row["walks"], row["steps"]) == (2, 10) and "messages" not in row
+    row = measure("prove", method="bmc", depth=1, sizes={"RM": 1})
+    assert row["verdict"] == "unknown" and row["prove_seconds"] > 0
 
 
 def test_messages_of_random_walks() -> None:
@@ -94,8 +92,8 @@ def test_messages_of_random_walks() -> None:
     }
     plan = read_plan({"run": run, "measure": ["messages.Election", "most_messages"]})
     (chosen,) = plan.runs.values()
-    found = measure_run(plan.models[chosen.source], chosen)
-    assert (found["messages.Election"], found["messages"], found["most_messages"]) == (6, 9, 9)
+    row = measure_run(plan.models[chosen.source], chosen)
+    assert (row["messages.Election"], row["messages"], row["most_messages"]) == (6, 9, 9)
     assert " ".join(command_line_of(chosen)).endswith("--traces 3 --weight Wake=10000 --seed 0")
 
 
@@ -108,21 +106,19 @@ def test_simulated_times() -> None:
         "clients": 1,
         "faults": "leader=1",
     }
-    found = measure("run", **settings, timers="Timeout=500ms..600ms,Heartbeat=40ms")
-    assert (
-        0.4 < found["leaderless_median"] <= found["leaderless_99"] <= found["leaderless_most"] < 4
-    )
-    assert 0 < found["latency_median"] <= found["latency_most"] < 4
+    row = measure("run", **settings, timers="Timeout=500ms..600ms,Heartbeat=40ms")
+    assert 0.4 < row["leaderless_median"] <= row["leaderless_99"] <= row["leaderless_most"] < 4
+    assert 0 < row["latency_median"] <= row["latency_most"] < 4
 
 
 def test_errors_become_verdicts() -> None:
     plan = read_plan({"run": {"spec": "die_hard", "sizes": {"small": 5, "big": 3}}})
     (run,) = plan.runs.values()
     model = plan.models[run.source]
-    found = measure_run(model, run)
-    assert (found["verdict"], found["exit"]) == ("impossible", 10) and "small" in found["message"]
-    found = measure_run(model, SweepRun("check", "die_hard", settings={"witness": "Nothing"}))
-    assert (found["verdict"], found["exit"]) == ("error", 1)
+    row = measure_run(model, run)
+    assert (row["verdict"], row["exit"]) == ("impossible", 10) and "small" in row["message"]
+    row = measure_run(model, SweepRun("check", "die_hard", settings={"witness": "Nothing"}))
+    assert (row["verdict"], row["exit"]) == ("error", 1)
 
 
 @pytest.fixture
@@ -137,11 +133,11 @@ def in_process(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(pool.WorkerPool, "run", run)
 
 
-def test_only_what_is_new_is_run(in_process: None, tmp_path: Path) -> None:
+def test_only_new_runs_are_executed(in_process: None, tmp_path: Path) -> None:
     store = tmp_path / "runs.sqlite"
     seen: list[tuple[int, int, str]] = []
     small = {"run": {**PYTHON_RUN, "sizes": {"RM": [1, 2]}, "max_states": 1000}}
-    first = spectrace.sweep(small, store=store, progress=lambda *told: seen.append(told))
+    first = spectrace.sweep(small, store=store, progress=lambda *args: seen.append(args))
     assert [row["states"] for row in first] == [12, 56] and first.ran == 2 and first.exit == 0
     assert [done for done, _, _ in seen] == [0, 1, 2] and "RM = 2" in seen[-1][2]
     larger = {"run": {**PYTHON_RUN, "sizes": {"RM": "1..3"}, "max_states": 1000}, "title": "more"}
@@ -181,17 +177,17 @@ main()"""
     monkeypatch.setattr(pool, "WORKER", pool.WORKER.replace("\nmain()", broken))
     monkeypatch.setattr(pool, "GRACE", 0.1)
     sweep = {"run": {**PYTHON_RUN, "repeat": 3, "time_limit": 3}}
-    found = spectrace.sweep(sweep, store=tmp_path / "runs.sqlite", jobs=1)
-    assert [row["verdict"] for row in found] == ["crashed", "unknown", "holds"]
-    assert "killed" in found.rows[0]["message"] and found.rows[1]["stopped_by"] == "time"
+    result = spectrace.sweep(sweep, store=tmp_path / "runs.sqlite", jobs=1)
+    assert [row["verdict"] for row in result] == ["crashed", "unknown", "holds"]
+    assert "killed" in result.rows[0]["message"] and result.rows[1]["stopped_by"] == "time"
     assert (
-        f"crashed: {found.rows[0]['message']}\n  spectrace check two_phase_commit -i three"
-        in str(found)
+        f"crashed: {result.rows[0]['message']}\n  spectrace check two_phase_commit -i three"
+        in str(result)
     )
-    assert found.lines()[-1] == "3 runs, 1 failed"
+    assert result.lines()[-1] == "3 runs, 1 failed"
     with RunStore(tmp_path / "runs.sqlite") as store:
-        rows = [store.rows(found.plan.runs)[key] for key in found.plan.runs]
-    assert [is_done(run, row, retry=True) for run, row in zip(found.plan.runs.values(), rows)] == [
+        rows = [store.rows(result.plan.runs)[key] for key in result.plan.runs]
+    assert [is_done(run, row, retry=True) for run, row in zip(result.plan.runs.values(), rows)] == [
         False,
         True,
         True,
@@ -200,7 +196,7 @@ main()"""
 
 def test_a_process_that_does_not_start(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(pool, "WORKER", "raise SystemExit(3)")
-    with pytest.raises(spectrace.Mistake, match="cannot start: exit code 3"):
+    with pytest.raises(spectrace.UsageError, match="cannot start: exit code 3"):
         spectrace.sweep({"run": PYTHON_RUN}, jobs=1)
 
 
@@ -238,6 +234,6 @@ def test_an_invalid_store_is_refused(tmp_path: Path) -> None:
     with sqlite3.connect(tmp_path / "other") as base:
         base.execute("CREATE TABLE mine (x)")
     for name in ("text", "other", "no/folder"):
-        with pytest.raises(spectrace.Mistake, match="cannot use"):
+        with pytest.raises(spectrace.UsageError, match="cannot use"):
             spectrace.sweep({"run": PYTHON_RUN}, store=tmp_path / name)
     assert (tmp_path / "text").read_text().startswith("this is not")

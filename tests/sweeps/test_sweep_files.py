@@ -99,10 +99,8 @@ def test_csv(sweep: Sweep, tmp_path: Path) -> None:
 
 def test_json_and_columns(sweep: Sweep, tmp_path: Path) -> None:
     sweep.save(tmp_path / "a.json")
-    found = json.loads((tmp_path / "a.json").read_text(encoding="utf-8"))["runs"]
-    assert (
-        len(found) == len(sweep) == 12 and found[0]["orbits"] == 10 and found[0]["states"] is None
-    )
+    runs = json.loads((tmp_path / "a.json").read_text(encoding="utf-8"))["runs"]
+    assert len(runs) == len(sweep) == 12 and runs[0]["orbits"] == 10 and runs[0]["states"] is None
     assert sweep.columns["RM"] == [1] * 4 + [2] * 4 + [3] * 4
     assert {len(column) for column in sweep.columns.values()} == {12}
 
@@ -112,9 +110,9 @@ def test_parquet(sweep: Sweep, tmp_path: Path) -> None:
     sweep.rows[0]["symmetry"] = "mixed"  # a column has one type
     sweep.rows[1]["states"] = 0.5
     sweep.save(tmp_path / "a.parquet")
-    found = parquet.read_table(tmp_path / "a.parquet").to_pydict()
-    assert found["RM"] == sweep.columns["RM"] and found["symmetry"][:2] == ["mixed", "true"]
-    assert found["states"][:4] == [None, 0.5, 10.0, 10.0]
+    columns = parquet.read_table(tmp_path / "a.parquet").to_pydict()
+    assert columns["RM"] == sweep.columns["RM"] and columns["symmetry"][:2] == ["mixed", "true"]
+    assert columns["states"][:4] == [None, 0.5, 10.0, 10.0]
 
 
 def test_plots(sweep: Sweep, tmp_path: Path) -> None:
@@ -150,9 +148,9 @@ def test_labels_of_logarithmic_axes(value: float, text: str) -> None:
 def test_rows_that_differ_are_on_different_lines(sweep: Sweep) -> None:
     """Only repetitions have a mean."""
     (plot,) = read_plan({"run": RUN, "plot": {"x": "RM", "y": "explore_seconds"}}).plots
-    found = collect_series(plot, sweep.rows)
-    assert list(found) == ["symmetry = true", "symmetry = false"]
-    assert found["symmetry = true"][2].count == 2 and found["symmetry = true"][
+    series = collect_series(plot, sweep.rows)
+    assert list(series) == ["symmetry = true", "symmetry = false"]
+    assert series["symmetry = true"][2].count == 2 and series["symmetry = true"][
         2
     ].value == pytest.approx(0.003)
 
@@ -169,12 +167,12 @@ def test_a_page(sweep: Sweep, tmp_path: Path) -> None:
 
 def test_files_that_cannot_be_written(sweep: Sweep, monkeypatch: pytest.MonkeyPatch) -> None:
     with pytest.raises(
-        spectrace.Mistake, match=r"a\.xls: the file extension must name a known format"
+        spectrace.UsageError, match=r"a\.xls: the file extension must name a known format"
     ):
         sweep.save("a.xls")
     monkeypatch.setattr("spectrace.tools.sweeps.plots.find_spec", lambda name: None)
-    with pytest.raises(spectrace.Mistake, match="plots need matplotlib"):
+    with pytest.raises(spectrace.UsageError, match="plots need matplotlib"):
         sweep.save("a.svg")
     sweep.plan.plots = []
-    with pytest.raises(spectrace.Mistake, match="describes no plot"):
+    with pytest.raises(spectrace.UsageError, match="describes no plot"):
         sweep.save("a.png")
