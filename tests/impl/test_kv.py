@@ -186,13 +186,13 @@ def test_both_checkers_reject_a_history() -> None:
     assert not linearizable([put, late]) and linearizable([put, early])
     assert find_nonlinearizable([put, late]) == late and find_nonlinearizable([put, early]) is None
     unanswered = ClientOperation("a", "put", ("k", "2"), 0.0)
-    histories = [
+    history = [
         unanswered,
         put,
         ClientOperation("b", "get", ("k",), 5.0, 6.0, "2"),
         ClientOperation("b", "get", ("k",), 7.0, 8.0, "2"),
     ]
-    assert linearizable(histories) and find_nonlinearizable(histories) is None
+    assert linearizable(history) and find_nonlinearizable(history) is None
 
 
 def test_two_checkers_of_histories_agree() -> None:
@@ -206,7 +206,7 @@ def test_two_checkers_of_histories_agree() -> None:
         history = [operation for c in simulation.clients for operation in c.history]
         a = rng.choice([operation for operation in history if operation.returned])
         b = rng.choice([operation for operation in history if operation.returned])
-        for histories in (
+        for variant in (
             history,
             [
                 replace(operation, result=b.result)
@@ -215,8 +215,8 @@ def test_two_checkers_of_histories_agree() -> None:
                 for operation in history
             ],
         ):
-            refused += not linearizable(histories)
-            assert linearizable(histories) == (find_nonlinearizable(histories) is None)
+            refused += not linearizable(variant)
+            assert linearizable(variant) == (find_nonlinearizable(variant) is None)
     assert refused
 
 

@@ -17,13 +17,13 @@ from spectrace.core.typed import ir
 from spectrace.core.typed.operators import CALLS
 from spectrace.core.typed.types import Record, Set, Type, Unknown
 from spectrace.language import syntax as s
-from spectrace.language.comprehensions import BOUND_NAME
 from spectrace.language.infer import Infer
 from spectrace.language.instances import COUNTS, FAULTS, VERDICTS
 from spectrace.language.names import Names, Process, Report
 from spectrace.language.parse import parse_expression
 from spectrace.language.raw_lines import code
 from spectrace.language.resolve import BUILT_IN, NETWORKS
+from spectrace.language.rules.comprehensions import BOUND_NAME
 from spectrace.language.scope import LocalName, Scope, element
 from spectrace.language.typenames import TypeReader
 from spectrace.language.uses import NOWHERE, Uses
