@@ -38,6 +38,7 @@ instance i: {sizes}fault loss(Up) <= 1
 """
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     ("types", "sizes"),
     [

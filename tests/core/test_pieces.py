@@ -23,9 +23,8 @@ from spectrace.core.typed.traversal import reads, rewrite, subst
 from spectrace.language.load import load_model
 
 
-@pytest.mark.parametrize(
-    "examples", [15, pytest.param(40, marks=pytest.mark.slow), rotating(150, seconds=30)]
-)
+@pytest.mark.slow
+@pytest.mark.parametrize("examples", [40, rotating(150, seconds=30)])
 def test_a_piece_changes_only_with_its_footprint(examples: int) -> None:
     random = st.booleans().flatmap(lambda yes: numbered() if yes else formulas())
     settings(deadline=None, database=None, max_examples=examples, derandomize=True)(

@@ -126,6 +126,7 @@ instance one: Node = 1, most = 20
 """
 
 
+@pytest.mark.slow
 def test_calls_are_unfolded_as_deep_as_the_states_need(tmp_path) -> None:
     (path := tmp_path / "ledger.spec").write_text(LEDGER)
     for engine in ("native", "python"):
@@ -179,12 +180,14 @@ terminal: true
 """
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(("ones", "verdict"), [(6, "holds"), (9, "holds"), (10, "violated")])
 def test_recursion_only_in_a_scenario(ones, verdict) -> None:
     text = f"{ONES}scenario s\n    ...\n    expect total(q) == {ones}\ninstance i:\n"
     assert spectrace.check(load_model(Source("t.spec", text))).verdict == verdict
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("ones", "verdict"), [(9, "holds"), (8, "violated")])
 def test_recursion_only_in_an_abstract_spec(ones, verdict, tmp_path) -> None:
     (tmp_path / "few.spec").write_text(
@@ -216,6 +219,7 @@ def test_fairness_applies_to_an_abstract_step_that_exceeds_a_capacity(tmp_path) 
     assert spectrace.check(tmp_path / "t.spec").property == "counter"
 
 
+@pytest.mark.slow
 def test_recursion_only_in_a_property(tmp_path) -> None:
     text = ONES.replace("< 9", "< 6") + "invariant Few: total(q) < {}\ninstance i:\n"
     (path := tmp_path / "t.spec").write_text(text.format(7))

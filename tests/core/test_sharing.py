@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 import spectrace
 from spectrace.base.source import Source
 from spectrace.core.instantiate.recursion import find_calls
@@ -27,6 +29,7 @@ def test_only_unconditional_calls_are_shared() -> None:
     ] == [1, 2]
 
 
+@pytest.mark.slow
 def test_the_values_are_the_same() -> None:
     result = spectrace.check(load_model(Source("top.spec", SPEC)))
     assert (result.verdict, result.distinct_states) == ("holds", 1 + 3 + 9 + 27)
