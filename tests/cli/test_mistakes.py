@@ -39,7 +39,7 @@ USAGE_ERRORS = {  # arguments, a part of the message, a part of the hint
     ),
     "-D unknown": (
         ["check", "lock.spec", "-D", "Clients=3"],
-        "`Clients` is no sort or parameter",
+        "`Clients` is not a sort or parameter",
         "did you mean `Client`?",
     ),
     "-D not a size": (

@@ -1,6 +1,4 @@
-"""Formatted text parses to the same tree, comments stay with their lines, and formatting is
-idempotent.
-"""
+"""The formatter keeps the syntax tree and the comments, and is idempotent."""
 
 from __future__ import annotations
 
@@ -14,7 +12,7 @@ from spectrace.base.source import Source
 from spectrace.language import syntax as s
 from spectrace.language.format import format_text, format_tree
 from spectrace.language.parse import parse, parse_all
-from spectrace.language.pretty import WIDTH
+from spectrace.language.printing.pretty import WIDTH
 
 from . import trees
 
@@ -25,7 +23,7 @@ def read(text: str) -> s.File:
     return parse(Source("test.spec", text))
 
 
-def formatted(text: str) -> str:
+def reformat(text: str) -> str:
     return format_text(Source("test.spec", text))
 
 
@@ -33,7 +31,7 @@ def formatted(text: str) -> str:
 def test_trees_round_trip(tree: s.File) -> None:
     text = format_tree(tree)
     assert read(text) == tree
-    assert formatted(text) == text
+    assert reformat(text) == text
 
 
 @tried(25, 250, trees.exprs)
@@ -54,10 +52,8 @@ def test_expressions_round_trip_in_every_position(e: s.Expr) -> None:
 
 
 @st.composite
-def commented(draw: st.DrawFn) -> str:
-    """A formatted text with random trailing comments, and comment lines that are indented like the
-    next line.
-    """
+def commented_texts(draw: st.DrawFn) -> str:
+    """A formatted text with random comments, both trailing and on their own lines."""
     out: list[str] = []
     lines = format_tree(draw(trees.files)).splitlines()
     for i, line in enumerate(lines):
@@ -69,16 +65,16 @@ def commented(draw: st.DrawFn) -> str:
     return "\n".join(out) + "\n" if out else ""
 
 
-@tried(25, 250, commented())
+@tried(25, 250, commented_texts())
 def test_comments_stay_where_they_are(text: str) -> None:
-    assert formatted(text) == text
+    assert reformat(text) == text
 
 
 @pytest.mark.parametrize("path", SPECS, ids=lambda p: p.stem)
 def test_shipped_specs(path: Path) -> None:
     """The shipped specs are already formatted."""
     text = path.read_text(encoding="utf-8")
-    assert formatted(text) == text
+    assert reformat(text) == text
 
 
 MESSY = """
@@ -136,7 +132,7 @@ instance i: Node = 3, Value = {a, b}   expect holds
 
 
 def test_layout() -> None:
-    assert formatted(MESSY) == TIDY
+    assert reformat(MESSY) == TIDY
 
 
 def test_long_lines_are_broken() -> None:
@@ -145,7 +141,7 @@ def test_long_lines_are_broken() -> None:
         f"action Go(a: int)\n    require {' and '.join(parts)}\n    if {' or '.join(parts)}\n"
         f"        x := f({', '.join(parts)})\n"
     )
-    after = formatted(text)
+    after = reformat(text)
     assert read(after) == read(text)
     assert all(len(line) <= WIDTH for line in after.splitlines())
     assert "\n        and some_quite_long_name_5 == 5\n" in after
@@ -157,7 +153,7 @@ def test_lines_that_were_broken_stay_broken() -> None:
         "invariant I:\n    forall a: Node.\n        x[a] == 1\n        and y[a] == 2  # both\n"
         "        # and\n        and z[a]\n"
     )
-    assert formatted(text) == text
+    assert reformat(text) == text
 
 
 def test_brackets() -> None:
@@ -178,7 +174,7 @@ def test_brackets() -> None:
         "f((a), (b))": "f(a, b)",
         "a and (forall x: T. p)": "a and forall x: T. p",
     }
-    added = {  # where Python reads the operators of sets in another order
+    added = {  # Python groups these set operators differently
         "a | b - c": "(a | b) - c",
         "a | b - c - d | e": "(a | b) - c - d | e",
         "a & b + c": "(a & b) + c",
@@ -186,6 +182,6 @@ def test_brackets() -> None:
     }
     rewritten |= added
     for text, after in {**{k: k for k in kept}, **rewritten}.items():
-        assert formatted(f"assume {text}\n") == f"assume {after}\n"
+        assert reformat(f"assume {text}\n") == f"assume {after}\n"
         assert not parse_all(Source("test.spec", f"assume {after}\n")).warnings
     assert all(parse_all(Source("test.spec", f"assume {text}\n")).warnings for text in added)

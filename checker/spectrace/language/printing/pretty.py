@@ -1,4 +1,4 @@
-"""Laying out text: documents with places where a line may break, and the lines they become.
+"""A pretty-printer in the style of Wadler: documents with optional line breaks, and their layout.
 
 A group stays on one line if it fits and was on one line in the source; otherwise all its own breaks
 are taken. Each Text records its source line, so that comments can be put back where they were.
@@ -17,7 +17,7 @@ INDENT = 4
 @dataclass(frozen=True, slots=True)
 class Text:
     text: str
-    line: int
+    line: int  # in the source
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,10 +47,10 @@ class Nest:
 
 @dataclass(frozen=True, slots=True)
 class Group:
-    """`broken`: the source had it on several lines."""
+    """Documents whose breaks are either all taken or all left out."""
 
     docs: Sequence[Doc]
-    broken: bool = False
+    broken: bool = False  # always take them: the source had this on several lines
 
 
 Doc: TypeAlias = "Text | Break | IfBroken | Nest | Group"
@@ -58,14 +58,14 @@ Doc: TypeAlias = "Text | Break | IfBroken | Nest | Group"
 
 @dataclass
 class Line:
-    """A line of output: its text, and the lines of the source its words come from."""
+    """A line of output."""
 
     indent: int
     text: str = ""
-    sources: list[int] = field(default_factory=list)
+    sources: list[int] = field(default_factory=list)  # the source line of each word
 
 
-def width(docs: Iterable[Doc]) -> int | None:
+def _measure(docs: Iterable[Doc]) -> int | None:
     """The width of `docs` on one line; None if one of their groups was broken in the source."""
     total = 0
     for d in docs:
@@ -75,7 +75,7 @@ def width(docs: Iterable[Doc]) -> int | None:
             case Break():
                 total += len(d.flat)
             case Nest() | Group():
-                inner = width(d.docs)
+                inner = _measure(d.docs)
                 if inner is None or (isinstance(d, Group) and d.broken):
                     return None
                 total += inner
@@ -85,7 +85,7 @@ def width(docs: Iterable[Doc]) -> int | None:
 def lay_out(docs: Sequence[Doc], indent: int) -> list[Line]:
     """The lines of a document that begins at this column."""
     lines = [Line(indent)]
-    _Layout(lines).put(docs, indent, False, 0)
+    _Layout(lines).write(docs, indent, False, 0)
     return [x for x in lines if x.text]
 
 
@@ -93,8 +93,8 @@ class _Layout:
     def __init__(self, lines: list[Line]) -> None:
         self.lines = lines
 
-    def put(self, docs: Sequence[Doc], indent: int, broken: bool, after: int) -> None:
-        """Writes docs; `after`: the width of what must follow on the same line."""
+    def write(self, docs: Sequence[Doc], indent: int, broken: bool, after: int) -> None:
+        """Writes documents. `after` is the width of the text that must follow on the same line."""
         for i, d in enumerate(docs):
             line = self.lines[-1]
             match d:
@@ -109,27 +109,27 @@ class _Layout:
                     else:
                         line.text += d.flat
                 case Nest():
-                    self.put(
-                        d.docs, indent + INDENT, broken, self._rest(docs[i + 1 :], broken, after)
-                    )
+                    rest = self._measure_rest(docs[i + 1 :], broken, after)
+                    self.write(d.docs, indent + INDENT, broken, rest)
                 case Group():
-                    rest = self._rest(docs[i + 1 :], broken, after)
-                    self.put(d.docs, indent, not self._fits(d, rest), rest)
+                    rest = self._measure_rest(docs[i + 1 :], broken, after)
+                    self.write(d.docs, indent, not self._fits(d, rest), rest)
 
-    def _rest(self, docs: Sequence[Doc], broken: bool, after: int) -> int:
+    def _measure_rest(self, docs: Sequence[Doc], broken: bool, after: int) -> int:
         """The width up to the next possible line break."""
-        total, ended = lead(docs, broken)
+        total, ended = _measure_until_break(docs, broken)
         return total if ended else total + after
 
     def _fits(self, group: Group, rest: int) -> bool:
-        size = None if group.broken else width(group.docs)
+        size = None if group.broken else _measure(group.docs)
         line = self.lines[-1]
         return size is not None and line.indent + len(line.text) + size + rest <= WIDTH
 
 
-def lead(docs: Sequence[Doc], may_end: bool) -> tuple[int, bool]:
-    """The width up to the first possible line break, and whether there is one. `may_end`: the
-    breaks of `docs` itself count as possible; those of a nested group always do.
+def _measure_until_break(docs: Sequence[Doc], may_end: bool) -> tuple[int, bool]:
+    """The width up to the first possible line break, and whether there is one.
+
+    may_end: the breaks of `docs` itself may be taken. Those of a nested group always may.
     """
     total = 0
     for d in docs:
@@ -141,7 +141,7 @@ def lead(docs: Sequence[Doc], may_end: bool) -> tuple[int, bool]:
             case Text():
                 total += len(d.text)
             case Group() | Nest():
-                inner, ended = lead(d.docs, may_end or isinstance(d, Group))
+                inner, ended = _measure_until_break(d.docs, may_end or isinstance(d, Group))
                 total += inner
                 if ended:
                     return total, True

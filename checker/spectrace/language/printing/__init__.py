@@ -1,0 +1,1 @@
+"""The parts of the formatter, which turns a syntax tree back into text."""
