@@ -99,7 +99,7 @@ def compare_enabled(instance: Instance) -> int:
                 instance, ir.Enabled(BOOL, name, process, (None,) * (len(fields) + keyed)), {}
             )
         except BindError as why:
-            assert "cannot be told" in why.text
+            assert "cannot determine whether" in why.text
             continue
         taken = [
             t for t in instance.actions if t.process == process and t.name in {a.name for a in own}
@@ -123,6 +123,7 @@ def compare_enabled(instance: Instance) -> int:
     return compared
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("chunk", range(3))
 def test_enabled_agrees_with_the_outcomes(chunk: int) -> None:
     compared = 0

@@ -39,7 +39,7 @@ terminal: true
 def test_a_condition_that_depends_on_the_change_is_refused(
     tmp_path: Path, lines: list[str]
 ) -> None:
-    with pytest.raises(BindError, match="whether `Fill` is enabled cannot be told"):
+    with pytest.raises(BindError, match="cannot determine whether `Fill` is enabled"):
         spectrace.bind(write(tmp_path, SPEC.format("\n    ".join(lines))))
 
 

@@ -52,7 +52,7 @@ def test_a_scenario_names_senders_if_its_instance_keeps_them(tmp_path: Path) -> 
     text = VOTES + "scenario s\n    Voter2: Cast(true)\n    Clerk receives Vote(true) from Voter2\n"
     fifo = write(tmp_path, f"network bag{text}instance i: Voter = 2, network fifo\n")
     assert spectrace.check(fifo, engine="python").verdict == "holds"
-    with pytest.raises(SpecErrors, match="nobody can tell who has sent"):
+    with pytest.raises(SpecErrors, match="does not record the sender"):
         spectrace.load(write(tmp_path, f"network fifo{text}instance i: Voter = 2, network bag\n"))
 
 

@@ -72,6 +72,7 @@ def counts(instance: spectrace.Instance, engine: str = "python") -> tuple[int, i
     return result.distinct_states, result.transitions
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("family", FAMILIES)
 def test_counting_agrees_with_listing(family: str, monkeypatch: pytest.MonkeyPatch) -> None:
     listed = [counts(jury(family, condition, 4)) for condition in CONDITIONS]
@@ -131,7 +132,7 @@ def seat(family: str, condition: str, size: int, ayes: list[int]) -> list[list[f
     panels = []
     for n in ayes:
         state = {"ayes": frozenset(jurors[:n]), "panel": frozenset()}
-        steps = (o for o in action.outcomes(state, None) if isinstance(o, LocalStep))
+        steps = (step for step in action.outcomes(state, None) if isinstance(step, LocalStep))
         panels.append([step.state["panel"] for step in islice(steps, 20)])
     return panels
 

@@ -1,6 +1,4 @@
-"""For any text, the front end returns a model or diagnostics that point into the text, and never
-crashes.
-"""
+"""For any text, the front end returns a model or diagnostics that point into the text."""
 
 from __future__ import annotations
 
@@ -24,9 +22,10 @@ SPECS = [
     p.read_text(encoding="utf-8") for p in sorted(Path(__file__).parents[2].glob("specs/**/*.spec"))
 ]
 WORDS = sorted(set(re.findall(r"\w+|[^\w\s]+|\n +|\n", "\n".join(SPECS))))
+TOKENS = [*WORDS, "    ", "\t", "\n", '"', "é", "\r\n"]
 
 
-def checked_errors(text: str) -> SpecErrors | None:
+def load_and_check_errors(text: str) -> SpecErrors | None:
     """Loads a text and returns its errors, whose lines must be within the text."""
     source = Source("broken.spec", text)
     try:
@@ -42,8 +41,8 @@ def checked_errors(text: str) -> SpecErrors | None:
 
 
 @st.composite
-def mutated(draw: st.DrawFn) -> str:
-    """A shipped spec with some words lost, doubled, or replaced by others."""
+def mutated_specs(draw: st.DrawFn) -> str:
+    """A shipped spec with some words deleted, doubled, or replaced by others."""
     parts = re.findall(r"\w+|[^\w\s]+|[ \n]+", draw(st.sampled_from(SPECS)))
     for _ in range(draw(st.integers(1, 4))):
         at = draw(st.integers(0, len(parts) - 1))
@@ -53,25 +52,19 @@ def mutated(draw: st.DrawFn) -> str:
     return "".join(parts)
 
 
-@tried(25, 250, mutated())
+@tried(25, 250, mutated_specs())
 def test_mutated_specs(text: str) -> None:
-    checked_errors(text)
+    load_and_check_errors(text)
 
 
-@tried(
-    25,
-    250,
-    st.lists(st.sampled_from([*WORDS, "    ", "\t", "\n", '"', "é", "\r\n"]), max_size=60).map(
-        " ".join
-    ),
-)
+@tried(25, 250, st.lists(st.sampled_from(TOKENS), max_size=60).map(" ".join))
 def test_words_in_any_order(text: str) -> None:
-    checked_errors(text)
+    load_and_check_errors(text)
 
 
 @tried(25, 250, trees.files)
 def test_random_syntax_trees(tree: object) -> None:
-    checked_errors(format_tree(tree))  # type: ignore[arg-type]
+    load_and_check_errors(format_tree(tree))  # type: ignore[arg-type]
 
 
 @pytest.mark.parametrize("part", ["not ", "-", "forall x in A. "])
@@ -88,7 +81,7 @@ def test_too_deep(part: str, function: Callable[[Source], object]) -> None:
 
 
 @pytest.mark.parametrize("lost", ["(", ")", "]", "="])
-def test_one_mistake_does_not_hide_another(lost: str) -> None:
+def test_one_error_does_not_hide_another(lost: str) -> None:
     """A syntax error and a misspelt name below it are both reported, and nothing else is."""
     broken = {
         "(": "def f a: A) = true",
@@ -100,13 +93,13 @@ def test_one_mistake_does_not_hide_another(lost: str) -> None:
         f"protocol t\nsort A\n{broken}\nprocess A\n    var x: bool = false\n    action Go\n"
         "        x := nott\n"
     )
-    errors = checked_errors(text)
+    errors = load_and_check_errors(text)
     assert errors is not None
     assert [d.span.line for d in errors.diagnostics] == [3, 7]
 
 
 def test_a_bracket_in_the_place_of_a_member() -> None:
     """Error recovery discards the line, and then the whole process."""
-    with pytest.raises(SpecErrors) as why:
+    with pytest.raises(SpecErrors) as raised:
         load_model(Source("p", "protocol p\nprocess Node\n    ) next: 0..2 = 0\n        pass\n"))
-    assert why.value.diagnostics[0].code == "E106"
+    assert raised.value.diagnostics[0].code == "E106"

@@ -1,7 +1,7 @@
 """The iterations of every `for` that the front end accepts commute.
 
-Random loops that are accepted are run by the definition in random states, with many orders of the
-elements. All orders must give the same state and messages, or all must fault.
+The reference interpreter runs random accepted loops in random states, with many orders of the
+elements. All orders must give the same state and messages, or all must fail.
 """
 
 from __future__ import annotations
@@ -64,8 +64,15 @@ NUMBERS = [
     "m[{v}] - 1",
 ]
 CONDITIONS = [
-    "{v} in seen", "{w} != {v}", "d[{v}] > 0", "n > 1", "last == none", "p[{v}][{w}]", "m[{v}] == 0", "len(few) > 0",
-]  # fmt: skip
+    "{v} in seen",
+    "{w} != {v}",
+    "d[{v}] > 0",
+    "n > 1",
+    "last == none",
+    "p[{v}][{w}]",
+    "m[{v}] == 0",
+    "len(few) > 0",
+]
 NETWORK_CONDITIONS = [
     "sent M({v}, _)",
     "sent M(_, true)",
@@ -76,11 +83,29 @@ NETWORK_CONDITIONS = [
     "sent M({v}, true) to {w}",
 ]
 STATEMENTS = [
-    "n += {e}", "n -= {e}", "own += {e}", "g += {e}", "m[{v}] := {e}", "m[{v}] += {e}", "m[{w}] += {e}", "m[{w}] -= {e}",
-    "d[{v}] += {e}", "d[{w}] -= {e}", "seen += {{{v}}}", "seen -= {{{w}}}", "few += {{{w}}}", "few -= {{{v}}}", "last := {v}",
-    "p[{v}][{w}] := {c}", "p[{w}][{v}] := {c}", "send M({v}, {c}) to {v}", "send M({v}, {c}) to {w}", "send M({w}, {c}) to {v}",
-    "send K to {v}", "n := {e}",
-]  # fmt: skip
+    "n += {e}",
+    "n -= {e}",
+    "own += {e}",
+    "g += {e}",
+    "m[{v}] := {e}",
+    "m[{v}] += {e}",
+    "m[{w}] += {e}",
+    "m[{w}] -= {e}",
+    "d[{v}] += {e}",
+    "d[{w}] -= {e}",
+    "seen += {{{v}}}",
+    "seen -= {{{w}}}",
+    "few += {{{w}}}",
+    "few -= {{{v}}}",
+    "last := {v}",
+    "p[{v}][{w}] := {c}",
+    "p[{w}][{v}] := {c}",
+    "send M({v}, {c}) to {v}",
+    "send M({v}, {c}) to {w}",
+    "send M({w}, {c}) to {v}",
+    "send K to {v}",
+    "n := {e}",
+]
 
 
 class LoopWriter:
@@ -146,10 +171,9 @@ def random_value(rng: random.Random, t: Type) -> Any:
         case MapOf(k, v):
             return Map((key, random_value(rng, v)) for key in values(k))
         case Set(e, cap):
-            every = list(values(e))
-            return frozenset(
-                rng.sample(every, rng.randint(0, min(len(every), 2 if cap is None else int(cap))))
-            )  # type: ignore[call-overload]
+            elements = list(values(e))
+            limit = min(len(elements), 2 if cap is None else int(cap))
+            return frozenset(rng.sample(elements, rng.randint(0, limit)))
         case BagOf(e, cap):
             bag = Bag()
             for x in rng.choices(list(values(e)), k=rng.randint(0, int(cap))):  # type: ignore[call-overload]
@@ -161,32 +185,32 @@ def random_value(rng: random.Random, t: Type) -> Any:
 
 
 def outcomes(instance: Instance, state: dict[str, Any]) -> Counter[Any]:
-    """The outcomes of action A: for each choice of parameters the state and the messages, or None
-    for a fault.
-    """
+    """Counts the outcomes of action A: its choices, and its state and messages unless it fails."""
     (action,) = (a for a in instance.actions if a.name == "A")
-    found: Counter[Any] = Counter()
-    for o in interpreter.successors(instance, action, state):
-        after = None if o.state is None else frozenset(o.state.items())
-        found[o.choices, after, None if o.fault else frozenset(Counter(o.sent).items())] += 1
-    return found
+    counts: Counter[Any] = Counter()
+    for outcome in interpreter.successors(instance, action, state):
+        after = None if outcome.state is None else frozenset(outcome.state.items())
+        sent = None if outcome.fault else frozenset(Counter(outcome.sent).items())
+        counts[outcome.choices, after, sent] += 1
+    return counts
 
 
 def check_loops(seeds: range, monkeypatch: pytest.MonkeyPatch) -> int:
     """Tests the random loop of each seed. Returns how many loops were accepted."""
     orders = random.Random(0)
 
-    def in_some_order(s: Any, env: Any, world: Any, so_far: Any) -> Any:
-        elements = list(interpreter.sort_elements(interpreter.evaluate(s.domain, env, world)))
+    def run_in_random_order(s: Any, env: Any, scope: Any, so_far: Any) -> Any:
+        elements = list(interpreter.sort_elements(interpreter.evaluate(s.domain, env, scope)))
         orders.shuffle(elements)
         for x in elements:
-            (outcome,) = interpreter._run(s.body, {**env, s.name: x}, world, so_far)
+            (outcome,) = interpreter._run(s.body, {**env, s.name: x}, scope, so_far)
             if outcome.fault:
                 raise outcome.fault
-            world, so_far = interpreter.EvaluationScope(world.instance, outcome.state), outcome  # type: ignore[arg-type]
-        return world, so_far
+            scope = interpreter.EvaluationScope(scope.instance, outcome.state)
+            so_far = outcome
+        return scope, so_far
 
-    monkeypatch.setattr(interpreter, "_for_all", in_some_order)
+    monkeypatch.setattr(interpreter, "_for_all", run_in_random_order)
     accepted = 0
     for seed in seeds:
         text = LoopWriter(seed).spec()

@@ -38,33 +38,34 @@ instance small: limit = 2
         ("count += 1", "cuont += 1"),
     ],
 )
-def test_a_mistake_is_corrected(right: str, wrong: str) -> None:
+def test_an_error_is_corrected(right: str, wrong: str) -> None:
     source = Source("counter.spec", SPEC.replace(right, wrong))
     for _ in range(2):
         try:
             load_model(source)
-        except SpecErrors as why:
+        except SpecErrors as errors:
             offered = [
                 (d, fix)
-                for d, fix in zip(why.diagnostics, suggest_fixes(why.diagnostics), strict=True)
+                for d, fix in zip(
+                    errors.diagnostics, suggest_fixes(errors.diagnostics), strict=True
+                )
                 if fix is not None
             ]
             assert offered
-            source = Source(
-                source.name, apply_replacement(source.text, offered[0][0].span, offered[0][1])
-            )
+            diagnostic, fix = offered[0]
+            source = Source(source.name, apply_replacement(source.text, diagnostic.span, fix))
     load_model(source)
 
 
 def test_a_hint_that_does_not_fix_the_error_is_not_offered() -> None:
     """The hint says `x += 1`, but the variable has another name."""
-    with pytest.raises(SpecErrors) as why:
+    with pytest.raises(SpecErrors) as raised:
         load_model(Source("counter.spec", SPEC.replace("count += 1", "count++")))
-    assert list(suggest_fixes(why.value.diagnostics)) == [None]
+    assert list(suggest_fixes(raised.value.diagnostics)) == [None]
 
 
 @pytest.mark.parametrize("wrong", ["cuont += 1", "requires true"])
 def test_a_hint_with_a_fix_can_be_written_as_json(wrong: str) -> None:
-    with pytest.raises(SpecErrors) as why:
+    with pytest.raises(SpecErrors) as raised:
         load_model(Source("counter.spec", SPEC.replace("count += 1", wrong)))
-    assert msgspec.json.encode(why.value.diagnostics[0].hint).startswith(b'"did you mean')
+    assert msgspec.json.encode(raised.value.diagnostics[0].hint).startswith(b'"did you mean')

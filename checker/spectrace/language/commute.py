@@ -1,5 +1,6 @@
-"""Checks that the iterations of a `for` commute: any order gives the same state, messages and
-faults.
+"""Checks that the iterations of a `for` commute.
+
+Every order must give the same state, messages and errors.
 
 An iteration may write a location that no other iteration accesses; add to (or only remove from) a
 sum or set that the loop does not read; and send messages that no other iteration tests for. A sum
@@ -35,9 +36,7 @@ class Commute:
         self.sums = Sums(names, self.reads)
 
     def check_loops(self, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
-        """Checks each loop in `body`, and hoists out the sums that could leave their range
-        midway.
-        """
+        """Checks each loop in `body`, and hoists the sums that could overflow midway."""
         out: list[ir.Stmt] = []
         for st in body:
             match st:
@@ -136,9 +135,10 @@ class Commute:
     def _network_reads(
         self, e: ir.Expr, loop_names: frozenset[str], seen: frozenset[str] = frozenset()
     ) -> Iterator[tuple[ir.Sent | ir.InFlight, set[int]]]:
-        """Each read of the network in `e`, with the positions of its arguments that are the loop
-        variable. loop_names: the names that stand for that variable. seen: the definitions
-        already entered.
+        """Yields each read of the network in `e`, with the positions of the loop variable in it.
+
+        loop_names: the names that stand for the loop variable.
+        seen: the definitions that were already visited.
         """
         match e:
             case ir.InFlight():
@@ -162,9 +162,9 @@ class Commute:
     def _check_variable(
         self, loop: ir.ForAll, var: str, writes: list[ir.Assign], inside: list[ir.Stmt]
     ) -> list[ir.Stmt]:
-        """Checks one variable that the body writes: it must be indexed by the loop variable, or be
-        a sum that the loop does not read. Returns the statements to hoist before the loop, if
-        any.
+        """Checks one variable that the loop writes. Returns the statements to hoist, if any.
+
+        The variable must be indexed by the loop variable, or be a sum that the loop does not read.
         """
         name = ir.base_name(loop.name)
         user = self.user_name[var]

@@ -22,8 +22,11 @@ class CannotConvert(Exception):
 
 
 class Converter:
-    """Builds conversions for the expression at `span`. `fresh`: makes binder names. `partial`: a
-    member that the target enum lacks is a spec fault when it occurs, rather than an error now."""
+    """Builds conversions for the expression at `span`.
+
+    fresh: makes names for binders.
+    partial: if the target enum lacks a member, that is an evaluation error, not a type error.
+    """
 
     def __init__(self, fresh: Callable[[str], str], span: Span, partial: bool = False) -> None:
         self.fresh = fresh
@@ -31,8 +34,10 @@ class Converter:
         self.partial = partial
 
     def convert(self, e: ir.Expr, t: Type) -> ir.Expr:
-        """`e` with the enums and records of t in place of its own of the same names. Any other
-        difference is left to the caller. Raises CannotConvert."""
+        """Converts the enums and records of `e` to those of the same names in `t`.
+
+        Any other difference is left to the caller. Raises CannotConvert.
+        """
         if isinstance(t, types.Option) and not isinstance(e.type, types.Option):
             t = t.elem
         if not _need_conversion(e.type, t):
@@ -147,9 +152,7 @@ def _declarations(t: Type) -> Iterator[types.Enum | types.Record]:
 
 
 def find_clash(t: Type, declared: dict[str, Type]) -> str | None:
-    """The name of a record in t that another spec, with the types `declared`, declares
-    otherwise.
-    """
+    """The name of a record in `t` that has a different declaration in `declared`."""
     if isinstance(t, types.Record):
         other = declared.get(t.name)
         if (

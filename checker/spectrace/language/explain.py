@@ -65,9 +65,7 @@ def expected_terminals(e: UnexpectedInput) -> frozenset[str]:
 
 
 def _match_common_error(source: Source, line: int, column: int) -> tuple[str, str, Span] | None:
-    """The first entry of COMMON_ERRORS that matches here: message, hint, and the span to
-    underline.
-    """
+    """The message, hint and span of the first entry of COMMON_ERRORS that matches here."""
     text = source.line(line)
     before = text[: column - 1]
     here = text[column - 1 :]
@@ -136,7 +134,8 @@ def _code_end(text: str) -> int:
 
 
 def _explain_missing_block(source: Source, line: int, first: bool) -> Diagnostic:
-    """The error for a missing block. Its header is the last line with code before the error.
+    """The error for a missing block, whose header is the last code line before the error.
+
     first: the error is at the first word of its line.
     """
     number = line - 1 if first else line
@@ -316,8 +315,9 @@ def _unfinished_line_hint(accepts: frozenset[str]) -> str | None:
 def _explain_unknown_word(
     source: Source, line: int, word: str, column: int, accepts: frozenset[str]
 ) -> Diagnostic:
-    """`requre x > 3`: a misspelt keyword was parsed as a variable, so the error comes at the next
-    token.
+    """Recognizes a misspelt keyword, as in `requre x > 3`.
+
+    It was parsed as a variable, so the error comes at the next token.
     """
     near = get_close_matches(word, STATEMENTS, 1, 0.7)
     hint = SYNONYMS.get(word) or (did_you_mean(near[0]) if near else _misplaced_keyword_hint(word))

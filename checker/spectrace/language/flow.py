@@ -93,9 +93,10 @@ class Flow:
         self.definition_reads = {d.key: frozenset(d.footprint.reads) for d in names.all_defs()}
 
     def check(self, body: tuple[ir.Stmt, ...], inside: Procedure | None = None) -> None:
-        """Reports values that are overwritten unread. `inside`: the definition whose body this is;
-        None for an action. Both assignments must stand in this body: overwriting what a called
-        definition assigned is allowed.
+        """Reports values that are overwritten before they are read.
+
+        Both assignments must be in this body: it may overwrite what a called definition assigned.
+        `inside` is the definition whose body this is, or None for an action.
         """
         self.inside = inside
         self._find_overwrites(body, {}, set())
@@ -118,9 +119,10 @@ class Flow:
     def _find_overwrites(
         self, body: tuple[ir.Stmt, ...], pending: dict[str, Span], seen: set[str]
     ) -> dict[str, Span]:
-        """`pending`: the variables that were assigned as a whole and not read since, with the
-        assignment's span. Returns what is pending after `body`, and adds the variables it reads to
-        `seen`.
+        """Returns the assignments that are still unread after `body`.
+
+        pending: the span of each whole-variable assignment that is unread before it.
+        seen: receives the variables that `body` reads.
         """
         pending = dict(pending)
         for st in body:

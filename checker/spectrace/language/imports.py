@@ -71,9 +71,7 @@ class Imports:
         return self._own.copy(e) if self._own else e
 
     def mark_external(self, uses: Uses) -> None:
-        """Drops the uses inside modules, and marks references to a module's names as pointing to
-        another file.
-        """
+        """Drops the uses inside modules, and marks references to their names as external."""
         for at, to in list(uses.references.items()):
             if at.line > LINES_PER_MODULE:
                 del uses.references[at]
@@ -389,9 +387,7 @@ def shift_lines(tree: s.File, down: int) -> s.File:
 
 
 class _Module(Copy):
-    """Instantiates a module: renames what it declares, and substitutes values for its sorts and
-    parameters.
-    """
+    """Instantiates a module: renames its declarations, and fills in its sorts and parameters."""
 
     def __init__(self, names: dict[str, str], values: dict[str, s.Expr], clash: set[str]) -> None:
         self.names = names

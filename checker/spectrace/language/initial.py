@@ -13,9 +13,10 @@ from spectrace.language.scope import TRUE, LocalName
 
 
 def desugar_identity_params(tree: s.File) -> s.File:
-    """Rewrites `param root: Node`, for a sort Node, to a read-only variable that starts as any
-    identity. Several such parameters get distinct identities. Unlike a fixed identity, this keeps
-    the symmetry of the sort.
+    """Rewrites `param root: Node` to a read-only variable that starts as any identity of the sort.
+
+    Several such parameters get distinct identities. Unlike a fixed identity, this keeps the
+    symmetry of the sort.
     """
     sorts: dict[str, list[str]] = {
         n.name: [] for d in tree.decls if isinstance(d, s.SortDecl) for n in d.names

@@ -25,8 +25,10 @@ COUNTS = ("states", "orbits", "transitions", "length", "depth")
 
 
 class Instances:
-    """Reads the instances of one file, once everything else is known. defaults: the parameters
-    that have a default. properties: the kind of each property, by its name.
+    """Reads the instances of one file, after all other declarations.
+
+    defaults: the parameters that have a default.
+    properties: the kind of each property, by name.
     """
 
     def __init__(
@@ -373,9 +375,7 @@ class Instances:
             )
 
     def _fair(self, item: s.FairItem) -> list[tuple[str, str, m.Fairness | None]]:
-        """An instance's override of the fairness of an action, a handler, a process or a `steps`
-        block.
-        """
+        """Reads an override of the fairness of an action, handler, process or `steps` block."""
         name = item.name.name
         names = self.names
         steps = dict.fromkeys(names.steps.values())

@@ -1,6 +1,4 @@
-"""From text to Model: parses, resolves names, types the bodies, and runs the whole-spec checks.
-This file fixes their order.
-"""
+"""Runs the passes from text to Model: parsing, name resolution, typing and whole-spec checks."""
 
 from __future__ import annotations
 
@@ -82,8 +80,10 @@ def read_text(
     parse: Callable[[Source], Parsed] = read_once,
     module: Read = read_file,
 ) -> Reading:
-    """Reads a text and collects its errors. load: reads its abstract specs (None: skip them).
-    module: reads its imports. Raises SpecErrors only if the text is nested too deeply.
+    """Reads a text and collects its errors. Raises SpecErrors only if it is nested too deeply.
+
+    load: reads its abstract specs; None skips them.
+    module: reads its imports.
     """
     report = Report(source)
     with not_too_deep(source, lambda: report.at):
@@ -305,9 +305,7 @@ class Loader:
         return quorums, defs
 
     def _quorum(self, d: s.QuorumDecl, sort: Sort) -> tuple[m.Quorum, m.Def]:
-        """The declaration of a family of quorums, and a definition whose value is the set of all
-        its quorums.
-        """
+        """The declaration of a family of quorums, and a definition of the set of all of them."""
         infer = self.infer("constant", what="a quorum")
         members = Set(sort)
         binder = d.binder or s.Ident(d.name.span, "q")
@@ -468,8 +466,9 @@ class Loader:
             self.actions.append(replace(action, steps=self.names.steps.get(h.span)))
 
     def _discard(self, infer: Infer, h: s.Handler) -> tuple[ir.Expr | None, tuple[ir.Stmt, ...]]:
-        """The `discard` condition of a handler, if any, and its body, which then starts with the
-        negated condition as a guard.
+        """The `discard` condition of a handler, if any, and its body.
+
+        The negated condition becomes the first guard of the body.
         """
         first = h.body[0]
         if not isinstance(first, s.Discard):
@@ -572,8 +571,9 @@ def sent_messages(node: object) -> Iterator[str]:
 def parse_expr_in(
     model: m.Model, text: str, scope: str = "constant", name: str = "<argument>"
 ) -> ir.Expr:
-    """Parses and types a standalone expression, as after `-D`. scope: "constant" (numbers, bools,
-    enum members, parameters, sizes) or "property" (also the state). Raises SpecErrors.
+    """Parses and type-checks a standalone expression, as after `-D`. Raises SpecErrors.
+
+    scope: "constant", or "property" if the expression may read the state.
     """
     return Phrases(model).read(text, scope, name)
 
@@ -581,9 +581,10 @@ def parse_expr_in(
 def parse_steps(
     model: m.Model, text: str, given: IdentityNames, name: str = "<steps>"
 ) -> tuple[m.Model, m.Scenario]:
-    """A scenario given on its own, as lines. `given`: the names of identities. The returned model
-    has a source with these lines, so that reasons can quote them. Raises SpecErrors, whose places
-    are in `text`.
+    """Reads a standalone scenario. Raises SpecErrors with locations in `text`.
+
+    `given` has the names of identities. The source of the returned model includes the scenario's
+    lines, so that messages can quote them.
     """
     from spectrace.language.recover import recover
 
@@ -641,8 +642,10 @@ class Phrases:
         name: str = "<argument>",
         names: dict[str, Type] | None = None,
     ) -> ir.Expr:
-        """A typed expression. `names`: additional names in scope (possibly `self`) with their
-        types; each becomes a Local of the same name. Raises SpecErrors.
+        """Parses and type-checks an expression. Raises SpecErrors.
+
+        `names` has the types of additional names in scope, possibly `self`. Each becomes a Local of
+        the same name.
         """
         from spectrace.language.parse import parse_expression
 

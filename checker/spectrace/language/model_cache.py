@@ -1,6 +1,4 @@
-"""Caches models and instances between runs (cache.py), since building them takes longer than a
-small search.
-"""
+"""Caches models and instances on disk, as building them takes longer than a small search."""
 
 from __future__ import annotations
 
@@ -40,7 +38,8 @@ def model_of(source: Source, refined: bool = True) -> Model:
 
 def _stored_model(source: Source, refined: bool) -> Model:
     """The model of a source that embeds its modules, or is read without its abstract specs.
-    Cached, as every node of a cluster loads it.
+
+    It is cached, as every node of a cluster loads it.
     """
     name = f"stored model {code_version()} {refined} {source.name}\0{source.packed}"
     if (pickled := cache.read(name)) is not None:
@@ -90,9 +89,7 @@ def _cached_model(source: Source) -> Model:
 
 
 def _is_current(model: Model) -> bool:
-    """Does every `import` and `refines` behind a cached model still lead to the same file and
-    text?
-    """
+    """Does every `import` and `refines` of a cached model still resolve to the same text?"""
     for dependency in model.dependencies:
         find = find_module if dependency.word == "import" else find_abstract_spec
         path = find(dependency.user, dependency.written)
@@ -110,9 +107,7 @@ def instance_of(
     sizes: Mapping[str, int | bool | str],
     bind: Callable[[], Instance],
 ) -> Instance:
-    """The result of `bind`, cached by the spec's text, the instance's name and the overridden
-    sizes.
-    """
+    """The result of `bind`, cached by spec text, instance name and overridden sizes."""
     given = sorted(sizes.items(), key=repr)
     if not all(type(x) in (int, bool, str) for item in given for x in item):
         return bind()

@@ -30,8 +30,9 @@ MAX_COMPARED = 500
 
 
 class Report:
-    """Collects diagnostics. `unparsed_names`: names in text that failed to parse or to import.
-    They are not reported as unknown.
+    """Collects diagnostics.
+
+    `unparsed_names` occur in text that failed to parse or import. They are not reported as unknown.
     """
 
     def __init__(self, source: Source, unparsed_names: frozenset[str] = frozenset()) -> None:
@@ -146,9 +147,7 @@ class Variable:
 
 @dataclass
 class Footprint:
-    """What an expression reads, each with the place of the first read: variables, `sent`,
-    `byzantine`, `enabled`; also `self`.
-    """
+    """The state that an expression reads, with the location of each first read."""
 
     reads: dict[str, Span] = field(default_factory=dict)
     sent: Span | None = None
@@ -218,8 +217,9 @@ class Message:
 
 @dataclass
 class SendSite:
-    """One `send`: from which process (None: a global action), to which type of identity (None:
-    everyone).
+    """A `send` statement.
+
+    Its process is None in a global action, and its addressee type is None in a broadcast.
     """
 
     span: Span
@@ -230,9 +230,7 @@ class SendSite:
 
 @dataclass
 class SentSite:
-    """One `sent`, with the type and place of its `to` and of its `from`; None for one that is left
-    out.
-    """
+    """A `sent` expression, with the type and location of its `to` and `from`, if it has them."""
 
     span: Span
     to: tuple[Type, Span] | None

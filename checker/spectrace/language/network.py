@@ -18,9 +18,7 @@ from spectrace.language.wording import describe
 
 
 class Network:
-    """Checks the messages of one file and builds their declarations, which suit all its
-    networks.
-    """
+    """Checks the messages of one file, and declares them for every network that it uses."""
 
     def __init__(self, names: Names, types: TypeReader) -> None:
         self.names = names
@@ -165,9 +163,7 @@ class Network:
         return process.ident if process and not problem else None
 
     def _check_parties(self, msg: Message, to: Type | None, sender: Type | None) -> None:
-        """Checks p and q in `sent M to p from q` against the message's addressee and sender
-        types.
-        """
+        """Checks the types of `p` and `q` in `sent M to p from q`."""
         for site in msg.sent_sites:
             if site.to and to is None:
                 self.report.error(

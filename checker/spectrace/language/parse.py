@@ -32,9 +32,7 @@ def parse(source: Source) -> s.File:
 
 @contextmanager
 def not_too_deep(source: Source, place: Callable[[], Span | None] = lambda: None) -> Iterator[None]:
-    """Turns RecursionError into SpecErrors, located at the span that `place` returns, or else at
-    the longest line.
-    """
+    """Turns RecursionError into SpecErrors, at the span from `place` or else the longest line."""
     try:
         with limit_call_depth(READ_DEPTH):
             yield
@@ -92,9 +90,10 @@ _cached_parse = lru_cache(maxsize=128)(_parse_cleanly)
 
 
 def read_once(source: Source) -> Parsed:
-    """Like `parse_all`, but cached by text, so the tree must not be changed. The same text is
-    often read again: for the expressions of a binding, as a module or an abstract spec, and under
-    another file name in each record.
+    """Like `parse_all`, but cached by text, so the tree must not be changed.
+
+    The same text is often read again: for the expressions of a binding, as a module or an abstract
+    spec, and under another file name in each record.
     """
     return parse_all(source, _cached_parse)
 

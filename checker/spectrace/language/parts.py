@@ -1,6 +1,4 @@
-"""Incremental parsing for editors, which parse after every keystroke: only changed declarations are
-parsed again.
-"""
+"""Incremental parsing for editors: only the declarations that changed are parsed again."""
 
 from __future__ import annotations
 

@@ -71,9 +71,7 @@ def replacement(found: re.Match[str]) -> str:
 
 
 def describe_character(char: str) -> tuple[str, str | None]:
-    """The description of a character that the language does not use, and a hint on what to write
-    instead.
-    """
+    """Describes a character that the language does not use, and suggests a replacement."""
     if char.isascii() and char.isprintable():
         return f"`{char}`", None
     name = unicodedata.name(char, f"U+{ord(char):04X}").lower()

@@ -43,7 +43,8 @@ def recover(
     source: Source, broken: bool = False
 ) -> tuple[s.File, list[Diagnostic], frozenset[str]]:
     """The declarations that parse, the diagnostics, and the names in the discarded lines.
-    `broken`: the whole text is known to have an error.
+
+    broken: the text is already known to have an error.
     """
     decls: list[s.Decl] = []
     diagnostics: list[Diagnostic] = []
@@ -79,9 +80,7 @@ def recover(
 
 
 def _without_follow_ups(source: Source, diagnostics: list[Diagnostic]) -> list[Diagnostic]:
-    """Drops follow-up errors: if a reserved word was declared as a name, each use of it fails
-    too.
-    """
+    """Drops follow-up errors: each use of a reserved word that was declared as a name."""
     names = {source.snippet(d.span) for d in diagnostics if d.code == "E107"}
 
     def follows(d: Diagnostic) -> bool:

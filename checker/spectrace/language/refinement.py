@@ -269,8 +269,9 @@ class Mapping:
         return e
 
     def _extend(self) -> None:
-        """Sets `extended`: the names of this spec, plus the abstract spec's types and enum members
-        that do not clash.
+        """Sets `extended` to this spec's names plus the abstract spec's types and enum members.
+
+        Where names clash, those of this spec win.
         """
         names = self.names
         added = dict[str, tuple[str, Type]]()

@@ -1,8 +1,7 @@
-"""Enters the declarations of a file into the symbol tables: types, variables, messages, processes,
-definitions.
+"""Builds the symbol tables of a file: types, variables, messages, processes and definitions.
 
-There are two passes: the first enters every name (so that order does not matter, and duplicates are
-found), the second reads the types. Bodies are left to infer.py.
+The first pass enters every name, so that order does not matter and duplicates are found. The second
+reads the types. Bodies are checked later, by load.py.
 """
 
 from __future__ import annotations
@@ -58,6 +57,7 @@ NETWORKS = ("set", "bag", "fifo")
 
 
 def each(tree: s.File, kind: type[D]) -> list[D]:
+    """The top-level declarations of one kind."""
     return [d for d in tree.decls if isinstance(d, kind)]
 
 
@@ -76,19 +76,20 @@ class Resolver:
 
     def resolve(self) -> Names:
         self._enter_names()
-        self._params()
+        self._resolve_params()
         for name in self.types.decls:
             self.types.declared(name)
         self._check_duplicates()
-        self._messages()
-        self._processes()
+        self._resolve_networks()
+        self._declare_messages()
+        self._declare_processes()
         for d in each(self.tree, s.VarDecl):
-            self._global_var(d)
-        for f in each(self.tree, s.DefDecl):
-            self._define(f, None)
-        for b in each(self.tree, s.ProcedureDecl):
-            self._procedure(b, None)
-        self._variable_keys()
+            self._declare_global(d)
+        for definition in each(self.tree, s.DefDecl):
+            self._declare_definition(definition, None)
+        for procedure in each(self.tree, s.ProcedureDecl):
+            self._declare_procedure(procedure, None)
+        self._qualify_shared_names()
         return self.names
 
     # ── pass 1: names ──
@@ -101,14 +102,14 @@ class Resolver:
                         if self._enter("sort", n):
                             self.names.types[n.name] = Sort(n.name)
                 case s.EnumDecl():
-                    self._enum(d)
+                    self._enter_enum(d)
                 case s.ParamDecl():
                     self._enter("param", d.name)
                 case s.TypeDecl():
                     self._enter("type", d.name)
                 case s.RecordDecl():
                     self._enter("record", d.name)
-                    self._distinct([f.name for f in d.fields], "field")
+                    self._check_distinct([f.name for f in d.fields], "fields")
                     self.names.uses.fields |= {
                         (d.name.name, f.name.name): f.name.span for f in d.fields
                     }
@@ -127,36 +128,42 @@ class Resolver:
     def _enter(self, kind: str, name: s.Ident) -> bool:
         """Enters a global name. If the name is taken, reports an error and returns False."""
         if name.name in RESERVED and kind == "def":
-            self.report.error("E201", f"`{name.name}` is built in", name.span, "another name")
+            self._report_name_taken(name, "is built in")
             return False
-        before = self.names.symbols.get(name.name)
-        if before:
-            self.report.error(
-                "E201",
-                f"`{name.name}` is already {a_kind(before.kind)}, "
-                f"declared in line {before.span.line}",
-                name.span,
-                "another name",
-            )
+        if not self._check_not_global(name):
             return False
         self.names.symbols[name.name] = Symbol(kind, name.name, name.span)
         return True
 
-    def _distinct(self, names: Iterable[s.Ident], what: str) -> None:
+    def _check_not_global(self, name: s.Ident) -> bool:
+        """Reports an error and returns False if a global symbol has this name."""
+        symbol = self.names.symbols.get(name.name)
+        if symbol:
+            problem = f"is already {a_kind(symbol.kind)}, declared in line {symbol.span.line}"
+            self._report_name_taken(name, problem)
+        return symbol is None
+
+    def _report_name_taken(self, name: s.Ident, problem: str) -> None:
+        self.report.error("E201", f"`{name.name}` {problem}", name.span, "another name")
+
+    def _is_first_declaration(self, name: s.Ident) -> bool:
+        return self.names.symbols[name.name].span == name.span
+
+    def _check_distinct(self, names: Iterable[s.Ident], plural: str) -> None:
         seen: set[str] = set()
         for n in names:
             if n.name in seen and n.name != "_":
                 self.report.error(
-                    "E201", f"two {what}s are called `{n.name}`", n.span, "another name"
+                    "E201", f"two {plural} are called `{n.name}`", n.span, "another name"
                 )
             seen.add(n.name)
 
-    def _enum(self, d: s.EnumDecl) -> None:
-        members = [
-            m
-            for m in d.members
-            if (d.steps and m.name in self.names.members) or self._enter("member", m)
-        ]
+    def _enter_enum(self, d: s.EnumDecl) -> None:
+        members = []
+        for m in d.members:
+            is_shared_label = d.steps and m.name in self.names.members
+            if is_shared_label or self._enter("member", m):
+                members.append(m)
         t = Enum(d.name.name, tuple(m.name for m in members))
         if self._enter("enum", d.name):
             self.names.types[d.name.name] = t
@@ -165,9 +172,9 @@ class Resolver:
 
     # ── pass 2: types ──
 
-    def _params(self) -> None:
+    def _resolve_params(self) -> None:
         for d in each(self.tree, s.ParamDecl):
-            if self.names.symbols[d.name.name].span == d.name.span:
+            if self._is_first_declaration(d.name):
                 # a placeholder while the types of parameters are read
                 self.names.params[d.name.name] = INT
         for d in each(self.tree, s.ParamDecl):
@@ -180,16 +187,17 @@ class Resolver:
                     "int, a range, bool, or an enum",
                 )
                 t = Unknown()
-            if self.names.symbols[d.name.name].span == d.name.span:
+            if self._is_first_declaration(d.name):
                 self.names.params[d.name.name] = t
 
     def _check_duplicates(self) -> None:
         protocols = each(self.tree, s.Protocol)
         networks = each(self.tree, s.NetworkDecl)
-        for what, again in (("protocol", protocols[1:]), ("network", networks[1:])):
-            for d in again:
+        for what, duplicates in (("protocol", protocols[1:]), ("network", networks[1:])):
+            for d in duplicates:
                 self.report.error("E201", f"a second `{what}`", d.span, f"one `{what}` in a file")
-        for p in [p for p in each(self.tree, s.PropertyDecl) if p.kind == "terminal"][1:]:
+        terminals = [p for p in each(self.tree, s.PropertyDecl) if p.kind == "terminal"]
+        for p in terminals[1:]:
             self.report.error(
                 "E201",
                 "a second `terminal`",
@@ -202,19 +210,22 @@ class Resolver:
             for p in self.tree.decls
             if isinstance(p, s.PropertyDecl | s.LivenessDecl | s.RefinesDecl | s.ScenarioDecl)
         ]
-        self._distinct([p.name for p in properties if p.name], "propertie")
+        self._check_distinct([p.name for p in properties if p.name], "properties")
         self.names.properties = {p.name.name: p.name.span for p in reversed(properties) if p.name}
-        self._distinct([i.name for i in each(self.tree, s.InstanceDecl)], "instance")
-        self._distinct([a.name for a in each(self.tree, s.ActionDecl)], "action")
-        for n in each(self.tree, s.NetworkDecl):
-            self._network(n)
+        self._check_distinct([i.name for i in each(self.tree, s.InstanceDecl)], "instances")
+        self._check_distinct([a.name for a in each(self.tree, s.ActionDecl)], "actions")
+
+    def _resolve_networks(self) -> None:
+        """Finds the spec's kind of network, and those that its instances set."""
+        for declared in each(self.tree, s.NetworkDecl):
+            self._set_network(declared)
         items = (x for d in each(self.tree, s.InstanceDecl) for x in d.items)
         kinds = [x.kind.name for x in items if isinstance(x, s.NetworkItem)]
         self.names.networks = [
             k for k in dict.fromkeys([self.names.network, *kinds]) if k in NETWORKS
         ]
 
-    def _network(self, d: s.NetworkDecl) -> None:
+    def _set_network(self, d: s.NetworkDecl) -> None:
         if d.kind.name not in NETWORKS:
             hint = nearest(d.kind.name, NETWORKS)
             self.report.error(
@@ -223,32 +234,29 @@ class Resolver:
             return
         self.names.network = d.kind.name
 
-    def _messages(self) -> None:
+    def _declare_messages(self) -> None:
         for d in each(self.tree, s.MessageDecl):
             name = d.name.name
             if name in self.names.messages or name in self.types.decls:
                 what = "message" if name in self.names.messages else "type"
-                self.report.error(
-                    "E201", f"`{name}` is already a {what}", d.name.span, "another name"
-                )
+                self._report_name_taken(d.name, f"is already a {what}")
                 continue
-            self._distinct([f.name for f in d.fields or []], "field")
+            self._check_distinct([f.name for f in d.fields or []], "fields")
             fields = [(f.name.name, self.types.read(f.type)) for f in d.fields or []]
             self.names.messages[name] = Message(name, d, fields)
 
-    def _processes(self) -> None:
+    def _declare_processes(self) -> None:
         for d in each(self.tree, s.ProcessDecl):
             if d.name.name in self.names.processes:
                 self.report.error(
                     "E201", f"a second process `{d.name.name}`", d.name.span, "another name"
                 )
                 continue
-            p = self.names.processes[d.name.name] = Process(
-                d.name.name, d, None if d.single else self._ident(d)
-            )
-            self._members(p)
+            process = Process(d.name.name, d, None if d.single else self._resolve_identity_type(d))
+            self.names.processes[d.name.name] = process
+            self._declare_members(process)
 
-    def _ident(self, d: s.ProcessDecl) -> Type:
+    def _resolve_identity_type(self, d: s.ProcessDecl) -> Type:
         """The identity type of a process: the type that has the name of the process."""
         name = d.name
         self.names.use(name.name, name.span)
@@ -258,9 +266,9 @@ class Resolver:
         expected = (
             "the name of a sort, an enum, or a range type: one process for each of its values"
         )
-        kinds = [n for n, k in self.names.types.items() if isinstance(k, Sort | Enum | Int)]
+        candidates = [n for n, k in self.names.types.items() if isinstance(k, Sort | Enum | Int)]
         hint = (
-            nearest(name.name, kinds)
+            nearest(name.name, candidates)
             or f"declare `sort {name.name}`, or write `single process {name.name}`"
         )
         if t is None:
@@ -278,55 +286,38 @@ class Resolver:
             )
         return Unknown()
 
-    def _members(self, p: Process) -> None:
-        seen: dict[str, s.Ident] = {}
-        for m in p.decl.members:
-            if isinstance(m, s.VarDecl | s.DefDecl | s.ProcedureDecl) and self._own_name(
-                p, m.name, seen
-            ):
-                self._declare_own(p, m)
-        self._distinct([m.name for m in p.decl.members if isinstance(m, s.ActionDecl)], "action")
-        for r in [m for m in p.decl.members if isinstance(m, s.Restart)][1:]:
-            self.report.error(
-                "E201", "a second `on restart`", r.span, "one `on restart` in a process"
-            )
+    def _declare_members(self, p: Process) -> None:
+        """Declares the members of a process. Other processes may use the same names."""
+        declared: dict[str, s.Ident] = {}
+        for member in p.decl.members:
+            if not isinstance(member, s.VarDecl | s.DefDecl | s.ProcedureDecl):
+                continue
+            name = member.name
+            if earlier := declared.get(name.name):
+                self._report_name_taken(name, f"is already declared in line {earlier.span.line}")
+            elif self._check_not_global(name):
+                declared[name.name] = name
+                self._declare_member(p, member)
+        self._check_distinct(
+            [m.name for m in p.decl.members if isinstance(m, s.ActionDecl)], "actions"
+        )
+        restarts = [m for m in p.decl.members if isinstance(m, s.Restart)]
+        for restart in restarts[1:]:
+            expected = "one `on restart` in a process"
+            self.report.error("E201", "a second `on restart`", restart.span, expected)
 
-    def _own_name(self, p: Process, name: s.Ident, seen: dict[str, s.Ident]) -> bool:
-        """Adds the name of a member to `seen` if it is free, and says whether it was. Another
-        process may use the name too, but it must not be a global name.
-        """
-        before = self.names.symbols.get(name.name)
-        if name.name in seen:
-            self.report.error(
-                "E201",
-                f"`{name.name}` is already declared in line {seen[name.name].span.line}",
-                name.span,
-                "another name",
-            )
-        elif before:
-            self.report.error(
-                "E201",
-                f"`{name.name}` is already {a_kind(before.kind)}, "
-                f"declared in line {before.span.line}",
-                name.span,
-                "another name",
-            )
-        else:
-            seen[name.name] = name
-        return seen.get(name.name) is name
-
-    def _declare_own(self, p: Process, m: s.VarDecl | s.DefDecl | s.ProcedureDecl) -> None:
+    def _declare_member(self, p: Process, m: s.VarDecl | s.DefDecl | s.ProcedureDecl) -> None:
         if isinstance(m, s.ProcedureDecl):
-            self._procedure(m, p)
+            self._declare_procedure(m, p)
             return
         if isinstance(m, s.DefDecl):
-            self._define(m, p)
+            self._declare_definition(m, p)
             return
         cell = self.types.read(m.type)
         whole = MapOf(p.ident, cell) if p.ident is not None else cell
         p.vars[m.name.name] = Variable(m.name.name, m.name.name, m, p, whole, cell)
 
-    def _global_var(self, d: s.VarDecl) -> None:
+    def _declare_global(self, d: s.VarDecl) -> None:
         if d.kind == "durable":
             self.report.error(
                 "E417",
@@ -336,42 +327,36 @@ class Resolver:
                 "declare it inside a process",
             )
         t = self.types.read(d.type)
-        if self.names.symbols[d.name.name].span == d.name.span:
+        if self._is_first_declaration(d.name):
             self.names.vars[d.name.name] = Variable(d.name.name, d.name.name, d, None, t, t)
 
-    def _define(self, d: s.DefDecl, p: Process | None) -> None:
+    def _declare_definition(self, d: s.DefDecl, p: Process | None) -> None:
         if d.name.name in RESERVED:
             if p:
-                self.report.error(
-                    "E201", f"`{d.name.name}` is built in", d.name.span, "another name"
-                )
+                self._report_name_taken(d.name, "is built in")
             return
-        self._distinct([f.name for f in d.params or []], "parameter")
+        self._check_distinct([f.name for f in d.params or []], "parameters")
         params = [(f.name, self.types.read(f.type, stored=False)) for f in d.params or []]
         result = self.types.read(d.result, stored=False) if d.result else None
         definition = Definition(d.name.name, d.name.name, d, p, params, result)
         if p:
             p.defs[d.name.name] = definition
-        elif self.names.symbols[d.name.name].span == d.name.span:
+        elif self._is_first_declaration(d.name):
             self.names.defs[d.name.name] = definition
 
-    def _procedure(self, d: s.ProcedureDecl, p: Process | None) -> None:
-        self._distinct([f.name for f in d.params or []], "parameter")
-        procedure = Procedure(
-            d.name.name,
-            d,
-            p,
-            [(f.name, self.types.read(f.type, stored=False)) for f in d.params or []],
-        )
+    def _declare_procedure(self, d: s.ProcedureDecl, p: Process | None) -> None:
+        self._check_distinct([f.name for f in d.params or []], "parameters")
+        params = [(f.name, self.types.read(f.type, stored=False)) for f in d.params or []]
+        procedure = Procedure(d.name.name, d, p, params)
         if p:
             p.procedures[d.name.name] = procedure
-        elif self.names.symbols[d.name.name].span == d.name.span:
+        elif self._is_first_declaration(d.name):
             self.names.procedures[d.name.name] = procedure
 
-    def _variable_keys(self) -> None:
-        """A variable or definition whose name two processes use is called P.x in the model."""
+    def _qualify_shared_names(self) -> None:
+        """Qualifies a variable or definition as `P.x` if two processes use its name."""
         for members in (self.names.all_vars(), self.names.all_defs()):
-            alike = Counter(m.name for m in members)
+            counts = Counter(m.name for m in members)
             for m in members:
-                if alike[m.name] > 1 and m.process:
+                if counts[m.name] > 1 and m.process:
                     m.key = f"{m.process.name}.{m.name}"

@@ -153,9 +153,10 @@ class ScenarioReader:
     def _who(
         self, w: s.Who | None, able: Collection[str | None], unique: bool = True
     ) -> tuple[str | None, ir.Expr | None]:
-        """The kind of process and its identity; None where unspecified. Several kinds can have the
-        same identities: then it is one of those in `able`, which must be the only one if
-        `unique`.
+        """The kind of process and its identity; None where unspecified.
+
+        If several kinds have the same identities, one of those in `able` is taken. With `unique`,
+        there must be only one such kind.
         """
         if w is None or w.name.name == ANY:
             return None, None
@@ -341,7 +342,7 @@ class ScenarioReader:
             and self.networks != {"fifo"}
             and self._sender(name) is None
         ):
-            text = f"in this network nobody can tell who has sent `{name}`"
+            text = f"this network does not record the sender of `{name}`"
             self.report.error("E413", text, e.sender.span, "the message without `from`")
         return m.ScenarioEvent(
             e.kind, name, process, identity, given, to, sender, e.forged, chosen, span=e.span
@@ -356,8 +357,10 @@ class ScenarioReader:
         return {p for p, send in sends if send.message == message}
 
     def _endpoint(self, w: s.Who | None, able: set[str | None], role: str) -> ir.Expr | None:
-        """A process as the sender or receiver of a message. Only its identity is compared later,
-        which another kind of process can have, too. So its kind must be among those in `able`."""
+        """Reads the sender or receiver of a message, whose kind must be among those in `able`.
+
+        Only its identity is compared later, and another kind of process can have the same one.
+        """
         process, identity = self._who(w, able, unique=False)
         if w and process and able and process not in able:
             self.report.error("E416", f"{process} does not {role}", w.span, "a process that does")
@@ -370,9 +373,7 @@ class ScenarioReader:
     def _given(
         self, e: s.Event, name: s.Ident, params: list[tuple[str, Type]]
     ) -> tuple[tuple[int, ir.Expr], ...]:
-        """The values that the step gives for parameters or fields, by position or by name, as pairs
-        (position, value).
-        """
+        """The positional and named arguments of a step, as pairs of position and value."""
         given = e.args
         if given is None:
             return ()

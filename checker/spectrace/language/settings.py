@@ -72,8 +72,9 @@ def parse_definitions(given: Iterable[str]) -> dict[str, Size]:
 
 
 def validate_sizes(model: Model, given: Mapping[str, Size]) -> dict[str, Size]:
-    """Validates the names and values of sizes and parameters, and returns them without those that
-    only an earlier version of the spec had. Raises BindError.
+    """Validates the names and values of sizes and parameters. Raises BindError.
+
+    Returns them without those that only an earlier version of the spec had.
     """
     settable = [*model.sorts, *model.params]
     given = {name: value for name, value in given.items() if name not in removed_sizes(model)}

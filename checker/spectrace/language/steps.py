@@ -37,9 +37,7 @@ LazyTarget = Callable[[], Target]
 
 
 def desugar_awaits(tree: s.File) -> s.File:
-    """The tree with an action for each `await`: `Await`, `Await_2` and so on, in the order of the
-    text.
-    """
+    """Replaces each `await` by an action: `Await`, `Await_2` and so on, in source order."""
     members = [d for owner in tree.decls for d in _members(owner)]
     inside = list(nodes([d for d in members if isinstance(d, s.StepsDecl)]))
     if not any(isinstance(x, s.StepAwait) for x in inside):

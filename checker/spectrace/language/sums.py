@@ -1,5 +1,4 @@
-"""Sums accumulated in a `for`: whether the variable leaves its range must not depend on the order
-of the iterations.
+"""Hoists sums out of `for` loops, so that overflow does not depend on the order of iterations.
 
 If all iterations add, or all subtract, the sum is monotonic, so a final value in range was in range
 throughout. Any other sum is computed before the loop, provided that its terms are known there. It
@@ -27,9 +26,7 @@ NETWORK = ""  # a pseudo-variable for the sent messages
 
 
 class CannotHoist(Exception):
-    """The sum cannot be hoisted, for example because a term depends on an earlier write of the same
-    iteration.
-    """
+    """The sum cannot be hoisted, as when a term depends on an earlier write of its iteration."""
 
 
 def without_fit(x: Any) -> Any:
@@ -38,8 +35,9 @@ def without_fit(x: Any) -> Any:
 
 
 def accumulation_kind(w: ir.Assign) -> str | None:
-    """The kind of `x += e` or `x -= e`: "add" for both on numbers, "union" or "diff" on sets; None
-    for other assignments.
+    """The operator of `x += e` or `x -= e`; None for other assignments.
+
+    It is "add" for both on numbers, and "union" or "diff" on sets.
     """
     value = without_fit(w.value)
     if (
@@ -94,9 +92,10 @@ class Sums:
     # the sum as a whole
 
     def hoist(self, loop: ir.ForAll, writes: list[ir.Assign]) -> list[ir.Stmt]:
-        """The statements to put before the loop: range checks for the intermediate values, then
-        `x += sum(…)`, or `m := {k: m[k] + sum(… terms for k) …}` if the iterations add at different
-        keys. Raises CannotHoist.
+        """The statements to put before the loop. Raises CannotHoist.
+
+        These are range checks for the intermediate values, then `x += sum(…)`. If the iterations
+        add at different keys, the assignment is `m := {k: m[k] + sum(… terms for k) …}`.
         """
         w = writes[0]
         inner = [
@@ -158,8 +157,10 @@ class Sums:
     def _range_checks(
         self, loop: ir.ForAll, writes: list[ir.Assign], old: ir.Expr, key: ir.Local | None
     ) -> list[ir.Stmt]:
-        """Range checks that cover every order of the iterations. In the worst order all decreasing
-        (or increasing) iterations come first, followed by a prefix of one more iteration.
+        """Range checks that cover every order of the iterations.
+
+        In the worst order all decreasing (or increasing) iterations come first, followed by a
+        prefix of one more iteration.
         """
         fitted = writes[0].value
         out = list[ir.Stmt]()

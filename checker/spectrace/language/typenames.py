@@ -1,5 +1,4 @@
-"""Resolves type expressions: looks up names, and turns bounds and capacities into expressions over
-parameters and sizes.
+"""Resolves type expressions. Bounds and capacities become expressions over parameters and sizes.
 
 In a stored type, the omitted bounds of `int`, `seq[T]` and `bag[T]` become `OpenSize` sizes, which
 grow on demand. A type that is enumerated (`forall x: T`) must omit none. Declared types are
@@ -33,8 +32,10 @@ class TypeReader:
         self.stored = True
 
     def read(self, t: s.TypeExpr, stored: bool = True) -> types.Type:
-        """The type; Unknown after an error. stored: it is that of a variable, field or declared
-        type, so omitted sizes become `OpenSize`.
+        """The type, or Unknown after an error.
+
+        stored: it is the type of a variable, field or declaration, so omitted sizes become
+        `OpenSize`.
         """
         before = self.stored
         self.stored = stored

@@ -89,9 +89,10 @@ def bind_within(
     limits: Limits,
     faults: str | Sequence[str] = "",
 ) -> tuple[Instance, Limits]:
-    """Binds an instance, with `faults` added to its own; a bound instance is returned as it is.
-    Also returns the remaining limits. Raises what `bind` does, and TimeLimitExceeded or Full if a
-    limit is reached.
+    """Binds an instance, with `faults` added to its own, and returns it with the remaining limits.
+
+    A bound instance is returned unchanged. Raises what `bind` raises, and TimeLimitExceeded or
+    MemoryLimitExceeded if a limit is reached.
     """
     from spectrace.core.typed.instance import Instance
     from spectrace.loading.instances import with_faults

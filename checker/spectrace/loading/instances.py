@@ -1,6 +1,4 @@
-"""Helpers for binding an instance: adds faults to it, and adds the source of the spec to its
-errors.
-"""
+"""Adds faults to an instance, and the spec's source to the errors from binding it."""
 
 from __future__ import annotations
 
@@ -39,9 +37,10 @@ def locating_errors(model: Model, given: bool) -> Iterator[None]:
 
 
 def with_faults(model: Model, instance: str | None, faults: str | Sequence[str]) -> Model:
-    """The model with more faults in one instance: `crash(Acceptor) <= 2, loss`. The budget, by
-    default 1, replaces that of a fault already declared. The instance's `expect` is dropped.
-    Raises UsageError.
+    """Returns the model with more faults in one instance, such as `crash(Acceptor) <= 2, loss`.
+
+    A budget is 1 by default, and replaces that of a fault that is already declared. The instance's
+    `expect` is dropped. Raises UsageError.
     """
     name = validate_instance_name(model, instance) or next(iter(model.instances), "default")
     decl = model.instances.get(name) or InstanceDecl(name)

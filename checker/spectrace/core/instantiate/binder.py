@@ -43,9 +43,7 @@ from spectrace.core.typed.subtyping import (
 from spectrace.core.typed.traversal import BINDERS, LEAVES, binds, free_names, parts, rewrite, subst
 from spectrace.core.typed.values import Bag, Value
 
-FOLD_LIMIT = (
-    1 << 16
-)  # constant expressions are evaluated once if that takes at most this many steps
+FOLD_LIMIT = 1 << 16  # the most steps that constant folding spends on one expression
 # a definition that is nested deeper is bound anew at each call, so that the limit on nesting holds
 MAX_SHARED_HEIGHT = 30
 
@@ -192,9 +190,8 @@ class Binder:
                 if _is_untyped_empty(domain):
                     return TRUE if e.kind == "forall" else FALSE
                 body = self.expr(e.body, {**env, e.name: elem(domain)})
-                domain = sized_subsets(
-                    domain, e.name, premise(body) if e.kind == "forall" else body
-                )
+                condition = premise(body) if e.kind == "forall" else body
+                domain = sized_subsets(domain, e.name, condition)
                 return replace(e, type=types.BOOL, domain=domain, body=body)
             case ir.SetOf():
                 return self._set_of(e, env)
@@ -217,9 +214,9 @@ class Binder:
         raise AssertionError(e)
 
     def _apply(self, e: ir.Apply, env: dict[str, types.Type]) -> ir.Expr:
-        if e.op == "member" and isinstance(every := e.args[1], ir.Apply) and every.op == "all":
+        if e.op == "member" and isinstance(e.args[1], ir.Apply) and e.args[1].op == "all":
             x = e.args[0]
-            t = every.attr
+            t = e.args[1].attr
             if _is_variant_test(x.type, t):
                 # `x in Req` lists no values
                 return ir.Apply(types.BOOL, "fits", (self.expr(x, env),), self.type(t))
@@ -271,11 +268,7 @@ class Binder:
 
     def _domain(self, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
         domain = self.expr(e, env)
-        return (
-            ir.Const(EMPTY_SET_TYPE, frozenset())
-            if isinstance(elem(domain), types.Unknown)
-            else domain
-        )
+        return ir.Const(EMPTY_SET_TYPE, frozenset()) if _is_untyped_empty(domain) else domain
 
     def _call(self, e: ir.Call, env: dict[str, types.Type]) -> ir.Expr:
         definition = self.model.defs[e.name]
@@ -288,7 +281,7 @@ class Binder:
         body = self._body(definition, tuple(a.type for a in args))
         params = list(definition.params)
         for i, (name, t) in enumerate(definition.params):
-            # as in f(a, f(b, c))
+            # Rename a parameter that a later argument binds too, as in f(a, f(b, c)).
             if name != "self" and any(binds(later, name) for later in args[i + 1 :]):
                 params[i] = fresh_name(ir.base_name(name)), t
                 body = subst(body, {name: ir.Local(args[i].type, params[i][0])})
@@ -303,10 +296,8 @@ class Binder:
         shared = not self.unfolding.names and not any(map(has_capacities, arg_types))
         body = self._bodies.get((definition.name, arg_types)) if shared else None
         if body is None:
-            body = self.expr(
-                definition.body,
-                {n: t for t, (n, _) in zip(arg_types, definition.params, strict=True)},
-            )
+            env = {n: t for t, (n, _) in zip(arg_types, definition.params, strict=True)}
+            body = self.expr(definition.body, env)
             if shared and _height(body) <= MAX_SHARED_HEIGHT:
                 self._bodies[definition.name, arg_types] = body
         return body
@@ -356,7 +347,7 @@ class Binder:
         return replace(e, type=t, domain=domain, where=where, body=body)
 
     def _collecting_fold(self, e: ir.Fold, domain: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
-        """A fold that makes a set or a sequence."""
+        """A fold that builds a set or a sequence."""
         if e.kind == "union":
             empty = ir.Const(EMPTY_SET_TYPE, frozenset())
         else:
@@ -419,11 +410,9 @@ class Binder:
         process = self.model.processes[e.process]
         name = f"byzantine {e.process}"
         t = self.type(process.identities)
-        faulty: ir.Expr = (
-            ir.Read(self.vars[name], name)
-            if name in self.vars
-            else ir.Const(trim_capacity(t, None), frozenset())
-        )
+        faulty: ir.Expr = ir.Const(trim_capacity(t, None), frozenset())
+        if name in self.vars:
+            faulty = ir.Read(self.vars[name], name)
         if process.ident is not None:
             return faulty
         return apply("in_set", ir.Const(t, e.process), faulty)
@@ -557,20 +546,18 @@ def estimate_work(e: ir.Expr) -> int:
         case ir.Quant() | ir.Fold() | ir.SetOf():
             if is_all(e.domain):
                 n = types.card(elem(e.domain))
+            elif isinstance(e.domain, ir.Const):
+                n = len(e.domain.value)
             else:
-                if isinstance(e.domain, ir.Const):
-                    n = len(e.domain.value)
-                else:
-                    n = FOLD_LIMIT
+                n = FOLD_LIMIT
             return n * (1 + sum(estimate_work(p) for p in parts(e)[1:]))
         case ir.Mapping():
             return types.card(e.type.key) * (1 + estimate_work(e.body))  # type: ignore[attr-defined]
         case ir.Apply() if e.op == "all":
             return types.card(e.attr)
         case ir.Apply(op="subsets", args=(s,)):
-            return 1 << min(
-                32, len(s.value) if isinstance(s, ir.Const) else types.card(elem_type(s.type))
-            )
+            size = len(s.value) if isinstance(s, ir.Const) else types.card(elem_type(s.type))
+            return 1 << min(32, size)
         case ir.Apply(op="range" | "span", type=types.Set(types.Int(int(lo), int(hi)))):
             return 1 + max(0, hi - lo)
     return 1 + sum(estimate_work(p) for p in parts(e))

@@ -87,15 +87,13 @@ class EnablingTranslator(ABC):
                 return ir.Let(types.BOOL, s.name, value, self.block(rest, state), span=s.span)
             case ir.Choose():
                 inner = both(self.now(s.where, state), self.block(rest, state))
-                return ir.Quant(
-                    types.BOOL, "exists", s.name, self.now(s.domain, state), inner, span=s.span
-                )
+                domain = self.now(s.domain, state)
+                return ir.Quant(types.BOOL, "exists", s.name, domain, inner, span=s.span)
             case ir.Assign():
                 old = state.get(s.var) or self.read(s.var)
                 path = tuple(p if isinstance(p, str) else self.now(p, state) for p in s.path)
-                return self.block(
-                    rest, {**state, s.var: self.put(old, path, self.now(s.value, state))}
-                )
+                new = self.put(old, path, self.now(s.value, state))
+                return self.block(rest, {**state, s.var: new})
             case ir.IfStmt():
                 then = self.block((*s.then, *rest), state)
                 orelse = self.block((*s.orelse, *rest), state)
@@ -143,38 +141,40 @@ class GuardBuilder(EnablingTranslator):
         if action.process:
             process = binder.model.processes[action.process]
             t = binder.type(process.identities)
-            me = ir.Const(t, action.process) if process.ident is None else ir.Local(t, "self")
-            params = params if process.ident is None else [("self", t), *params]
+            if process.ident is None:
+                me = ir.Const(t, action.process)
+            else:
+                me = ir.Local(t, "self")
+                params.insert(0, ("self", t))
         env = dict(params)
         message = None
         if action.receive:
             message = binder.messages[action.receive.message]
-            env |= dict(
-                zip(action.receive.fields, (t for _, t in message.payload.fields), strict=True)
-            )
+            field_types = [t for _, t in message.payload.fields]
+            env.update(zip(action.receive.fields, field_types, strict=True))
             if action.receive.sender and message.sender:
                 env[action.receive.sender] = message.sender
         quorums = [] if action.receive else args[len(params) :]
         guard = self.block(self.drawn(binder.block(action.body, env), quorums), {})
         for fault in ("stopped", "byzantine"):
-            if me is not None and (faulty := f"{fault} {action.process}") in binder.vars:
-                guard = both(
-                    apply("not", apply("in_set", me, ir.Read(binder.vars[faulty], faulty))), guard
-                )
+            variable = f"{fault} {action.process}"
+            if me is not None and variable in binder.vars:
+                is_faulty = apply("in_set", me, self.read(variable))
+                guard = both(apply("not", is_faulty), guard)
         if action.receive and message:
             guard = self.received(message, guard, args[len(params) :])
         for (name, t), arg in reversed(list(zip(params, args, strict=False))):
             own = ir.Local(t, fresh_name(ir.base_name(name)))
             guard = subst(guard, {name: own})
             if arg is None:
-                guard = ir.Quant(
-                    types.BOOL, "exists", own.name, apply("all", attr=t), guard, span=self.e.span
-                )
+                guard = self._exists(own.name, apply("all", attr=t), guard)
             else:
-                guard = ir.Let(
-                    types.BOOL, own.name, fit(arg, t, ir.base_name(name)), guard, span=self.e.span
-                )
+                value = fit(arg, t, ir.base_name(name))
+                guard = ir.Let(types.BOOL, own.name, value, guard, span=self.e.span)
         return guard
+
+    def _exists(self, name: str, domain: ir.Expr, body: ir.Expr) -> ir.Expr:
+        return ir.Quant(types.BOOL, "exists", name, domain, body, span=self.e.span)
 
     # messages
 
@@ -186,11 +186,9 @@ class GuardBuilder(EnablingTranslator):
         if isinstance(net.type, types.MapOf):
             return self._received_from_fifo(m, net, guard, wanted)
         x = ir.Local(elem(net), fresh_name("message"))
-        return ir.Quant(
-            types.BOOL, "exists", x.name, net, self._message(m, x, guard, wanted), span=self.e.span
-        )
+        return self._exists(x.name, net, self._message_guard(m, x, guard, wanted))
 
-    def _message(
+    def _message_guard(
         self, m: MessageType, x: ir.Expr, guard: ir.Expr, wanted: list[ir.Expr | None]
     ) -> ir.Expr:
         """Is x a message of type m with the `wanted` fields that satisfies the guard?"""
@@ -225,15 +223,8 @@ class GuardBuilder(EnablingTranslator):
         queue = apply("index", apply("index", net, sender), me)
         first = apply("index", queue, number(0))
         is_nonempty = apply("lt", number(0), apply("len", queue))
-        inside = both(is_nonempty, self._message(m, first, guard, wanted))
-        return ir.Quant(
-            types.BOOL,
-            "exists",
-            sender.name,
-            apply("all", attr=sender.type),
-            inside,
-            span=self.e.span,
-        )
+        inside = both(is_nonempty, self._message_guard(m, first, guard, wanted))
+        return self._exists(sender.name, apply("all", attr=sender.type), inside)
 
     # statements
 
@@ -255,11 +246,12 @@ class GuardBuilder(EnablingTranslator):
         return fit(build("with_index", (old, at, new)), old.type)
 
     def now(self, e: ir.Expr, state: State) -> ir.Expr:
-        if state:
-            return rewrite(
-                e, lambda x: state.get(x.var, x) if isinstance(x, ir.Read) and not x.primed else x
-            )
-        return e
+        def substitute(part: ir.Expr) -> ir.Expr:
+            if isinstance(part, ir.Read) and not part.primed:
+                return state.get(part.var, part)
+            return part
+
+        return rewrite(e, substitute) if state else e
 
     def unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
         sent = {x.message for x in statements((s,)) if isinstance(x, ir.Send)}
@@ -275,11 +267,11 @@ class GuardBuilder(EnablingTranslator):
             elif not isinstance(x, ir.ForAll | ir.Send):  # `block` calls `unread` for these, too
                 what = "a `for`" if isinstance(s, ir.ForAll) else "a `send`"
                 name = ir.base_name(self.action.name)
-                why = (
-                    f"whether `{name}` is enabled cannot be told: "
+                message = (
+                    f"cannot determine whether `{name}` is enabled: "
                     f"{what} in it changes what this condition reads"
                 )
-                raise BindError(why, x.span, "move the condition before that statement")
+                raise BindError(message, x.span, "move the condition before that statement")
 
 
 def _operands(s: ir.Stmt) -> list[ir.Expr]:

@@ -51,11 +51,11 @@ def find_calls(e: ir.Expr) -> Iterator[ir.Call]:
 
 def find_recursive_definitions(defs: dict[str, Def]) -> frozenset[str]:
     """The definitions that call themselves, perhaps through others."""
-    return _recursive(Same(defs))
+    return _find_recursive(Same(defs))
 
 
 @lru_cache(maxsize=16)
-def _recursive(defs: Same[dict[str, Def]]) -> frozenset[str]:
+def _find_recursive(defs: Same[dict[str, Def]]) -> frozenset[str]:
     called = {name: {c.name for c in find_calls(d.body)} for name, d in defs.value.items()}
     recursive = set()
     for name in called:
@@ -118,14 +118,14 @@ class Unfolding:
             return self._unfold(e, d, args)
         depth = get_capacity(self.binder.model.capacities, DEPTH + ir.base_name(d.name))
         # An earlier attempt may have shown that the call cannot be unfolded completely.
-        too_deep = (d.name in self.depths or depth.name in self.binder.model.capacities) and any(
-            map(free_names, args)
-        )
-        if not too_deep and (unfolded := self._try_unfolding(e, d, args, None)) is not None:
-            return unfolded
+        has_limit = d.name in self.depths or depth.name in self.binder.model.capacities
+        if not (has_limit and any(map(free_names, args))):
+            unfolded = self._try_unfolding(e, d, args, None)
+            if unfolded is not None:
+                return unfolded
         self.depths[d.name] = depth
         if DEFAULT_KEY in self.binder.model.capacities:
-            unfolded = self._function(d, args)
+            unfolded = self._make_lazy_function(d, args)
         else:
             unfolded = self._try_unfolding(e, d, args, depth)
         if unfolded is None:
@@ -179,7 +179,7 @@ class Unfolding:
             if self.calls > MAX_CALLS or nesting > MAX_DEPTH:
                 raise TooManyCalls
             self.active[d.name] = nesting + 1, most
-            body = self._body(d, args)
+            body = self._bind_body(d, args)
             del self.active[d.name]
             if before is not None:
                 self.active[d.name] = before
@@ -187,24 +187,23 @@ class Unfolding:
         names = [fresh_name(ir.base_name(name)) for name, _ in d.params]
         return _with_lets(body, list(zip(names, args, strict=True)), e)
 
-    def _body(self, d: Def, args: list[ir.Expr]) -> ir.Expr:
+    def _bind_body(self, d: Def, args: list[ir.Expr]) -> ir.Expr:
         # An argument that is a local keeps its name: process code recognizes its own variables by
         # `self`.
         names = [
             a.name if isinstance(a, ir.Local) else fresh_name(ir.base_name(n))
             for a, (n, _) in zip(args, d.params, strict=True)
         ]
-        known: dict[str, str | ir.Const] = {}
+        replacements: dict[str, str | ir.Const] = {}
         for new, a, (n, t) in zip(names, args, d.params, strict=True):
-            only = _known_value(a)
-            known[n] = new if only is None else ir.Const(t, only)
-        body = self.binder.expr(
-            _rename_locals(share_calls(d.body, self.names), known),
-            {new: a.type for new, a in zip(names, args, strict=True)},
-        )
+            value = _known_value(a)
+            replacements[n] = new if value is None else ir.Const(t, value)
+        renamed = _rename_locals(share_calls(d.body, self.names), replacements)
+        env = {new: a.type for new, a in zip(names, args, strict=True)}
+        body = self.binder.expr(renamed, env)
         return _with_lets(body, list(zip(names, args, strict=True)), d)
 
-    def _function(self, d: Def, args: list[ir.Expr]) -> ir.Expr | None:
+    def _make_lazy_function(self, d: Def, args: list[ir.Expr]) -> ir.Expr | None:
         """The call as a lookup in a LazyFunction; None if it reads the network."""
         model = self.binder.model
         variables = self.binder.vars
@@ -221,12 +220,10 @@ class Unfolding:
         own = frozenset(
             v for v in read if me and v in model.vars and model.vars[v].process == d.process
         )
-        cells = [
-            apply("index", ir.Read(variables[v], v), me)
-            if me and v in own
-            else ir.Read(variables[v], v)
-            for v in read
-        ]
+        cells = []
+        for name in read:
+            whole = ir.Read(variables[name], name)
+            cells.append(apply("index", whole, me) if me and name in own else whole)
         key = apply("tuple", *parts(inner.args[1]), *cells)
         function = ir.Const(
             types.MapOf(key.type, inner.type), LazyFunction(d.name, bodies, tuple(read), own)
@@ -241,10 +238,10 @@ class Unfolding:
         if d.name not in self.bodies:
             self.bodies[d.name] = None
             self.bodies[d.name] = tuple(params), fit(self.binder.expr(d.body, params), result)
-        key = apply(
-            "tuple",
-            *(fit(a, t, ir.base_name(n)) for a, (n, t) in zip(args, params.items(), strict=True)),
-        )
+        values = [
+            fit(a, t, ir.base_name(n)) for a, (n, t) in zip(args, params.items(), strict=True)
+        ]
+        key = apply("tuple", *values)
         return ir.Apply(result, "index", (ir.Local(types.MapOf(key.type, result), d.name), key))
 
 
@@ -260,9 +257,8 @@ def _with_unlimited_sizes(t: types.Type) -> types.Type:
 
 def _with_lets(body: ir.Expr, args: list[tuple[str, ir.Expr]], at: ir.Node) -> ir.Expr:
     for name, a in reversed(args):
-        # already substituted for the name
-        written = isinstance(a, ir.Const) and _known_value(a) is not None
-        if not written and not (isinstance(a, ir.Local) and a.name == name):
+        is_substituted = isinstance(a, ir.Const) and _known_value(a) is not None
+        if not is_substituted and not (isinstance(a, ir.Local) and a.name == name):
             body = ir.Let(body.type, name, a, body, span=at.span)
     return body
 
@@ -337,21 +333,21 @@ def _smallest_type(t: types.Type, v: Value) -> types.Type:
     return replace(t, cap=0) if isinstance(t, types.Seq | types.BagOf) and t.cap is None else t
 
 
-def _rename_locals(e: ir.Expr, known: dict[str, str | ir.Const]) -> ir.Expr:
-    """An expression of the model with its locals renamed or replaced as in `known`.
+def _rename_locals(e: ir.Expr, replacements: dict[str, str | ir.Const]) -> ir.Expr:
+    """An expression of the model with its locals renamed or replaced by constants.
 
     Binders get fresh names, because one unfolded call may be nested in another.
     """
     if isinstance(e, ir.Local):
-        new = known.get(e.name, e.name)
+        new = replacements.get(e.name, e.name)
         return replace(e, name=new) if isinstance(new, str) else replace(new, span=e.span)
     if isinstance(e, ir.Call):
-        return replace(e, args=tuple(_rename_locals(a, known) for a in e.args))
+        return replace(e, args=tuple(_rename_locals(a, replacements) for a in e.args))
     if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping | ir.Let):
         name = fresh_name(ir.base_name(e.name))
-        inner = {**known, e.name: name}
+        inner = {**replacements, e.name: name}
         return replace(map_parts(e, lambda x: _rename_locals(x, inner)), name=name)  # type: ignore[call-arg]
-    return map_parts(e, lambda x: _rename_locals(x, known))
+    return map_parts(e, lambda x: _rename_locals(x, replacements))
 
 
 __all__ = ["Unfolding", "find_recursive_definitions", "inline_call"]

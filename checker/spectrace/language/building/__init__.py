@@ -1,5 +1,4 @@
-"""Builds the syntax tree: one method per grammar rule or `->` alias, called by the parser as it
-reduces.
+"""Builds the syntax tree. The parser calls one method for each grammar rule or `->` alias.
 
 `c` is everything the rule matched, tokens included. Errors that the grammar cannot express
 (reserved words, chained comparisons) are collected in `problems`.

@@ -226,8 +226,9 @@ class ExpressionRules(Children):
 
 
 def precedence_warnings(items: list[Any]) -> list[tuple[str, Span, str]]:
-    """A warning for the first pair of set operators that Python groups differently, if there is
-    one. In Python, `-` and `+` bind tighter than `&`, and `|` binds loosest.
+    """A warning for the first pair of set operators that Python would group differently, if any.
+
+    In Python, `-` and `+` bind tighter than `&`, and `|` binds loosest.
     """
     conflicts = []
     seen: dict[str, Token] = {}  # operators since the last one of lower precedence
@@ -288,9 +289,7 @@ class _PrecedenceClimber:
         return s.Unary(Span(*start_of(x), *end_of(inner)), str(x), inner)
 
     def expression(self, min_precedence: int) -> s.Expr:
-        """Parses the longest expression whose operators have precedence `min_precedence` or
-        higher.
-        """
+        """Parses the longest expression whose operators have at least `min_precedence`."""
         left = self.operand(min_precedence)
         compared = None
         while (op := self.operator())[0] and (level := s.PRECEDENCE[op[0]]) >= min_precedence:

@@ -16,9 +16,8 @@ from spectrace.language.syntax.statements import Pass, Stmt
 # The keywords that begin a declaration, and those that begin a member of a process.
 DECLARATIONS = words(
     "protocol sort param type enum record quorum network message import assume var ghost def "
-    "action steps process single"
-    " invariant lemma step reachable recoverable liveness refines terminal instance scenario "
-    "impossible jointly strongly fair"
+    "action steps process single invariant lemma step reachable recoverable liveness refines "
+    "terminal instance scenario impossible jointly strongly fair"
 )
 MEMBERS = words("import var durable ghost def action steps on jointly strongly fair")
 
@@ -30,6 +29,8 @@ class Decl(Node):
 
 @dataclass(slots=True)
 class DocLine(Node):
+    """A quoted string: a line of a protocol's description, or a path."""
+
     text: str
 
 
@@ -59,13 +60,9 @@ class TypeDecl(Decl):
 
 @dataclass(slots=True)
 class EnumDecl(Decl):
-    """steps: the enum is generated for the labels of a `steps`, so its members' names need not be
-    unique
-    """
-
     name: Ident
     members: list[Ident]
-    steps: bool = False
+    steps: bool = False  # generated for the labels of a `steps` block; other enums may repeat them
 
 
 @dataclass(slots=True)
@@ -84,7 +81,7 @@ class RecordDecl(Decl):
 
 @dataclass(slots=True)
 class QuorumDecl(Decl):
-    """quorum name(binder) of sort where predicate meets others"""
+    """`quorum name(binder) of sort where predicate meets others`"""
 
     name: Ident
     binder: Ident | None
@@ -113,16 +110,13 @@ class AssumeDecl(Decl):
 
 @dataclass(slots=True)
 class VarDecl(Decl):
-    """kind: "var", "durable", "ghost", or "param" for a parameter whose type is a sort. choice:
-    the initial value is chosen from a set (`in` instead of `=`), perhaps under the condition
-    `where`.
-    """
+    """`var x: T = init`, or `var x: T in init where …`"""
 
-    kind: str
+    kind: str  # "var", "durable", "ghost", or "param" for a parameter whose type is a sort
     name: Ident
     type: TypeExpr
     init: Expr | None
-    choice: bool
+    choice: bool  # `in`: the initial value is any element of `init`
     where: Expr | None = None
 
 
@@ -178,9 +172,9 @@ class Restart(Decl):
 
 @dataclass(slots=True)
 class StepsDecl(Decl):
-    """Steps in order. `name`: the program counter, the variable that says which step is next."""
+    """`steps`: actions in sequence."""
 
-    name: Ident
+    name: Ident  # of the program counter
     params: list[Field] | None
     body: list[Stage]
     durable: bool = False
@@ -236,20 +230,17 @@ class ProcessDecl(Decl):
 
 @dataclass(slots=True)
 class PropertyDecl(Decl):
-    """kind: "invariant" | "lemma" | "step" | "reachable" | "recoverable" | "terminal" (the last
-    without a name)
-    """
-
-    kind: str
-    name: Ident | None
+    kind: str  # "invariant", "lemma", "step", "reachable", "recoverable" or "terminal"
+    name: Ident | None  # None for `terminal`
     expr: Expr
 
 
 @dataclass(slots=True)
 class LivenessDecl(Decl):
-    """A property for each value of the binders. kind: "eventually", "eventually always" or "always
-    eventually", which apply to `first`; or "leads_to" or "leads_to always", which lead from `first`
-    to `then`.
+    """A liveness property, which must hold for each value of the binders.
+
+    The kinds "eventually", "eventually always" and "always eventually" apply to `first`. The kinds
+    "leads_to" and "leads_to always" lead from `first` to `then`.
     """
 
     name: Ident
@@ -261,9 +252,7 @@ class LivenessDecl(Decl):
 
 @dataclass(slots=True)
 class Mapped(Node):
-    """`name = value` below `refines` or `import`: maps a sort, parameter or variable of the other
-    spec.
-    """
+    """`name = value` in `refines` or `import`, for a sort, parameter or variable of that spec."""
 
     name: Ident
     value: Expr
@@ -271,9 +260,7 @@ class Mapped(Node):
 
 @dataclass(slots=True)
 class RefinesDecl(Decl):
-    """spec: the name of a protocol, or in quotes a path"""
-
-    spec: Ident | DocLine
+    spec: Ident | DocLine  # the name of a protocol, or a quoted path
     items: list[Mapped]
 
     @property
@@ -291,13 +278,9 @@ class RefinesDecl(Decl):
 
 @dataclass(slots=True)
 class ImportDecl(Decl):
-    """spec: the name of a module, or a quoted path; items: the values of its sorts and
-    parameters
-    """
-
-    spec: Ident | DocLine
+    spec: Ident | DocLine  # the name of a module, or a quoted path
     alias: Ident | None
-    items: list[Mapped]
+    items: list[Mapped]  # the values of its sorts and parameters
 
     @property
     def written(self) -> str:
@@ -310,9 +293,7 @@ class ImportDecl(Decl):
 
 
 def stem(path: str) -> str:
-    """The name of a spec: its file name without the ending, and with `_` for each character that a
-    name cannot have.
-    """
+    """A spec's name: its file name without the extension, with `_` for invalid characters."""
     return re.sub(r"\W", "_", PurePosixPath(path.replace("\\", "/")).stem)
 
 

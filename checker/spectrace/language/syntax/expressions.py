@@ -49,6 +49,7 @@ class Expr(Node):
 
     @property
     def place(self) -> Span:
+        """The span without enclosing brackets."""
         return self.inside or self.span
 
 
@@ -64,16 +65,14 @@ class Number(Expr):
 
 @dataclass(slots=True)
 class Literal(Expr):
-    """true, false, none, self"""
+    """`true`, `false`, `none` or `self`"""
 
     word: str
 
 
 @dataclass(slots=True)
 class Unary(Expr):
-    """op: "not" | "-" """
-
-    op: str
+    op: str  # "not" or "-"
     operand: Expr
 
 
@@ -87,7 +86,7 @@ class Binary(Expr):
 
 @dataclass(slots=True)
 class Ternary(Expr):
-    """then if cond else orelse"""
+    """`then if cond else orelse`"""
 
     then: Expr
     cond: Expr
@@ -105,9 +104,7 @@ class Binder(Node):
 
 @dataclass(slots=True)
 class Quantified(Expr):
-    """kind: "forall" | "exists" """
-
-    kind: str
+    kind: str  # "forall" or "exists"
     binders: list[Binder]
     body: Expr
 
@@ -128,7 +125,7 @@ class With(Expr):
 
 @dataclass(slots=True)
 class Member(Expr):
-    """base.name"""
+    """`base.name`"""
 
     base: Expr
     name: Ident
@@ -163,7 +160,7 @@ class Prime(Expr):
 
 @dataclass(slots=True)
 class Generator(Node):
-    """for names in domain if where; several names take tuples apart"""
+    """`for names in domain if where`. Several names unpack a tuple."""
 
     names: list[Ident]
     domain: Expr
@@ -180,7 +177,7 @@ class Keyword(Expr):
 
 @dataclass(slots=True)
 class Call(Expr):
-    """f(args), or f(e for x in S …) with `generators`"""
+    """`f(args)`, or `f(e for x in S …)` if there are generators"""
 
     name: Ident
     args: list[Expr]
@@ -204,7 +201,7 @@ class ListOf(Expr):
 
 @dataclass(slots=True)
 class Comprehension(Expr):
-    """{body for x in S if P …}"""
+    """A set comprehension: `{body for x in S if P …}`."""
 
     body: Expr
     generators: list[Generator]
@@ -212,7 +209,7 @@ class Comprehension(Expr):
 
 @dataclass(slots=True)
 class Selection(Expr):
-    """[body for x in s if P …]"""
+    """A sequence comprehension: `[body for x in s if P …]`."""
 
     body: Expr
     generators: list[Generator]
@@ -220,7 +217,7 @@ class Selection(Expr):
 
 @dataclass(slots=True)
 class Mapping(Expr):
-    """{key: value for k in K …}"""
+    """A map comprehension: `{key: value for k in K …}`."""
 
     key: Expr
     value: Expr
@@ -229,14 +226,14 @@ class Mapping(Expr):
 
 @dataclass(slots=True)
 class Listing(Expr):
-    """{key: value, key: value}, as maps are printed; only in scenarios"""
+    """A map literal as traces print it: `{key: value, …}`. Only scenarios may have one."""
 
     pairs: list[tuple[Expr, Expr]]
 
 
 @dataclass(slots=True)
 class Sent(Expr):
-    """sent M(a, _) to p from q; `args` is None if there are no brackets"""
+    """`sent M(a, _) to p from q`. `args` is None if there are no brackets."""
 
     message: Ident
     args: list[Expr] | None
@@ -246,7 +243,7 @@ class Sent(Expr):
 
 @dataclass(slots=True)
 class Enabled(Expr):
-    """enabled A(x, _)"""
+    """`enabled A(x, _)`"""
 
     action: Name | Call
 
@@ -289,9 +286,9 @@ class TupleType(TypeExpr):
 
 @dataclass(slots=True)
 class Collection(TypeExpr):
-    """kind: "set" | "seq" | "bag" """
+    """`set[T]`, `seq[T, n]` or `bag[T, n]`"""
 
-    kind: str
+    kind: str  # "set", "seq" or "bag"
     elem: TypeExpr
     cap: Expr | None
 

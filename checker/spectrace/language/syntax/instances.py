@@ -28,9 +28,9 @@ class FaultItem(Item):
 
 @dataclass(slots=True)
 class ResetItem(Item):
-    """Overrides how a variable is treated. kind: "volatile" | "durable" | "hide" """
+    """Overrides how a variable is treated."""
 
-    kind: str
+    kind: str  # "volatile", "durable" or "hide"
     process: Ident | None
     name: Ident
 
@@ -63,9 +63,7 @@ class SlowItem(Item):
 
 @dataclass(slots=True)
 class AsksItem(Item):
-    """`asks NAME`: a liveness, recoverable or refines property that is checked only in the
-    instances that ask for it.
-    """
+    """`asks NAME`: only the instances that ask for this property check it."""
 
     name: Ident
 
@@ -79,12 +77,9 @@ class NetworkItem(Item):
 
 @dataclass(slots=True)
 class FairItem(Item):
-    """Overrides the fairness of an action, a handler (`on`) or a whole process.
+    """Overrides the fairness of an action, a handler (`on`) or a whole process."""
 
-    `fair` None: unfair.
-    """
-
-    fair: Fairness | None
+    fair: Fairness | None  # None for `unfair`
     handler: bool
     name: Ident
 

@@ -12,7 +12,7 @@ from spectrace.language.syntax.expressions import Expr, Keyword
 
 @dataclass(slots=True)
 class Who(Node):
-    """A process as it is printed: `RM2`, `TM`, `Node 3`; `_` is any."""
+    """A process as it is printed: `RM2`, `TM`, `Node 3`; `_` matches any process."""
 
     name: Ident
     number: int | None = None
@@ -22,27 +22,24 @@ class Who(Node):
 class Event(Node):
     """A line of a scenario: a step as a trace prints it, `...` or `expect`.
 
-    kind: "anything" (`...`), "expect" (`cond`), or what happens: "action", "handler", "crash",
-    "stop", "byzantine", "loss" or "duplication". name: of the action or message. args: None
-    without brackets. forged: a Byzantine process sends it.
+    `kind` is "anything" (for `...`), "expect", or the kind of step: "action", "handler", "crash",
+    "stop", "byzantine", "loss" or "duplication".
     """
 
     kind: str
-    who: Who | None = None
-    name: Ident | None = None
-    args: list[Expr] | None = None
+    who: Who | None = None  # the process that takes the step
+    name: Ident | None = None  # of the action or message
+    args: list[Expr] | None = None  # None if there are no brackets
     to: Who | None = None
     sender: Who | None = None
-    forged: bool = False
-    chosen: list[Keyword] = field(default_factory=list)
-    cond: Expr | None = None
+    forged: bool = False  # the sender is Byzantine
+    chosen: list[Keyword] = field(default_factory=list)  # the values after `choosing`
+    cond: Expr | None = None  # of `expect`
 
 
 @dataclass(slots=True)
 class ScenarioDecl(Decl):
-    """instances: those in which the scenario is checked; by default the first of the file."""
-
     name: Ident
     possible: bool
-    instances: list[Ident]
+    instances: list[Ident]  # where it is checked; by default in the first of the file
     events: list[Event]

@@ -30,10 +30,8 @@ class Discard(Stmt):
 
 @dataclass(slots=True)
 class Assign(Stmt):
-    """op: ":=" | "+=" | "-=" """
-
     target: Expr
-    op: str
+    op: str  # ":=", "+=" or "-="
     value: Expr
 
 
@@ -78,7 +76,7 @@ class Pass(Stmt):
 
 @dataclass(slots=True)
 class Run(Stmt):
-    """f(a, b): the statements of a definition with a block"""
+    """`f(a, b)` on a line of its own: runs a definition with a block."""
 
     call: Call
 
