@@ -1,4 +1,4 @@
-"""Kinds of process are told apart, even if their identities are equal or overlap."""
+"""Kinds of process are distinguished, even if their identities are equal or overlap."""
 
 from __future__ import annotations
 
@@ -105,7 +105,7 @@ def test_a_message_reaches_the_handlers_that_have_its_address(
 
 
 @pytest.mark.parametrize("number", [3, 6])
-def test_an_address_of_nobody_is_a_fault(tmp_path: Path, number: int) -> None:
+def test_an_address_without_a_process_is_an_error(tmp_path: Path, number: int) -> None:
     file = write(tmp_path, CALLS.format(front="0..1", back="4..5", numbers=f"{{{number}}}"))
     result = check_both(file)
     assert (result.verdict, result.message) == (

@@ -78,7 +78,7 @@ def test_processes_reach_the_same_states(large: bool) -> None:
     assert len(discarded.states) < len(kept.states)
 
 
-def test_no_message_is_left_that_everybody_discards() -> None:
+def test_no_message_is_left_that_every_process_discards() -> None:
     for _, _, s in states("discard").states.values():
         term = s["term"]
         for m in s["sent Ack"]:

@@ -76,10 +76,10 @@ def test_a_file_in_a_read_only_folder_is_overwritten(tmp_path, monkeypatch):
     file = tmp_path / "a"
     file.write_text("a much longer old text")
 
-    def refused(*_):
+    def refuse(*_):
         raise PermissionError(13, "Permission denied")
 
-    monkeypatch.setattr("spectrace.base.files._create_beside", refused)
+    monkeypatch.setattr("spectrace.base.files._create_beside", refuse)
     replace(file, "new")
     assert file.read_text() == "new"
     with pytest.raises(PermissionError):

@@ -88,7 +88,7 @@ USES = [
 
 @pytest.mark.parametrize("use", USES)
 @pytest.mark.parametrize("other", ["-1..n", "0..n - 2", "1..n"])
-def test_a_map_with_other_keys_is_refused_at_its_place(other, use):
+def test_a_map_with_other_keys_is_refused_with_its_location(other, use):
     def bound(keys):
         return bind(load_model(Source("t.spec", KEYS.format(other=keys, use=use))))
 

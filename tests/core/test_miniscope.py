@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from hypothesis import given, settings
-from worlds import formulas, lowered, states
+from worlds import formulas, lower_formula, states
 
 from spectrace.core.semantics.interpreter import EvaluationScope, evaluate
 from spectrace.core.typed.ir import Expr, Quant
@@ -20,7 +20,7 @@ def test_the_value_is_unchanged(examples: int) -> None:
 
 
 def compare(formula: str) -> None:
-    e, instance = lowered(formula)
+    e, instance = lower_formula(formula)
     moved = miniscope(e)
     for state in states(instance):
         world = EvaluationScope(instance, state)
@@ -47,4 +47,4 @@ def quantifier_depths(e: Expr, under: int = 0) -> dict[str, int]:
     ],
 )
 def test_quantifiers_move_inward(formula: str, depths: dict[str, int]) -> None:
-    assert quantifier_depths(miniscope(lowered(formula)[0])) == depths
+    assert quantifier_depths(miniscope(lower_formula(formula)[0])) == depths

@@ -144,7 +144,7 @@ def all_sparse(monkeypatch: Any) -> Iterator[Any]:
 def test_sparse_and_dense_maps_reach_the_same_states(all_sparse: Any, compiled: bool) -> None:
     sizes = {"Acceptor": 2, "Replica": 1, "Command": 1, "slots": 2, "proposers": 1}
 
-    def reached() -> set[Any]:
+    def reachable_states() -> set[Any]:
         instance = bind(load("multi_paxos"), "small", sizes)
         engine = CompiledInstance(instance) if compiled else None
         states = {
@@ -163,9 +163,9 @@ def test_sparse_and_dense_maps_reach_the_same_states(all_sparse: Any, compiled: 
                         todo.append(outcome.state or {})
         return states
 
-    sparse = reached()
+    sparse = reachable_states()
     all_sparse()
-    assert sparse == reached()
+    assert sparse == reachable_states()
 
 
 def test_derived_maps_agree_with_a_dict() -> None:

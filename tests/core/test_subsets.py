@@ -25,7 +25,7 @@ invariant Few: %s
 """
 
 
-def explored(text: str, engine: str = "native") -> spectrace.Result:
+def explore_text(text: str, engine: str = "native") -> spectrace.Result:
     return spectrace.explore(bind(load_model(Source("few.spec", text))), engine=engine)
 
 
@@ -40,17 +40,19 @@ def explored(text: str, engine: str = "native") -> spectrace.Result:
 )
 def test_subsets_of_a_size(whole: str, condition: str, wanted: int) -> None:
     for engine in ("python", "native"):
-        assert explored(PAIRS % (whole, condition, "true"), engine).distinct_states == 1 + wanted
+        assert (
+            explore_text(PAIRS % (whole, condition, "true"), engine).distinct_states == 1 + wanted
+        )
 
 
 def test_in_quantifiers_and_sets() -> None:
     says = """(forall s in subsets(K). len(s) == 1 implies len(s & picked) <= 1)
         and len({s for s in subsets(K) if len(s) < 2}) == 41 and sum(len(s) for s in subsets(live) if len(s) < 2) == 35"""
-    assert explored(PAIRS % ("K", "len(s) == 1", says)).verdict is spectrace.Verdict.HOLDS
+    assert explore_text(PAIRS % ("K", "len(s) == 1", says)).verdict is spectrace.Verdict.HOLDS
 
 
-def test_sets_that_may_fault_stay_in_the_domain() -> None:
-    """A condition before the test of the size may fault for sets that the test excludes, so these
+def test_sets_that_may_fail_stay_in_the_domain() -> None:
+    """A condition before the test of the size may fail for sets that the test excludes, so these
     stay in the domain.
     """
     kept = {}
@@ -70,4 +72,4 @@ def test_few_initial_values_of_a_huge_type() -> None:
     text = (
         f"protocol g\ntype N = 1..5\ntype E = (N, N)\nvar g: set[E] in {graphs}\nterminal: true\n"
     )
-    assert explored(text).distinct_states == 8
+    assert explore_text(text).distinct_states == 8

@@ -75,7 +75,7 @@ def formulas(bound: tuple[str, ...] = (), depth: int = 4) -> st.SearchStrategy[s
     return st.one_of(options)
 
 
-def numbered() -> st.SearchStrategy[str]:
+def integer_formulas() -> st.SearchStrategy[str]:
     """Formulas with a quantifier over integers, some of which are outside the types of `u` and of
     the message field.
     """
@@ -101,7 +101,7 @@ def numbered() -> st.SearchStrategy[str]:
     )
 
 
-def lowered(formula: str) -> tuple[Expr, Instance]:
+def lower_formula(formula: str) -> tuple[Expr, Instance]:
     """The search's predicate for this formula as an invariant (its negation), and the instance."""
     instance = bind(load_model(Source("world", WORLD.format(formula=formula))))
     return lower(instance).predicates[0].expr, instance

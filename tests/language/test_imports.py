@@ -135,7 +135,7 @@ def test_stored_specs_have_their_modules(folder: Path, monkeypatch: pytest.Monke
     assert with_steps.verdict in ("possible", "impossible")
 
 
-def test_mistakes_are_in_their_file(folder: Path) -> None:
+def test_errors_are_reported_in_their_own_file(folder: Path) -> None:
     (folder / "stack.spec").write_text(STACK.replace("items + [x]", "items + x"))
     with pytest.raises(SpecErrors) as why:
         spectrace.load(folder / "user.spec")
@@ -155,7 +155,7 @@ def test_navigation_and_renaming_across_an_import(folder: Path) -> None:
     origin = specs.origin(user, at)
     assert origin and origin[0].path == str(folder / "stack.spec") and origin[1] == Span(8, 5, 8, 9)
     edits = rename(specs, user, at, "add")
-    assert {Path(name).name: len(found) for name, found in edits.items()} == {
+    assert {Path(name).name: len(changes) for name, changes in edits.items()} == {
         "stack.spec": 2,
         "user.spec": 3,
     }
@@ -164,7 +164,7 @@ def test_navigation_and_renaming_across_an_import(folder: Path) -> None:
 
 
 def test_completion_offers_imported_names(folder: Path) -> None:
-    def offered(text: str) -> set[str]:
+    def completions(text: str) -> set[str]:
         document = Document(str(folder / "user.spec"), text)
         return {item.label for item in complete(document, document.places.at(len(text)))}
 
@@ -172,12 +172,12 @@ def test_completion_offers_imported_names(folder: Path) -> None:
         USER[: USER.index("action Both")]
         + "def twice(j: Job)\n    jobs.push(j)\naction Once(j: Job)\n    "
     )
-    assert {"twice", "jobs.push", "require"} <= offered(action) and {
+    assert {"twice", "jobs.push", "require"} <= completions(action) and {
         "push",
         "items",
         "Top",
-    } <= offered(action + "jobs.")
-    assert {"while", "action", "either"} <= offered(USER + "steps at\n    while true\n        ")
+    } <= completions(action + "jobs.")
+    assert {"while", "action", "either"} <= completions(USER + "steps at\n    while true\n        ")
 
 
 def test_a_local_of_the_module_captures_no_name_of_the_importer(folder: Path) -> None:
@@ -198,8 +198,8 @@ def test_a_local_of_the_module_captures_no_name_of_the_importer(folder: Path) ->
 def test_imported_names_in_standalone_expressions(folder: Path) -> None:
     """Watched expressions are read like the expressions of bindings."""
     (folder / "full.spec").write_text(USER + "invariant Empty: jobs.items == []\n")
-    found = spectrace.check(folder / "full.spec", engine="python", watch=["len(jobs.items)"])
-    assert found.property == "Empty" and "len(jobs.items)" in str(found)
+    result = spectrace.check(folder / "full.spec", engine="python", watch=["len(jobs.items)"])
+    assert result.property == "Empty" and "len(jobs.items)" in str(result)
 
 
 @pytest.mark.parametrize("body", ["x := m.half(x)", "x := 1\ninvariant I: m.small(x)", "m.wait(x)"])

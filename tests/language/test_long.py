@@ -24,8 +24,8 @@ HEAD = "protocol long\nvar x: 0..3 = 0\naction A\n    x := 1\nterminal: true\n"
 def test_a_long_chain_of_boolean_operators(operator: str, last: str) -> None:
     parts = [f"x {'!=' if operator == 'and' else '=='} {i + 4}" for i in range(1200)]
     source = Source("long.spec", f"{HEAD}invariant I: {f' {operator} '.join([*parts, last])}\n")
-    found = spectrace.explore(bind(load_model(source)), engine="python")
-    assert found.verdict is (
+    result = spectrace.explore(bind(load_model(source)), engine="python")
+    assert result.verdict is (
         spectrace.Verdict.HOLDS if operator == "and" else spectrace.Verdict.VIOLATED
     )
     assert (
@@ -35,8 +35,8 @@ def test_a_long_chain_of_boolean_operators(operator: str, last: str) -> None:
 
 
 def test_a_long_sum() -> None:
-    found = load_model(Source("long.spec", f"{HEAD}assume {' + '.join(['1'] * 1200)} == 1200\n"))
-    assert bind(found)
+    result = load_model(Source("long.spec", f"{HEAD}assume {' + '.join(['1'] * 1200)} == 1200\n"))
+    assert bind(result)
 
 
 def test_thousands_of_statements() -> None:
@@ -67,12 +67,12 @@ def test_a_text_that_is_not_a_spec(monkeypatch: pytest.MonkeyPatch) -> None:
     read = Counter[str]()
     run = import_module("spectrace.language.parse").run
 
-    def counted(text: str, start: str = "start") -> Any:
+    def counting_parse(text: str, start: str = "start") -> Any:
         read["times"] += 1
         return run(text, start)
 
-    monkeypatch.setattr(import_module("spectrace.language.parse"), "run", counted)
-    monkeypatch.setattr("spectrace.language.recover.run", counted)
+    monkeypatch.setattr(import_module("spectrace.language.parse"), "run", counting_parse)
+    monkeypatch.setattr("spectrace.language.recover.run", counting_parse)
     lines = [
         f"2031-04-05 07:{i % 60:02} server {i % 5}: vote granted, term={i}" for i in range(20_000)
     ]
@@ -82,7 +82,7 @@ def test_a_text_that_is_not_a_spec(monkeypatch: pytest.MonkeyPatch) -> None:
     assert read["times"] < 500
 
 
-def test_one_mistake_among_thousands_of_declarations() -> None:
+def test_one_error_among_thousands_of_declarations() -> None:
     good = ["".join(f"def {name}{i}(a: 0..{i + 1}) = a\n" for i in range(1000)) for name in "fg"]
     with pytest.raises(SpecErrors) as raised:
         load_model(Source("long.spec", f"{HEAD}{good[0]}def broken(a = 1\n{good[1]}"))

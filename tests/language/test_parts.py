@@ -14,9 +14,9 @@ from spectrace.language.parse import Parsed, parse_all
 from spectrace.language.parts import parse_parts
 from spectrace.language.syntax import Node
 
-MISTAKES = sorted(Path(__file__).parent.glob("mistakes/*.spec"))
+INVALID_SPECS = sorted(Path(__file__).parent.glob("diagnostics/*.spec"))
 LARGE = [shipped_specs()[name] for name in ("raft", "transaction", "zookeeper")]
-QUICK_SPECS = [shipped_specs()["two_phase_commit"], *MISTAKES[::9]]
+QUICK_SPECS = [shipped_specs()["two_phase_commit"], *INVALID_SPECS[::9]]
 
 
 def with_spans(x: Any) -> Any:
@@ -44,7 +44,7 @@ def comparable(found: Parsed) -> Any:
         *QUICK_SPECS,
         *(
             pytest.param(p, marks=pytest.mark.slow)
-            for p in (*LARGE, *MISTAKES)
+            for p in (*LARGE, *INVALID_SPECS)
             if p not in QUICK_SPECS
         ),
     ],

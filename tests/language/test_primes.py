@@ -33,7 +33,7 @@ instance two: A = 2
 )
 def test_after_the_step(engine: str, stays: str, holds: bool) -> None:
     text = SPEC % stays
-    found = spectrace.explore(bind(load_model(Source("primes.spec", text))), engine=engine)
-    assert (found.verdict, found.property) == (
+    result = spectrace.explore(bind(load_model(Source("primes.spec", text))), engine=engine)
+    assert (result.verdict, result.property) == (
         (spectrace.Verdict.HOLDS, None) if holds else (spectrace.Verdict.VIOLATED, "Stays")
     )

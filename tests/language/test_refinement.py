@@ -1,6 +1,6 @@
 """`refines`: where the abstract spec is found, and what its names stand for.
 
-Mistakes are in mistakes/refinement*.spec.
+Errors are tested in diagnostics/refinement*.spec.
 """
 
 from __future__ import annotations
@@ -35,22 +35,22 @@ action Sit(g: Guest)
 """
 
 
-def refined(folder: Path, text: str, **files: str) -> BoundRefinement:
+def bind_refinement(folder: Path, text: str, **files: str) -> BoundRefinement:
     """The refinement of the only instance of a spec, with other specs beside it."""
     for name, other in {"seat": SEAT, **files}.items():
         (folder / f"{name}.spec").write_text(other, encoding="utf-8")
     instance = bind(load_model(Source(str(folder / "here.spec"), text + "\ninstance one: n = 2\n")))
-    (found,) = instance.refinements
+    (refinement,) = instance.refinements
     (start,) = initial_states(instance)
     assert set(map_state(instance, found, start)) == set(found.abstract.vars)
-    return found
+    return refinement
 
 
 @pytest.mark.parametrize(
     "kind", ["enum Person = ann, bob", "type Person = 1..n", "type Person = 0..1"]
 )
 def test_a_sort_can_be_mapped_to_an_enum_or_range(tmp_path: Path, kind: str) -> None:
-    r = refined(
+    r = bind_refinement(
         tmp_path,
         f"""
 param n: int
@@ -71,7 +71,7 @@ refines seat
 
 
 def test_equal_names_are_mapped_implicitly(tmp_path: Path) -> None:
-    refined(
+    bind_refinement(
         tmp_path,
         """
 type Guest = 0..1
@@ -91,14 +91,14 @@ def test_an_abstract_parameter_can_be_an_enum(tmp_path: Path) -> None:
         "protocol tie\nenum By = name, age\nparam by: By\nvar old: bool = by == age\n"
         "action Turn\n    old := not old\n"
     )
-    r = refined(
+    r = bind_refinement(
         tmp_path, "param n: int\nvar old: bool = true\nrefines tie\n    by = age\n", tie=tie
     )
     assert r.abstract.sizes == {"by": "age"}
 
 
 def test_a_record_of_the_same_name_with_other_fields(tmp_path: Path) -> None:
-    refined(
+    bind_refinement(
         tmp_path,
         """
 type Guest = 0..n
@@ -115,11 +115,11 @@ refines seat
 
 def test_errors_of_both_specs_are_reported_together(tmp_path: Path) -> None:
     (tmp_path / "inner.spec").write_text("protocol inner\nvar x: bool = 3\n", encoding="utf-8")
-    with pytest.raises(SpecErrors) as found:
+    with pytest.raises(SpecErrors) as raised:
         load_model(
             Source(str(tmp_path / "here.spec"), "protocol here\nvar y: bool = 4\nrefines inner\n")
         )
-    assert [(Path(d.source.name).name, d.span.line) for d in found.value.diagnostics] == [
+    assert [(Path(d.source.name).name, d.span.line) for d in raised.value.diagnostics] == [
         ("here.spec", 2),
         ("inner.spec", 2),
     ]

@@ -1,4 +1,4 @@
-"""Enums and records of one name in two specs are matched by name, or refused at their place."""
+"""Enums and records of one name in two specs are matched by name, or refused with a location."""
 
 from __future__ import annotations
 

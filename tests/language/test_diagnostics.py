@@ -1,5 +1,4 @@
-"""Golden tests of diagnostics: each `mistakes/*.spec` has its expected messages in the .txt file of
-the same name.
+"""Golden tests: each `diagnostics/NAME.spec` has its expected messages in `NAME.txt`.
 
 After a deliberate change, UPDATE_GOLDEN=1 rewrites the .txt files; then review every line of the
 diff.
@@ -18,10 +17,10 @@ from spectrace.base.errors import CODES, SpecErrors
 from spectrace.base.source import Source
 from spectrace.language.load import load_model
 
-MISTAKES = sorted((Path(__file__).parent / "mistakes").glob("*.spec"))
+SPECS = sorted((Path(__file__).parent / "diagnostics").glob("*.spec"))
 
 
-def findings(path: Path) -> str:
+def render_diagnostics(path: Path) -> str:
     """The rendered errors of a file, or its warnings if it has none."""
     try:
         with contextlib.chdir(path.parent):  # abstract specs are looked up from here
@@ -31,32 +30,32 @@ def findings(path: Path) -> str:
     return "\n\n".join(w.render() for w in model.warnings) + "\n"
 
 
-@pytest.mark.parametrize("path", MISTAKES, ids=lambda p: p.stem)
-def test_mistake(path: Path) -> None:
+@pytest.mark.parametrize("path", SPECS, ids=lambda p: p.stem)
+def test_messages_match_the_golden_file(path: Path) -> None:
     golden = path.with_suffix(".txt")
     if os.environ.get("UPDATE_GOLDEN"):
-        golden.write_text(findings(path), encoding="utf-8")
-    assert findings(path) == golden.read_text(encoding="utf-8")
+        golden.write_text(render_diagnostics(path), encoding="utf-8")
+    assert render_diagnostics(path) == golden.read_text(encoding="utf-8")
 
 
-def test_every_code_has_a_mistake() -> None:
+def test_every_code_has_an_example() -> None:
     """Every error code occurs in a golden file."""
-    said = "\n".join(p.with_suffix(".txt").read_text(encoding="utf-8") for p in MISTAKES)
+    reported = "\n".join(p.with_suffix(".txt").read_text(encoding="utf-8") for p in SPECS)
     # its spec would be huge: see test_broken.py
-    assert [code for code in CODES if f"[{code}]" not in said] == ["E109"]
+    assert [code for code in CODES if f"[{code}]" not in reported] == ["E109"]
 
 
-def test_every_mistake_is_found() -> None:
+def test_exactly_the_marked_lines_are_reported() -> None:
     """A line that a file marks with `#!` has a diagnostic, and no other line has one."""
-    for path in MISTAKES:
+    for path in SPECS:
         text = path.read_text(encoding="utf-8").splitlines()
         marked = {n for n, line in enumerate(text, 1) if "#!" in line}
-        said = {
+        reported = {
             int(line.split(":")[-2])
-            for line in findings(path).splitlines()
+            for line in render_diagnostics(path).splitlines()
             if line.strip().startswith("--> ")
         }
-        assert said == marked, path.name
+        assert reported == marked, path.name
 
 
 def test_every_code_in_the_source_is_listed() -> None:

@@ -41,11 +41,9 @@ def conditions(rng: Random, names: dict[str, Int], depth: int = 3) -> Expr:
     if not depth or kind in ("lt", "eq", "fits"):
         a = numbers(rng, names)
         b = numbers(rng, names)
-        return (
-            Apply(BOOL, "fits", (a,), Int(0, 2))
-            if kind == "fits"
-            else apply("eq" if kind == "eq" else "lt", a, b)
-        )
+        if kind == "fits":
+            return Apply(BOOL, "fits", (a,), Int(0, 2))
+        return apply("eq" if kind == "eq" else "lt", a, b)
     if kind == "not":
         return apply("not", conditions(rng, names, depth - 1))
     if kind in ("if", "and", "implies"):

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from rotation import rotating
-from worlds import formulas, lowered, numbered, states
+from worlds import formulas, integer_formulas, lower_formula, states
 
 import spectrace
 from spectrace.base.source import Source
@@ -26,14 +26,14 @@ from spectrace.language.load import load_model
 @pytest.mark.slow
 @pytest.mark.parametrize("examples", [40, rotating(150, seconds=30)])
 def test_a_piece_changes_only_with_its_footprint(examples: int) -> None:
-    random = st.booleans().flatmap(lambda yes: numbered() if yes else formulas())
+    random = st.booleans().flatmap(lambda yes: integer_formulas() if yes else formulas())
     settings(deadline=None, database=None, max_examples=examples, derandomize=True)(
         given(random)(compare)
     )()
 
 
 def compare(formula: str) -> None:
-    e, instance = lowered(formula)
+    e, instance = lower_formula(formula)
     disjuncts = split_disjunction(miniscope(e))
     layout = state_layout({name: v.type for name, v in instance.vars.items()})
     where = [footprint(layout, piece) for piece in disjuncts]
@@ -56,7 +56,7 @@ def compare(formula: str) -> None:
 
 
 def test_pieces_have_small_disjoint_footprints() -> None:
-    e, instance = lowered("forall x, y: A. Msg(x, y) in t implies p[x]")
+    e, instance = lower_formula("forall x, y: A. Msg(x, y) in t implies p[x]")
     layout = state_layout({name: v.type for name, v in instance.vars.items()})
     first, second = (footprint(layout, piece)[0] for piece in split_disjunction(e, 2))
     assert (first.bit_count(), second.bit_count(), first & second) == (3, 3, 0)

@@ -49,7 +49,7 @@ def test_a_cached_model_equals_a_fresh_one(monkeypatch: pytest.MonkeyPatch) -> N
     for name, model in zip(specs, first, strict=True):
         kept = load(name)
         assert kept == model and repr(kept.actions) == repr(model.actions)
-        # equality ignores places
+        # equality ignores locations
         assert [a.span for a in kept.actions] == [a.span for a in model.actions]
         assert kept.source == read(name)
 
@@ -181,7 +181,7 @@ def test_a_stored_text_is_read_once_for_each_text_of_its_modules(
     ] == [True, True]
 
 
-def test_recent_results_are_told_apart_by_model_and_arguments() -> None:
+def test_recent_results_are_keyed_by_model_and_arguments() -> None:
     model = load("paxos")
     recent = RecentCache[int]()
     counter = count()
