@@ -284,12 +284,12 @@ class BruteForce:
     def fits(self, message: Rec, line: Line) -> bool:
         """Is it a message that this line may have received?"""
         fields = as_json(self.instance, message)
-        said = {
+        logged = {
             **line["msg"],
             "to": line["node"],
             **({"from": line["src"]} if "src" in line else {}),
         }
-        return all(fields.get(name, value) == value for name, value in said.items())
+        return all(fields.get(name, value) == value for name, value in logged.items())
 
     def _receipts(self, point: Point, line: Line) -> Iterator[tuple[Point, tuple[Rec, ...]]]:
         for name in HANDLERS:
@@ -324,12 +324,13 @@ class BruteForce:
             return
         for messages in permutations(sent) if len(sent) == len(line["sent"]) else ():
             entries = [
-                (said["id"], message) for said, message in zip(line["sent"], messages, strict=True)
+                (logged["id"], message)
+                for logged, message in zip(line["sent"], messages, strict=True)
             ]
             fields = [as_json(self.instance, message) for message in messages]
             if any(
-                own[name] != said[name]
-                for own, said in zip(fields, line["sent"], strict=True)
+                own[name] != logged[name]
+                for own, logged in zip(fields, line["sent"], strict=True)
                 for name in own.keys() - {"from"}
             ):
                 continue

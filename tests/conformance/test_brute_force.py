@@ -97,7 +97,7 @@ class Case:
         points = witness.attempts[line["n"]]
         me = identity(line["node"])
         worlds = [EvaluationScope(witness.instance, witness.state(point)) for point in points]
-        if said := re.match(
+        if claim := re.match(
             r"after the step `(\w).*` is (\d) in the spec, but (\d) in the log", text
         ):
             # the step may violate a property as well
@@ -107,36 +107,36 @@ class Case:
                 for point in points
                 for after in unchecked.after_line(point, line, compares=False)
             )
-            values = {state["g"] if said[1] == "g" else state[said[1]][me] for state in states}
-            assert int(said[2]) in values and line[said[1]] == int(said[3]) != int(said[2])
+            values = {state["g"] if claim[1] == "g" else state[claim[1]][me] for state in states}
+            assert int(claim[2]) in values and line[claim[1]] == int(claim[3]) != int(claim[2])
             return "differs"
-        if said := re.search(r"the (?:invariant|step) (\w+) .* is false after it", text):
+        if claim := re.search(r"the (?:invariant|step) (\w+) .* is false after it", text):
             assert self.answer.diagnosis.about == "property"
             assert self.brute_force(checks_properties=False).explains({line["n"]})
             return "property"
-        if said := re.search(r"no message .*with the id (\d+) is in flight", text):
+        if claim := re.search(r"no message .*with the id (\d+) is in flight", text):
             assert any(
-                all(message_id != int(said[1]) for message_id, _ in point.ids) for point in points
+                all(message_id != int(claim[1]) for message_id, _ in point.ids) for point in points
             )
             return "unknown id"
-        if said := re.search(r"no message (\w).* is in flight to this receiver", text):
+        if claim := re.search(r"no message (\w).* is in flight to this receiver", text):
             assert any(
-                not any(witness.fits(m, line) for m in messages_in_network(world, said[1]))
+                not any(witness.fits(m, line) for m in messages_in_network(world, claim[1]))
                 for world in worlds
             )
             return "no message"
-        if said := re.search(r": (\w).* is in flight, but not the first in its channel", text):
-            decl = witness.instance.messages[said[1]]
+        if claim := re.search(r": (\w).* is in flight, but not the first in its channel", text):
+            decl = witness.instance.messages[claim[1]]
             queued = (
-                set(messages_in_network(world, said[1]))
+                set(messages_in_network(world, claim[1]))
                 - set(deliverable_messages(world, decl, me))
                 for world in worlds
             )
             assert any(witness.fits(m, line) for messages in queued for m in messages)
             return "not first"
-        if said := re.search(r"the message (\d+) was already received at (\S+), and", text):
-            other = self.by_place[said[2]]
-            assert other is not line and other["id"] == line["id"] == int(said[1])
+        if claim := re.search(r"the message (\d+) was already received at (\S+), and", text):
+            other = self.by_place[claim[2]]
+            assert other is not line and other["id"] == line["id"] == int(claim[1])
             assert ("faults = [" in text) == ("duplication" not in self.setup.spec.features)
             return "received twice"
         if re.search(r"but the log says|is not for|another process receives it", text):
@@ -158,12 +158,12 @@ class Case:
                 if key == line["id"]
             )
             return "gone"
-        if said := re.search(r"the step sends (.*) in the spec, but (.*) in the log", text):
-            assert said[1] != said[2] and (said[2] == "nothing") == (not line["sent"])
+        if claim := re.search(r"the step sends (.*) in the spec, but (.*) in the log", text):
+            assert claim[1] != claim[2] and (claim[2] == "nothing") == (not line["sent"])
             return "sends"
-        if said := re.search(r"the id (\d+) belongs to .* so it cannot also belong to", text):
+        if claim := re.search(r"the id (\d+) belongs to .* so it cannot also belong to", text):
             assert (
-                sum(m["id"] == int(said[1]) for x in self.lines for m in x.get("sent", ())) > 1
+                sum(m["id"] == int(claim[1]) for x in self.lines for m in x.get("sent", ())) > 1
                 or self.setup.unlogged
             )
             return "id twice"
@@ -175,12 +175,12 @@ class Case:
                 if m.name == "M"
             )
             return "discarded"
-        said = re.match(
+        claim = re.match(
             r"(?:Node\.)?((?:on |crash )?\w+)(?:\(.*?\))?: .*(is false|is true|used up|not possible)",
             text,
         )
-        assert said, text
-        assert said[1] in self.setup.plans.get(line["ev"], "on M, on N")
+        assert claim, text
+        assert claim[1] in self.setup.plans.get(line["ev"], "on M, on N")
         return "guard"
 
     def _check_related(self, text: str, line: Line) -> str:
@@ -203,9 +203,9 @@ class Case:
     def _check_remedy(self, text: str, line: Line) -> str:
         """The whole log has to be explained with the change."""
         n = line["n"]
-        if said := re.fullmatch(r"this happening before (\S+)|(\S+) happening before it", text):
+        if claim := re.fullmatch(r"this happening before (\S+)|(\S+) happening before it", text):
             first, second = (
-                (n, self.by_place[said[1]]["n"]) if said[1] else (self.by_place[said[2]]["n"], n)
+                (n, self.by_place[claim[1]]["n"]) if claim[1] else (self.by_place[claim[2]]["n"], n)
             )
             before = {pair for pair in self.before if pair[1] != first} | {(first, second)}
             assert self.brute_force(before=before).explains()
@@ -248,6 +248,7 @@ def compare(seed: int, folder: Path, seen: Counter[Any]) -> None:
         seen.update(map(frozenset, combinations(setup.features(), 2)))
 
 
+@pytest.mark.slow
 def test_validate_agrees_with_brute_force(tmp_path: Path) -> None:
     seen: Counter[Any] = Counter()
     for seed in range(10):

@@ -1,4 +1,4 @@
-"""Incremental checks of properties agree with the definition, whichever states were checked
+"""Incremental checks of properties agree with the interpreter, whichever states were checked
 before.
 """
 
@@ -109,7 +109,8 @@ def changes(state: State, rng: random.Random) -> Iterator[State]:
         yield state
 
 
-def test_clauses_agree_with_the_definition(instance: Instance) -> None:
+@pytest.mark.mostly_slow(every=4)
+def test_clauses_agree_with_the_interpreter(instance: Instance) -> None:
     (p,) = instance.properties
     properties = PropertyChecker(Valuations(instance), [])
     assert any(c.scan or c.prefix for c in properties.clauses) or "moves" in p.name
@@ -124,9 +125,9 @@ def test_clauses_agree_with_the_definition(instance: Instance) -> None:
             want = False
         # sometimes check all rows, as for an initial state
         last = before if seen[True] % 3 or p.kind == "step" else None
-        found = properties.breach(last, after)
+        violation = properties.breach(last, after)
         if want or last is None or p.kind == "step":
-            assert (found is None) == want
+            assert (violation is None) == want
         seen[want] += 1
         before = after
     assert seen[True] > 50 and seen[False] > 50

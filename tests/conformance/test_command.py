@@ -58,6 +58,7 @@ def test_json(capsys: Any) -> None:
     assert json.loads(capsys.readouterr().out)["error"]["kind"] == "usage"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("limit", "why"),
     [("--time-limit=1ms", "time limit of 0.001 s"), ("--max-memory=1M", "memory limit of 1 MiB")],
@@ -169,25 +170,23 @@ def test_itf_of_other_tools(capsys: Any, tmp_path: Path) -> None:
         {"rm_state": rms(RM2="prepared"), "mbt::actionTaken": "Prepare"},
     ]
 
-    def validated() -> int:
+    def run_validate() -> int:
         file.write_text(
             json.dumps({"#meta": {"format": "ITF", "status": "ok"}, "vars": [], "states": states})
         )
         return run(["validate", "two_phase_commit", str(file)])
 
-    assert validated() == 0
+    assert run_validate() == 0
     assert "warning" not in capsys.readouterr().out
     states[1]["mbt::actionTaken"] = "ChooseToAbort"
-    assert validated() == 14
+    assert run_validate() == 14
     states[0]["rm_state"] = {"#map": [["r1", "working"]]}
     capsys.readouterr()
-    assert validated() == 1
+    assert run_validate() == 1
     assert "RM is RM1, RM2, RM3; RMState is working, " in capsys.readouterr().err
 
 
-def test_a_node_of_a_simulation_starts_again_only_after_a_crash(
-    capsys: Any, tmp_path: Path
-) -> None:
+def test_a_node_of_a_simulation_restarts_only_after_a_crash(capsys: Any, tmp_path: Path) -> None:
     lines = (
         gzip.decompress((TRACES / "multi_paxos/accepted/run.ndjson.gz").read_bytes())
         .decode()

@@ -1,5 +1,5 @@
 """`spectrace extract`: fields, `learn`, pairs of messages, the order between logs, encodings and
-mistakes.
+errors.
 """
 
 from __future__ import annotations
@@ -71,8 +71,10 @@ def events(folder: Path, *logs: str) -> list[dict[str, Any]]:
 def test_events_of_two_logs(folder: Path) -> None:
     first, *rest = events(folder, "b.log.gz", "a.log")
     assert first == {"i": 1, "ev": "meta", "impl": "toy", "nodes": ["a", "b"]}
-    told = [(e["i"], e["node"], e["ev"], e["n"], e.get("to"), e.get("mid"), e["at"]) for e in rest]
-    assert told == [
+    summaries = [
+        (e["i"], e["node"], e["ev"], e["n"], e.get("to"), e.get("mid"), e["at"]) for e in rest
+    ]
+    assert summaries == [
         # before its receipt, though b's log comes first
         (2, "a", "Send", 255, "b", "m1", "a.log:3"),
         (3, "b", "Recv", 255, None, "m1", "b.log.gz:1"),
@@ -94,26 +96,26 @@ def test_the_command(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
 
 
 @pytest.mark.parametrize(
-    ("old", "new", "said"),
+    ("old", "new", "expected"),
     [
         ("[[pair]]", "[[pears]]", "the file has no `pears`"),
         (r"\S+) ", r"\S+ ", "is not a valid regular expression"),
         ('n = "number"', 'n = "number +"', "is not an expression over fields"),
         ("when =", "wenn =", "[[event]] has no `wenn`"),
         ('sent = "[node, to, n]"', "", "[[pair]] needs `sent`"),
-        ('key = "peer", ', "", "`peers` of `learn` is"),
+        ('key = "peer", ', "", "`peers` of `learn` should be"),
         ("line =", "lines =", "the file has no `lines`"),
         ("[meta]", "[meta", "not TOML"),
         ("%H:%M:%S", "%H-%M", "a.log:3: `10:00:02` is not a time"),
         (r"^(?P<name>\w+)\.log", "^(?P<name>zk)", "a.log: its name does not match `file`"),
     ],
 )
-def test_mistakes(folder: Path, old: str, new: str, said: str) -> None:
+def test_errors(folder: Path, old: str, new: str, expected: str) -> None:
     assert old in RULES
     (folder / "rules.toml").write_text(RULES.replace(old, new, 1))
     with pytest.raises(UsageError) as why:
         events(folder, "a.log")
-    assert said in why.value.text
+    assert expected in why.value.text
 
 
 def test_a_missing_log(folder: Path) -> None:
@@ -145,9 +147,11 @@ def test_zookeepers_lines(tmp_path: Path) -> None:
     ]
     log = tmp_path / "zk1.log"
     log.write_text("".join(f"2026-11-25 13:35:11,72{i} - INFO  {x}\n" for i, x in enumerate(lines)))
-    _, *found = extract_events(read_rules(ROOT / "traces/zookeeper/extract.toml"), [log])
-    told = [{k: v for k, v in e.items() if k not in ("i", "ts", "node", "at")} for e in found]
-    assert told == [
+    _, *extracted_events = extract_events(read_rules(ROOT / "traces/zookeeper/extract.toml"), [log])
+    summaries = [
+        {k: v for k, v in e.items() if k not in ("i", "ts", "node", "at")} for e in extracted_events
+    ]
+    assert summaries == [
         {"ev": "Start"},
         {"ev": "Recover", "last": [1, 27]},
         {"ev": "Looking"},
@@ -178,7 +182,7 @@ LOG = (
 )
 
 
-def extracted(folder: Path, logs: dict[str, bytes], rules: str = PLAIN) -> list[dict[str, Any]]:
+def run_extract(folder: Path, logs: dict[str, bytes], rules: str = PLAIN) -> list[dict[str, Any]]:
     (folder / "rules.toml").write_text(rules)
     for name, content in logs.items():
         (folder / name).parent.mkdir(exist_ok=True, parents=True)
@@ -194,8 +198,8 @@ def extracted(folder: Path, logs: dict[str, bytes], rules: str = PLAIN) -> list[
 def test_encodings(tmp_path: Path, encoding: str, end: str, pack: Any) -> None:
     content = pack(LOG.replace("\n", end).encode(encoding))
     # compression is detected by content, not by name
-    _, *found = extracted(tmp_path, {"n1.log": content})
-    assert [(e["node"], e["ts"], e["who"], e["n"], e["at"]) for e in found] == [
+    _, *extracted_events = run_extract(tmp_path, {"n1.log": content})
+    assert [(e["node"], e["ts"], e["who"], e["n"], e["at"]) for e in extracted_events] == [
         ("1", 1795613711.5, "Müller", 17, "n1.log:1"),
         ("1", 1795613713.0, "Roy", 3, "n1.log:3"),
     ]
@@ -215,20 +219,23 @@ def test_encodings_of_the_rules(tmp_path: Path, encoding: str, end: str) -> None
 
 
 def test_an_encoding_in_the_rules(tmp_path: Path) -> None:
-    _, *found = extracted(
+    _, *extracted_events = run_extract(
         tmp_path,
         {"n1.log": "1 A user Ørsted has 1\n".encode("cp865")},
         'encoding = "cp865"\n' + PLAIN,
     )
-    assert [e["who"] for e in found] == ["Ørsted"]
+    assert [e["who"] for e in extracted_events] == ["Ørsted"]
     with pytest.raises(UsageError, match=r"rules.toml:1: `klingon` is not an encoding"):
-        extracted(tmp_path, {}, 'encoding = "klingon"\n' + PLAIN)
+        run_extract(tmp_path, {}, 'encoding = "klingon"\n' + PLAIN)
 
 
 def test_folders_that_name_the_node(tmp_path: Path) -> None:
     logs = {f"x/n{i}/raft.log": f"{5 - i} INFO user u has {i}\n".encode() for i in (1, 2)}
-    _, *found = extracted(tmp_path, logs)
-    assert [(e["node"], e["at"]) for e in found] == [("2", "n2/raft.log:1"), ("1", "n1/raft.log:1")]
+    _, *extracted_events = run_extract(tmp_path, logs)
+    assert [(e["node"], e["at"]) for e in extracted_events] == [
+        ("2", "n2/raft.log:1"),
+        ("1", "n1/raft.log:1"),
+    ]
 
 
 def test_a_log_from_standard_input(tmp_path: Path) -> None:
@@ -244,7 +251,7 @@ def test_a_log_from_standard_input(tmp_path: Path) -> None:
         )
         assert done.returncode == code, done.stderr
         assert (
-            (b"standard input has no name" in done.stderr)
+            (b"but standard input has none" in done.stderr)
             if code
             else (json.loads(done.stdout.splitlines()[1])["node"] == 7)
         )
@@ -254,13 +261,13 @@ def test_a_time_from_an_expression(tmp_path: Path) -> None:
     rules = PLAIN.replace(
         "zone =", "time = \"'2026 ' + time\"\ntime_format = '%Y %H:%M:%S'\nzone ="
     )
-    _, e = extracted(tmp_path, {"n1.log": b"13:35:11 INFO user u has 1\n"}, rules)
+    _, e = run_extract(tmp_path, {"n1.log": b"13:35:11 INFO user u has 1\n"}, rules)
     assert e["ts"] == 1767274511.0
     rules = PLAIN.replace("zone =", 'time = "int(time, 16) / 1000"\nzone =')
-    assert extracted(tmp_path, {"n1.log": b"ff INFO user u has 1\n"}, rules)[1]["ts"] == 0.255
+    assert run_extract(tmp_path, {"n1.log": b"ff INFO user u has 1\n"}, rules)[1]["ts"] == 0.255
     assert (
         "ts"
-        not in extracted(
+        not in run_extract(
             tmp_path, {"n1.log": b"ff INFO user u has 1\n"}, PLAIN.replace("<time>", "<no>")
         )[1]
     )
@@ -274,12 +281,14 @@ def test_several_patterns(tmp_path: Path) -> None:
     rules = rules.replace(
         "'^user (?P<who>\\w+) has (?P<n>\\d+)'", r"['user (?P<who>\w+)', 'has (?P<n>\d+)']"
     )
-    _, *found = extracted(tmp_path, {"n1.log": b"user a has 1 at 7\n8 INFO has 2, user b\n"}, rules)
-    assert [(e["who"], e["n"], e["ts"]) for e in found] == [("a", 1, 7), ("b", 2, 8)]
+    _, *extracted_events = run_extract(
+        tmp_path, {"n1.log": b"user a has 1 at 7\n8 INFO has 2, user b\n"}, rules
+    )
+    assert [(e["who"], e["n"], e["ts"]) for e in extracted_events] == [("a", 1, 7), ("b", 2, 8)]
 
 
 @pytest.mark.parametrize(
-    ("old", "new", "said"),
+    ("old", "new", "expected"),
     [
         (r"^(?P<time>\S+) ", r"^(?P<time>\S+) \[x\] ", r"n1.log:1: .* `line` .*toml:2\).* up to `\^\(\?P<time>\\S\+\) `"),
         (r"has (?P<n>\d+)", r"owns (?P<n>\d+)", r"n1.log:1: .* `text` of .*toml:7, .* `\^user \(\?P<who>\\w\+\) `"),
@@ -287,15 +296,15 @@ def test_several_patterns(tmp_path: Path) -> None:
         ("'^(?P<time>", "'^ab|cd(?P<time>", "not even its beginning matches"),
     ],
 )  # fmt: skip
-def test_finding_nothing_is_a_mistake(tmp_path: Path, old: str, new: str, said: str) -> None:
+def test_finding_nothing_is_an_error(tmp_path: Path, old: str, new: str, expected: str) -> None:
     assert old in PLAIN
-    with pytest.raises(UsageError, match=said):
-        extracted(tmp_path, {"n1.log": LOG.encode()}, PLAIN.replace(old, new))
+    with pytest.raises(UsageError, match=expected):
+        run_extract(tmp_path, {"n1.log": LOG.encode()}, PLAIN.replace(old, new))
 
 
-def test_empty_logs_are_a_mistake(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_empty_logs_are_an_error(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(UsageError, match=r"there is nothing in n1\.log, n2\.log"):
-        extracted(tmp_path, {"n1.log": b"", "n2.log": b"\n \r\n"})
+        run_extract(tmp_path, {"n1.log": b"", "n2.log": b"\n \r\n"})
     assert run(["extract", str(tmp_path / "rules.toml"), str(tmp_path / "n1.log")]) == 1
     assert "there is nothing in n1.log" in capsys.readouterr().err
 
@@ -312,7 +321,7 @@ def test_a_slow_pattern_is_stopped(tmp_path: Path, monkeypatch: pytest.MonkeyPat
             UsageError,
             match=r"^n1.log:2: .*rules.toml:\d+: the regular expression `.*` takes too long",
         ):
-            extracted(tmp_path, {"n1.log": line}, PLAIN.replace(old, new, 1))
+            run_extract(tmp_path, {"n1.log": line}, PLAIN.replace(old, new, 1))
 
 
 def test_learning_does_not_change_earlier_events(tmp_path: Path) -> None:
@@ -323,7 +332,9 @@ def test_learning_does_not_change_earlier_events(tmp_path: Path) -> None:
         + "[[event]]\nmatch = { text = '^tell' }\ngive = { ev = \"'all'\", all = 'all' }"
     )
     lines = "1 A user a has 1\n2 A tell\n3 A user b has 2\n4 A tell\n"
-    found = [
-        e["all"] for e in extracted(tmp_path, {"n1.log": lines.encode()}, rules) if e["ev"] == "all"
+    extracted_events = [
+        e["all"]
+        for e in run_extract(tmp_path, {"n1.log": lines.encode()}, rules)
+        if e["ev"] == "all"
     ]
-    assert found == [{"a": "1"}, {"a": "1", "b": "2"}]
+    assert extracted_events == [{"a": "1"}, {"a": "1", "b": "2"}]

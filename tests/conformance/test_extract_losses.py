@@ -28,13 +28,13 @@ give = { ev = "'flush'" }
 def extract(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Any:
     monkeypatch.chdir(tmp_path)
 
-    def extracted(rules: str, *logs: str) -> Any:
+    def run_extract(rules: str, *logs: str) -> Any:
         Path("r.toml").write_text(rules)
         for name, text in zip("ab", logs, strict=False):
             Path(name).write_bytes(text.encode())
         return spectrace.extract("r.toml", list("ab"[: len(logs)]))
 
-    return extracted
+    return run_extract
 
 
 def test_every_line_is_counted(extract: Any, capsys: pytest.CaptureFixture[str]) -> None:
@@ -83,15 +83,15 @@ def test_warnings_for_json(extract: Any) -> None:
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [
-        ("int(n)", "int(m)", "`m` is no group"),
-        ("\"'flush'\"", '"flush"', "r.toml:9: `flush` is no group"),
-        ("text = '^flush", "txt = '^flush", "r.toml:7: `txt` is no group"),
-        ("[fields]", "time = 'stamp'\n[fields]", "r.toml:2: `stamp` is no group"),
-        ("give = { ev = \"'f", "when = 'lvl == 1'\ngive = { ev = \"'f", "`lvl` is no group"),
+        ("int(n)", "int(m)", "`m` is not a group"),
+        ("\"'flush'\"", '"flush"', "r.toml:9: `flush` is not a group"),
+        ("text = '^flush", "txt = '^flush", "r.toml:7: `txt` is not a group"),
+        ("[fields]", "time = 'stamp'\n[fields]", "r.toml:2: `stamp` is not a group"),
+        ("give = { ev = \"'f", "when = 'lvl == 1'\ngive = { ev = \"'f", "`lvl` is not a group"),
         (
             "[fields]",
             "[[pair]]\nsend = 'ev'\nreceive = 'ev'\nsent = 'id'\nreceived = 'size'\n[fields]",
-            "`id` is no field",
+            "`id` is not a field",
         ),
     ],
 )

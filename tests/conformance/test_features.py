@@ -265,6 +265,7 @@ def test_one_line_is_several_steps(run: Any) -> None:
     assert (few.exit, few.result.verdict) == (20, "inconclusive")
 
 
+@pytest.mark.slow
 def test_a_line_may_send_thousands_of_messages(run: Any) -> None:
     """Only the log gives the receivers.
 
@@ -534,8 +535,8 @@ def test_coverage_counts(run: Any) -> None:
 
 def test_an_invalid_value_is_rejected_if_earlier_ones_were_valid(run: Any) -> None:
     answer = run([up("a", 1), up("b", 1), up("c", "one")], RULES)
-    assert line(answer) == 3 and '`n`: "one" is no' in answer.diagnosis.reasons[0]
-    with pytest.raises(spectrace.Mistake, match='`n`: "one" is no'):
+    assert line(answer) == 3 and '`n`: "one" is not of type' in answer.diagnosis.reasons[0]
+    with pytest.raises(spectrace.UsageError, match='`n`: "one" is not of type'):
         run([up("a", "one")], RULES)
 
 
@@ -544,16 +545,16 @@ def test_a_name_is_within_its_range(run: Any) -> None:
     answer = run(
         [{"ev": "look", "node": "a", "k": k} for k in (1, 51)], look, names="k = 'Count = k'\n"
     )
-    assert line(answer) == 2 and "`k`: 51 is no 0..50" in answer.diagnosis.reasons[0]
+    assert line(answer) == 2 and "`k`: 51 is not of type 0..50" in answer.diagnosis.reasons[0]
 
 
-def test_too_many_open_parameters_are_a_mistake(run: Any) -> None:
+def test_too_many_open_parameters_are_an_error(run: Any) -> None:
     rule = (
         "[[event]]\nwhen = \"ev == 'leap'\"\ndo = 'Leap'\n"
         "args = { one = 'a', two = 'b', three = 'c' }"
     )
     assert run([{"ev": "leap", "node": "a", "n": 6, "a": 1}], rule).exit == 0
-    with pytest.raises(spectrace.Mistake, match="can be taken in 125,000 ways"):
+    with pytest.raises(spectrace.UsageError, match="can be taken in 125,000 ways"):
         run([{"ev": "leap", "node": "a", "n": 6}], rule)
 
 
@@ -564,7 +565,7 @@ def test_a_compressed_log(run: Any, tmp_path: Path) -> None:
     binding = parse_binding(BASE.replace("FAULTS", "[]") + RULES)
     assert validate(spectrace.load(tmp_path / "counters.spec"), [str(packed)], binding).exit == 0
     packed.write_bytes(packed.read_bytes()[:-9])
-    with pytest.raises(spectrace.Mistake):
+    with pytest.raises(spectrace.UsageError):
         validate(spectrace.load(tmp_path / "counters.spec"), [str(packed)], binding)
 
 
@@ -578,7 +579,7 @@ def test_a_last_line_that_is_cut_off_is_left_out(run: Any, tmp_path: Path) -> No
         "log0.ndjson:2: this last line is cut off, and left out"
     )
     log.write_text(log.read_text() + "\n")
-    with pytest.raises(spectrace.Mistake, match=r"log0\.ndjson:2: not JSON"):
+    with pytest.raises(spectrace.UsageError, match=r"log0\.ndjson:2: not JSON"):
         validate(spectrace.load(tmp_path / "counters.spec"), [str(log)], binding)
 
 
@@ -652,8 +653,10 @@ def test_the_receiver_is_inferred_from_the_message(
     run: Any, network: str, who: str, wrong: int
 ) -> None:
     lines = [up("a", 1), tell("a", "b", 1, 1), {"ev": "recv", "id": 1, "k": 1, "who": who}]
-    told = '[[event]]\nwhen = "ev == \'recv\'"\ndo = "receive"\nrequire = ["heard[who] == 1"]\n'
-    answer = run(lines, IDS, RULES, told, network=network, names='who = "Node = who"\n')
+    receive_rule = (
+        '[[event]]\nwhen = "ev == \'recv\'"\ndo = "receive"\nrequire = ["heard[who] == 1"]\n'
+    )
+    answer = run(lines, IDS, RULES, receive_rule, network=network, names='who = "Node = who"\n')
     assert (line(answer) if answer.exit else 0) == wrong
 
 

@@ -61,6 +61,7 @@ def test_a_log_that_is_not_there_yet_is_waited_for(
     assert "waiting for" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_a_log_outgrows_the_sizes_that_it_had_at_first(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any
 ) -> None:
@@ -93,10 +94,10 @@ def test_a_log_outgrows_the_sizes_that_it_had_at_first(
         )
         == 130
     )
-    said = json.loads(capsys.readouterr().out)
+    report = json.loads(capsys.readouterr().out)
     assert (
-        said["lines"] == len(lines)
-        and said["coverage"]["rules"]["receive"] == sum('"ev":"recv"' in x for x in lines) > 0
+        report["lines"] == len(lines)
+        and report["coverage"]["rules"]["receive"] == sum('"ev":"recv"' in x for x in lines) > 0
     )
 
 
@@ -128,8 +129,8 @@ def test_ctrl_c_gives_the_verdict_so_far(
     monkeypatch.setattr(time, "sleep", lambda _: signal.raise_signal(signal.SIGINT))
     before = signal.getsignal(signal.SIGINT)
     assert run([*COMMAND, str(log)]) == 130
-    said = json.loads(capsys.readouterr().out)
-    assert said["interrupted"] and said["verdict"] == "accept" and said["lines"] == 4
+    report = json.loads(capsys.readouterr().out)
+    assert report["interrupted"] and report["verdict"] == "accept" and report["lines"] == 4
     assert signal.getsignal(signal.SIGINT) is before
     assert run([*COMMAND, "-"]) == 1
 

@@ -45,12 +45,12 @@ EDN = """
 
 
 @pytest.mark.parametrize(
-    ("seen", "said"), [("1", "accept"), ("2", "accept"), ("3", "reject"), ("nil", "reject")]
+    ("seen", "expected"), [("1", "accept"), ("2", "accept"), ("3", "reject"), ("nil", "reject")]
 )
-def test_edn_as_lines_a_vector_or_a_list(write: Any, seen: str, said: str) -> None:
+def test_edn_as_lines_a_vector_or_a_list(write: Any, seen: str, expected: str) -> None:
     text = EDN % seen
-    assert verdict(write(text)) == said
-    assert verdict(write(f"[{text}]")) == verdict(write(f"({text})")) == said
+    assert verdict(write(text)) == expected
+    assert verdict(write(f"[{text}]")) == verdict(write(f"({text})")) == expected
     assert read_history(Log(write(text))).ignored == 1
 
 
@@ -61,9 +61,9 @@ def test_edn_with_independent_keys_and_places(write: Any) -> None:
             (0, "invoke", "write", 1, 7), (0, "ok", "write", 1, 7), (1, "invoke", "read", 2, "nil"), (1, "ok", "read", 2, 7),
         ]
     )  # fmt: skip
-    said = linearizable(write(text), None)
-    assert said.verdict == "reject" and said.witness
-    assert (said.witness.key, said.witness.operation["return"]) == (2, 4)
+    result = linearizable(write(text), None)
+    assert result.verdict == "reject" and result.witness
+    assert (result.witness.key, result.witness.operation["return"]) == (2, 4)
 
 
 def test_forms_are_read_as_json() -> None:
@@ -126,8 +126,8 @@ def test_porcupines_key_value_store(
     assert verdict(write([*rows, kv(get, "", "", (2, 4), names)])) == "reject"
 
 
-@pytest.mark.parametrize(("seen", "said"), [("1", "accept"), ("2", "reject")])
-def test_a_nested_history_with_operations_in_type(write: Any, seen: str, said: str) -> None:
+@pytest.mark.parametrize(("seen", "expected"), [("1", "accept"), ("2", "reject")])
+def test_a_nested_history_with_operations_in_type(write: Any, seen: str, expected: str) -> None:
     asked = [{"Type": "put", "Key": "k", "Value": "1"}, {"Type": "get", "Key": "k"}]
     answered = [{"Revision": 2}, {"Value": seen, "Revision": 2}]
     pairs = zip(asked, answered, strict=True)
@@ -135,8 +135,10 @@ def test_a_nested_history_with_operations_in_type(write: Any, seen: str, said: s
         {"ClientId": 1, "Input": a, "Call": i, "Output": b, "Return": i}
         for i, (a, b) in enumerate(pairs)
     ]
-    assert verdict(write(rows)) == said
-    assert verdict(write(json.dumps({"name": "a test", "history": rows, "checkers": []}))) == said
+    assert verdict(write(rows)) == expected
+    assert (
+        verdict(write(json.dumps({"name": "a test", "history": rows, "checkers": []}))) == expected
+    )
 
 
 def test_porcupines_events(write: Any) -> None:
@@ -341,7 +343,7 @@ def test_validate_with_history_checks_linearizability(write: Any, capsys: Any) -
     "data",
     [b"", b"\x00\xff\x00", b"hello\n", b"\x1f\x8b\x08\x00rest", b"[1, 2]", b"{", b"5\n", b'["a"'],
 )
-def test_a_file_that_is_no_history_is_an_error(tmp_path: Path, data: bytes, capsys: Any) -> None:
+def test_a_file_that_is_not_a_history_is_an_error(tmp_path: Path, data: bytes, capsys: Any) -> None:
     (tmp_path / "h").write_bytes(data)
     assert run(["linearizable", str(tmp_path / "h")]) == 1
     err = capsys.readouterr().err
@@ -379,8 +381,10 @@ def test_discarded_edn_forms_are_skipped(write: Any) -> None:
     {:process 0 #_#_:time [1 {:a 2}] :type :invoke :f :write :value #_2 1}
     #_ #inst "2026-01-01" {:process 0 :type :ok :f :write :value 1}
     """
-    found = read_history(Log(write(left_out)))
-    assert [(o.f, o.given, o.known) for o in found.operations] == [("write", 1, True)]
+    history = read_history(Log(write(left_out)))
+    assert [
+        (operation.f, operation.given, operation.known) for operation in history.operations
+    ] == [("write", 1, True)]
 
 
 def test_cas_under_independent_keys(write: Any) -> None:
@@ -391,8 +395,8 @@ def test_cas_under_independent_keys(write: Any) -> None:
             for t in ("invoke", "ok")
         ]
         return [
-            (o.key, o.given)
-            for o in read_history(Log(write("\n".join(map(json.dumps, rows))))).operations
+            (operation.key, operation.given)
+            for operation in read_history(Log(write("\n".join(map(json.dumps, rows))))).operations
         ]
 
     assert keys([7, [None, 1]], ["k", [1, 2]]) == [(7, [None, 1]), ("k", [1, 2])]

@@ -130,7 +130,7 @@ def random_history(rng: random.Random, domain: list[Any]) -> list[Call]:
 # ── formats ──
 
 
-def reordered(x: Any) -> Any:
+def reverse_fields(x: Any) -> Any:
     """An equal value whose fields are in another order."""
     return dict(reversed(x.items())) if isinstance(x, dict) else x
 
@@ -146,7 +146,7 @@ def rows(calls: list[Call], time: Callable[[int], Any] = int) -> list[dict[str, 
             "op": c.op,
             "key": c.key,
             "value": c.argument,
-            "result": reordered(c.result),
+            "result": reverse_fields(c.result),
             "start": time(c.start),
             "end": time(c.end),
             "status": c.status,
@@ -163,7 +163,7 @@ def porcupine(calls: list[Call]) -> str:
     lines = []
     for c in calls:
         asked = {"Op": c.op, "Key": c.key, "Value": c.argument}
-        output = {"Value": reordered(c.result), "Revision": c.client}
+        output = {"Value": reverse_fields(c.result), "Revision": c.client}
         line = json.dumps(
             {"ClientId": c.client, "Input": asked, "Output": output, "Status": c.status}
         )
@@ -182,7 +182,7 @@ def edn_value(x: Any) -> str:
 def edn(calls: list[Call]) -> str:
     events = []
     for c in calls:
-        echo = c.argument if c.op in ("write", "enqueue") else reordered(c.result)
+        echo = c.argument if c.op in ("write", "enqueue") else reverse_fields(c.result)
         for t, kind, value in ((c.start, "invoke", c.argument), (c.end, c.status, echo)):
             text = f"{{:process {c.client}, :type :{kind}, :f :{c.op}, :value [:{c.key} {edn_value(value)}]}}\n"
             events.append((t, text))
@@ -215,16 +215,16 @@ def spreadsheet(calls: list[Call]) -> str:
     return "\ufeff" + out.getvalue()
 
 
-def typed(calls: list[Call]) -> str:
+def hand_typed_table(calls: list[Call]) -> str:
     """With a space after each comma, and lines of spaces."""
 
-    def quoted(text: str) -> str:
+    def quote(text: str) -> str:
         return text if text.isalnum() or not text else '"' + text.replace('"', '""') + '"'
 
     lines = [{**row, "error": "<nil>"} for row in rows(calls)]
     texts = [
         ", ".join(lines[0]),
-        *(", ".join(quoted(cell(x)) for x in row.values()) for row in lines),
+        *(", ".join(quote(cell(x)) for x in row.values()) for row in lines),
     ]
     return "\n  \n".join(texts)
 
@@ -237,7 +237,7 @@ FORMATS: dict[str, Callable[[list[Call]], str]] = {
     "tsv": partial(table, time=lambda t: f"{EPOCH}.{t:09}", delimiter="\t"),
     "quoted": partial(table, quoting=csv.QUOTE_ALL, lineterminator="\n"),
     "spreadsheet": spreadsheet,
-    "typed": typed,
+    "typed": hand_typed_table,
 }
 
 
@@ -248,6 +248,7 @@ def is_ambiguous_in_table(calls: list[Call]) -> bool:
     return any(text in bare and text in nested for text in ("2.1", str(10**20)))
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("count", [8, pytest.param(80, marks=pytest.mark.slow)])
 @pytest.mark.parametrize("domain", DOMAINS)
 def test_every_format_agrees_with_brute_force(tmp_path: Path, domain: str, count: int) -> None:
@@ -285,4 +286,19 @@ def test_a_placeholder_that_a_cas_writes_is_a_value(tmp_path: Path) -> None:
     file = tmp_path / "history.csv"
     cas = Call(0, "cas", "k", [None, "NA"], 1, 2, "ok", True)
     file.write_text(table([cas, Call(0, "read", "k", None, 3, 4, "ok", "NA")]))
+    assert spectrace.linearizable(file).verdict == "accept"
+
+
+def test_a_dequeue_that_timed_out_may_take_an_item_that_is_enqueued_again(tmp_path: Path) -> None:
+    calls = [
+        Call(0, "enqueue", "k", "x", 1, 2, "ok"),
+        Call(1, "enqueue", "k", "y", 3, 4, "ok"),
+        Call(2, "dequeue", "k", None, 5, 6, "info"),
+        Call(3, "dequeue", "k", None, 7, 8, "ok", "y"),
+        Call(4, "enqueue", "k", "x", 9, 10, "info"),
+        Call(5, "dequeue", "k", None, 11, 12, "ok", "x"),
+    ]
+    assert has_linearization(calls, {})
+    file = tmp_path / "history.ndjson"
+    file.write_text(ndjson(calls))
     assert spectrace.linearizable(file).verdict == "accept"

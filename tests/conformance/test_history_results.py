@@ -62,8 +62,8 @@ READ_TXN = [["r", "a", None]]
     [
         (in_turn(op("add", 1), op("get", result="OK")), '"OK" is no'),
         (in_turn(op("incr"), op("get", result=None)), "null is no"),
-        (in_turn(op("push", 1), op("pop", item=2)), "no field says what `pop` was answered"),
-        (in_turn(op("add", 1), op("contains", 1)), "no field says what `contains` was answered"),
+        (in_turn(op("push", 1), op("pop", item=2)), "the result of `pop` is missing"),
+        (in_turn(op("add", 1), op("contains", 1)), "the result of `contains` is missing"),
         (in_turn(PUT, op("cas", [4, 5], result="maybe")), "neither true nor false"),
         (in_turn(PUT, op("cas", [4, 5], swapped="maybe")), "neither true nor false"),
         (in_turn(PUT, op("cas", [4, 5], result={"index": 3})), "neither true nor false"),
@@ -72,8 +72,11 @@ READ_TXN = [["r", "a", None]]
         (in_turn(PUT, op("put", 5, ok="perhaps")), "neither true nor false"),
         (in_turn(PUT, op("get", result=9, end=None)), "no time at which it returned"),
         ([*in_turn(PUT), op("get", result=9, strat=7, end=8)], "time of the call"),
-        (in_turn(op("txn", [["w", "a", 1]]), op("txn", READ_TXN, result=None)), "no field says"),
-        (in_turn(op("txn", [["w", "a", 1]]), op("get", key="a")), "no field says"),
+        (
+            in_turn(op("txn", [["w", "a", 1]]), op("txn", READ_TXN, result=None)),
+            "the result of .* is missing",
+        ),
+        (in_turn(op("txn", [["w", "a", 1]]), op("get", key="a")), "the result of .* is missing"),
         (events(("txn", READ_TXN, [["r", "b", None]])), "is not a response to"),
         (
             [*events(("put", 1, 1))[:1], {"process": "p", "type": "okay", "f": "put"}],

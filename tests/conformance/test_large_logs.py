@@ -68,7 +68,7 @@ def test_a_layered_map_copies_few_keys() -> None:
     copied = 0
     for k in range(n):
         y = x.set(k, 1)
-        copied += len(y._upper) + (n if y._lower is not x._lower else 0)
+        copied += len(y._overlay) + (n if y._base is not x._base else 0)
         x = y
     assert copied < 3 * n * n**0.5
 
@@ -157,16 +157,16 @@ def test_causal_order_agrees_with_a_naive_scan() -> None:
                     e = events.pop(0)
                     known.add(e, e.node)
                     naive.queues.setdefault(e.node, deque()).append(e)
-            found = known.first()
-            assert found is naive.first()
-            if found is None and not events:
-                found = known.forced()
+            chosen = known.first()
+            assert chosen is naive.first()
+            if chosen is None and not events:
+                chosen = known.forced()
                 forced = forced + 1
-                assert found is naive.forced()
-                if found is None:
+                assert chosen is naive.forced()
+                if chosen is None:
                     break
-            if found is not None:
-                known.take(found)
-                naive.take(found)
+            if chosen is not None:
+                known.take(chosen)
+                naive.take(chosen)
         assert not known.waiting
     assert forced > 500  # 400 of these calls only find that no event is left

@@ -68,17 +68,17 @@ def write(tmp_path: Path) -> Any:
     return made
 
 
-# ── against the definition ──
+# ── comparison with brute force ──
 
 
-def effect(o: ClientOperation, value: Any) -> tuple[bool, Any]:
+def effect(operation: ClientOperation, value: Any) -> tuple[bool, Any]:
     """Whether an operation fits a register with this value, and the value after it."""
-    if o.f == "read":
-        return not o.known or o.answer == value, value
-    if o.f == "write":
-        return True, o.given
-    old, new = o.given
-    if o.known and o.answer != (value == old):
+    if operation.f == "read":
+        return not operation.known or operation.answer == value, value
+    if operation.f == "write":
+        return True, operation.given
+    old, new = operation.given
+    if operation.known and operation.answer != (value == old):
         return False, value
     return True, new if value == old else value
 
@@ -96,13 +96,13 @@ def by_definition(ops: list[ClientOperation], effect_of: Any = effect, initial: 
 
 
 def _has_all_answered(order: tuple[ClientOperation, ...], ops: list[ClientOperation]) -> bool:
-    return all(any(o is x for x in order) for o in ops if o.known)
+    return all(any(operation is x for x in order) for operation in ops if operation.known)
 
 
 def _fits(order: tuple[ClientOperation, ...], effect_of: Any = effect, value: Any = None) -> bool:
-    for i, o in enumerate(order):
-        fits, value = effect_of(o, value)
-        if not fits or any(later.ret < o.call for later in order[i + 1 :]):
+    for i, operation in enumerate(order):
+        fits, value = effect_of(operation, value)
+        if not fits or any(later.ret < operation.call for later in order[i + 1 :]):
             return False
     return True
 
@@ -127,21 +127,21 @@ def histories(draw: Any) -> list[ClientOperation]:
                 f, None, given, i, call, LogLine("h", i, {}), answer, True, ret if known else NEVER
             )
         )
-    return sorted(ops, key=lambda o: o.call)
+    return sorted(ops, key=lambda operation: operation.call)
 
 
 @tried(150, 1500, histories())
 def test_the_search_finds_an_order_if_there_is_one(ops: list[ClientOperation]) -> None:
-    found = Subhistory(SpecObject(REGISTER, ops), ops).search(10**6)
-    assert found.verdict == ("accept" if by_definition(ops) else "reject")
+    result = Subhistory(SpecObject(REGISTER, ops), ops).search(10**6)
+    assert result.verdict == ("accept" if by_definition(ops) else "reject")
 
 
-def queue_effect(o: ClientOperation, items: Any) -> tuple[bool, Any]:
+def queue_effect(operation: ClientOperation, items: Any) -> tuple[bool, Any]:
     """`effect` for a queue."""
-    if o.f == "enqueue":
-        return True, (*items, o.given)
+    if operation.f == "enqueue":
+        return True, (*items, operation.given)
     first, rest = (items[0], items[1:]) if items else (None, ())
-    return not o.known or o.answer == first, rest
+    return not operation.known or operation.answer == first, rest
 
 
 @st.composite
@@ -162,10 +162,10 @@ def queues(draw: Any) -> list[ClientOperation]:
             )
         )
     items: Any = ()
-    for o in sorted(ops, key=lambda o: o.call + draw(st.integers(0, 3))):
-        o.answer = items[0] if o.f == "dequeue" and items else None
-        _, items = queue_effect(replace(o, ret=NEVER), items)
-    return sorted(ops, key=lambda o: o.call)
+    for operation in sorted(ops, key=lambda operation: operation.call + draw(st.integers(0, 3))):
+        operation.answer = items[0] if operation.f == "dequeue" and items else None
+        _, items = queue_effect(replace(operation, ret=NEVER), items)
+    return sorted(ops, key=lambda operation: operation.call)
 
 
 @tried(40, 400, queues())
@@ -177,12 +177,12 @@ def test_queues(ops: list[ClientOperation]) -> None:
     )
 
 
-def text_effect(o: ClientOperation, text: str) -> tuple[bool, str]:
+def text_effect(operation: ClientOperation, text: str) -> tuple[bool, str]:
     """`effect` for a text with `append`."""
     return (
-        (not o.known or o.answer == text, text)
-        if o.f == "get"
-        else (True, o.given if o.f == "put" else text + o.given)
+        (not operation.known or operation.answer == text, text)
+        if operation.f == "get"
+        else (True, operation.given if operation.f == "put" else text + operation.given)
     )
 
 
@@ -204,10 +204,10 @@ def texts(draw: Any) -> list[ClientOperation]:
             )
         )
     value = ""
-    for o in sorted(ops, key=lambda o: o.call + draw(st.integers(0, 2))):
-        _, value = text_effect(replace(o, ret=NEVER), value)
-        o.answer = value if o.f == "get" else None
-    return sorted(ops, key=lambda o: o.call)
+    for operation in sorted(ops, key=lambda operation: operation.call + draw(st.integers(0, 2))):
+        _, value = text_effect(replace(operation, ret=NEVER), value)
+        operation.answer = value if operation.f == "get" else None
+    return sorted(ops, key=lambda operation: operation.call)
 
 
 @tried(60, 600, texts())
@@ -233,17 +233,17 @@ def test_states_are_not_merged_if_the_length_is_read(write: Any, tmp_path: Path)
 
 @settings(max_examples=30, deadline=None)
 @given(st.lists(histories(), min_size=2, max_size=3))
-def test_a_brief_first_try_changes_no_verdict(parts: list[list[ClientOperation]]) -> None:
+def test_a_short_first_search_changes_no_verdict(parts: list[list[ClientOperation]]) -> None:
     every = {str(i): Subhistory(SpecObject(REGISTER, ops), ops) for i, ops in enumerate(parts)}
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(api, "FIRST_SEARCH_STATES", 1)
-        found = {k: LinearizationResult("inconclusive", 0) for k in every}
-        api._search(every, 10**6, found)
+        result = {k: LinearizationResult("inconclusive", 0) for k in every}
+        api._search(every, 10**6, result)
     good = all(by_definition(ops) for ops in parts)
     assert (
-        {f.verdict for f in found.values()} == {"accept"}
+        {f.verdict for f in result.values()} == {"accept"}
         if good
-        else "reject" in {f.verdict for f in found.values()}
+        else "reject" in {f.verdict for f in result.values()}
     )
 
 
@@ -272,36 +272,36 @@ def dense(n: int, clients: int, values: int, unknown: float) -> list[ClientOpera
             )
             ops.append(busy[c])
         elif c in busy and c not in done:
-            o = busy[c]
+            operation = busy[c]
             before = value
-            _, value = effect(replace(o, ret=NEVER), value)
-            o.answer = {"read": value, "write": True}.get(
-                o.f, o.f == "cas" and before == o.given[0]
+            _, value = effect(replace(operation, ret=NEVER), value)
+            operation.answer = {"read": value, "write": True}.get(
+                operation.f, operation.f == "cas" and before == operation.given[0]
             )
             done.add(c)
         elif c in busy:
-            o = busy.pop(c)
+            operation = busy.pop(c)
             done.discard(c)
-            o.ret = NEVER if r.random() < unknown else at
+            operation.ret = NEVER if r.random() < unknown else at
     return ops
 
 
 @pytest.mark.parametrize(("clients", "values"), [(20, 5), (50, 5), (5, 10_000)])
 def test_many_concurrent_operations_need_few_configurations(clients: int, values: int) -> None:
     ops = dense(500, clients, values, 0.05)
-    found = Subhistory(SpecObject(REGISTER, ops), ops).search(10_000)
-    assert found.verdict == "accept"
+    result = Subhistory(SpecObject(REGISTER, ops), ops).search(10_000)
+    assert result.verdict == "accept"
 
 
 @tried(50, 500, histories())
-def test_leaving_out_an_operation_agrees_with_the_definition(ops: list[ClientOperation]) -> None:
+def test_leaving_out_an_operation_agrees_with_brute_force(ops: list[ClientOperation]) -> None:
     part = Subhistory(SpecObject(REGISTER, ops), ops)
-    found = part.search(10**6)
-    if found.verdict == "reject":
-        for x in part.levels[: found.level + 1]:
-            rest = [o for i, o in enumerate(ops) if i != x.number]
-            assert part.without(found, x.number, 0, len(part.levels)) == by_definition(rest)
-        way = [ops[x.number] for x in part.order(steps(found.ends[0][1]))]
+    result = part.search(10**6)
+    if result.verdict == "reject":
+        for x in part.levels[: result.level + 1]:
+            rest = [operation for i, operation in enumerate(ops) if i != x.number]
+            assert part.without(result, x.number, 0, len(part.levels)) == by_definition(rest)
+        way = [ops[x.number] for x in part.order(steps(result.ends[0][1]))]
         assert _fits(tuple(way)), "the order in the witness is valid"
 
 
@@ -354,9 +354,9 @@ def test_jepsen_with_independent_keys_and_keywords_in_an_array(write: Any) -> No
         for r in STALE_READ
     ]
     nemesis = {":process": ":nemesis", ":type": ":info", ":f": ":kill", ":value": None}
-    said = linearizable(write(json.dumps([nemesis, *rows])), "register")
-    assert said.verdict == "reject" and said.history.ignored == 1
-    assert said.witness and said.witness.key == "x" and said.witness.operation["return"] == 9
+    report = linearizable(write(json.dumps([nemesis, *rows])), "register")
+    assert report.verdict == "reject" and report.history.ignored == 1
+    assert report.witness and report.witness.key == "x" and report.witness.operation["return"] == 9
     other = [{**r, ":value": [f"k{r[':process']}", r[":value"][1]]} for r in rows]
     # k3 was never written
     assert linearizable(write([*other[:2], *other[6:]]), "register").verdict == "reject"
@@ -413,10 +413,10 @@ def test_any_spec_of_operations_is_an_object(write: Any, tmp_path: Path) -> None
 
 def test_a_recorded_history_and_one_with_a_stale_read(capsys: Any, snapshot: Any) -> None:
     assert run(["linearizable", str(TRACES / "etcd.ndjson")]) == 0
-    said = linearizable(str(TRACES / "stale_read.ndjson"), "register")
+    report = linearizable(str(TRACES / "stale_read.ndjson"), "register")
     line = json.loads((TRACES / "stale_read.ndjson").read_text().split("\n")[0])["line"]
-    assert said.witness and said.witness.operation["return"] == line
-    lines = [x.replace(str(TRACES), "…").split(" configurations")[0] for x in said.lines()]
+    assert report.witness and report.witness.operation["return"] == line
+    lines = [x.replace(str(TRACES), "…").split(" configurations")[0] for x in report.lines()]
     assert len(lines) <= 40
     assert "\n".join(lines) == snapshot
 
@@ -428,7 +428,7 @@ def test_exit_codes_and_json(capsys: Any, write: Any) -> None:
     assert run(["linearizable", write(STALE_READ), "--max-states", "1"]) == 20
     assert "INCONCLUSIVE" in capsys.readouterr().out
     assert run(["linearizable", write([event(0, "ok", "read", 1)])]) == 1
-    assert "gets an answer without a call" in capsys.readouterr().err
+    assert "gets a response without a call" in capsys.readouterr().err
     assert run(["linearizable", write([event(0, "invoke", "juggle", 1)])]) == 1
     assert "no shipped object has `juggle`" in capsys.readouterr().err
     assert run(["linearizable", write(STALE_READ), "--object", "paxos"]) == 1

@@ -74,11 +74,11 @@ def test_shapes_and_encodings(tmp_path: Path, shape: str, encoding: str, end: st
 def test_encodings_of_a_binding(tmp_path: Path, encoding: str) -> None:
     file = tmp_path / "binding.toml"
     file.write_bytes('spec = "räft"\n[[event]]\ndo = "Tick"\n'.encode(encoding))
-    found = load_binding(file)
-    assert (found.spec, found.event[0].do, found.event[0].at) == ("räft", "Tick", 2)
+    loaded = load_binding(file)
+    assert (loaded.spec, loaded.event[0].do, loaded.event[0].at) == ("räft", "Tick", 2)
 
 
-def test_a_binding_that_is_no_text(tmp_path: Path) -> None:
+def test_a_binding_that_is_not_text(tmp_path: Path) -> None:
     file = tmp_path / "binding.toml"
     file.write_bytes('spec = "räft"\n'.encode("latin-1"))
     with pytest.raises(UsageError, match=r"binding.toml is not UTF-8 text"):
@@ -89,10 +89,10 @@ def test_nan_repeated_fields_and_a_truncated_line(tmp_path: Path) -> None:
     file = tmp_path / "log"
     file.write_text('{"a": NaN, "b": 1}\n{"a": -Infinity, "a": 2}\n{"b": 3')
     log = Log(str(file))
-    found = [line.data for line in log]
+    loaded = [line.data for line in log]
     # the last of two equal keys counts
-    assert [x["b"] for x in found[:1]] == [1] and found[1] == {"a": 2}
-    assert len(found) == 2 and log.truncated_line == 3
+    assert [x["b"] for x in loaded[:1]] == [1] and loaded[1] == {"a": 2}
+    assert len(loaded) == 2 and log.truncated_line == 3
 
 
 @pytest.mark.parametrize(
@@ -106,7 +106,7 @@ def test_nan_repeated_fields_and_a_truncated_line(tmp_path: Path) -> None:
         ('{"ev": "\udcfc"}\n', "1: not JSON", ""),
     ],
 )
-def test_a_file_that_is_no_log(tmp_path: Path, text: str, said: str, hint: str) -> None:
+def test_a_file_that_is_not_a_log(tmp_path: Path, text: str, said: str, hint: str) -> None:
     file = tmp_path / "log"
     file.write_bytes(text.encode(errors="surrogateescape"))
     with pytest.raises(UsageError, match=said) as why:

@@ -76,10 +76,10 @@ def test_it_imports_only_the_standard_library() -> None:
         "import sys; from spectrace import EventLog; print(*{'msgspec', 'lark', 'numba', "
         "'typer', 'numpy'} & {*sys.modules})"
     )
-    said = subprocess.run(
+    completed = subprocess.run(
         [sys.executable, "-c", code], capture_output=True, text=True, cwd=ROOT, check=True
     )
-    assert said.stdout.strip() == ""
+    assert completed.stdout.strip() == ""
 
 
 # ── PySyncObj, installed from the package index ──

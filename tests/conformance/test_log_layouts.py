@@ -27,12 +27,12 @@ AT = 1798014781.774
 
 @pytest.fixture
 def events(tmp_path: Path) -> Any:
-    def found(rules: str, text: str, name: str = "n1.log") -> list[dict[str, Any]]:
+    def extracted(rules: str, text: str, name: str = "n1.log") -> list[dict[str, Any]]:
         (tmp_path / "rules.toml").write_text(rules)
         (tmp_path / name).write_text(text)
         return list(extract_events(read_rules(tmp_path / "rules.toml"), [tmp_path / name]))[1:]
 
-    return found
+    return extracted
 
 
 @pytest.mark.parametrize(
@@ -87,9 +87,9 @@ def test_spans_as_a_history(events: Any, tmp_path: Path) -> None:
     """The OpenTelemetry collector writes many spans in one line."""
 
     def span(name: str, value: Any, start: int) -> dict[str, Any]:
-        told = [{"key": "value", "value": {"intValue": str(value)}}]
+        attributes = [{"key": "value", "value": {"intValue": str(value)}}]
         times = {"startTimeUnixNano": str(start * 10**9), "endTimeUnixNano": str(start * 10**9 + 5)}
-        return {"spanId": f"{start}", "name": name, "attributes": told, **times}
+        return {"spanId": f"{start}", "name": name, "attributes": attributes, **times}
 
     rules = """
     each = "[s for r in resourceSpans for x in r.scopeSpans for s in x.spans]"
@@ -107,9 +107,11 @@ def test_spans_as_a_history(events: Any, tmp_path: Path) -> None:
             span("ping", 0, 3),
             span("read", seen, 4),
         ]
-        found = events(rules, json.dumps({"resourceSpans": [{"scopeSpans": [{"spans": spans}]}]}))
-        assert [e["op"] for e in found] == ["write", "write", "read"]
-        (tmp_path / "h").write_text("".join(json.dumps(e) + "\n" for e in found))
+        extracted = events(
+            rules, json.dumps({"resourceSpans": [{"scopeSpans": [{"spans": spans}]}]})
+        )
+        assert [e["op"] for e in extracted] == ["write", "write", "read"]
+        (tmp_path / "h").write_text("".join(json.dumps(e) + "\n" for e in extracted))
         assert linearizable(tmp_path / "h").verdict == verdict
 
 
@@ -131,12 +133,12 @@ def test_rotated_files_are_one_log(tmp_path: Path) -> None:
     (tmp_path / "b.log-20261222").write_text("peer 1 is a\n")
     (tmp_path / "b.log-20261223").write_text("to 1\n")
     (tmp_path / "b.log").write_text("to 1\n")
-    found = list(
+    extracted = list(
         extract_events(read_rules(tmp_path / "rules.toml"), sorted(tmp_path.glob("?.log*")))
     )[1:]
-    assert [e["to"] for e in found if e["node"] == "a"] == ["b", "c", "b", "d"]
-    assert [e["to"] for e in found if e["node"] == "b"] == ["a", "a"]
-    assert found[0]["at"] == "a.log.2.gz:2"
+    assert [e["to"] for e in extracted if e["node"] == "a"] == ["b", "c", "b", "d"]
+    assert [e["to"] for e in extracted if e["node"] == "b"] == ["a", "a"]
+    assert extracted[0]["at"] == "a.log.2.gz:2"
 
 
 def test_two_formats_of_time(events: Any) -> None:
@@ -147,22 +149,22 @@ def test_two_formats_of_time(events: Any) -> None:
     [[event]]
     give = { text = "text" }
     """
-    found = events(rules, "2026-12-23 08:33:01 one\nraft2026/12/23 08:33:02 two\n")
-    assert [(e["ts"], e["text"]) for e in found] == [(int(AT), "one"), (int(AT) + 1, "two")]
-    with pytest.raises(UsageError, match=r"as `time_format` says: iso or %Y"):
+    extracted = events(rules, "2026-12-23 08:33:01 one\nraft2026/12/23 08:33:02 two\n")
+    assert [(e["ts"], e["text"]) for e in extracted] == [(int(AT), "one"), (int(AT) + 1, "two")]
+    with pytest.raises(UsageError, match=r"in the format iso or %Y"):
         events(rules, "raftmonday morning two\n")
 
 
 @pytest.mark.parametrize(
-    ("rules", "text", "said"),
+    ("rules", "text", "expected"),
     [
         ("", "no fields\nat all\n", "n1.log:1: no line has fields in JSON"),
         ("logfmt = 'line'", "no fields\n", "no line has fields in logfmt"),
-        ("json = 3", ZAP, "rules.toml:1: `json` is a text, or a list of texts"),
+        ("json = 3", ZAP, "rules.toml:1: `json` should be a string or a list of strings"),
         ("", ZAP.replace("became", "is"), "for `msg` of the [[event]]"),
     ],
 )
-def test_mistakes(events: Any, rules: str, text: str, said: str) -> None:
+def test_errors(events: Any, rules: str, text: str, expected: str) -> None:
     with pytest.raises(UsageError) as why:
         events(rules + EVENT % ("msg", "term"), text)
-    assert said in why.value.text
+    assert expected in why.value.text

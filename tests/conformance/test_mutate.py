@@ -28,7 +28,7 @@ LOGS = {
 }
 
 
-def scored(
+def run_mutate(
     name: str,
     limit: int = 5,
     seed: int = 1,
@@ -39,14 +39,15 @@ def scored(
     return mutate(name, logs, kinds=kinds.split(","), limit=limit, seed=seed, jobs=jobs)
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("name", LOGS)
 def test_outcomes_agree_with_validate(name: str, tmp_path: Path) -> None:
     (log,) = (Log(str(TRACES / x)) for x in LOGS[name])
     lines = list(log)
     folder = log.path.parents[1]
     seen = Counter[str]()
-    for o in scored(name, limit=2 if name == "pysyncobj" else 5).outcomes:
-        (new,) = o.mutant.apply_to_files([lines])
+    for outcome in run_mutate(name, limit=2 if name == "pysyncobj" else 5).outcomes:
+        (new,) = outcome.mutant.apply_to_files([lines])
         file = tmp_path / "log.ndjson"
         file.write_text("".join(json.dumps(x.data) + "\n" for x in new))
         try:
@@ -55,15 +56,15 @@ def test_outcomes_agree_with_validate(name: str, tmp_path: Path) -> None:
             ]
         except UsageError:
             verdict = "reject"
-        assert (verdict == "reject") == (o.is_ == "rejected"), o
-        seen[o.is_] += 1
+        assert (verdict == "reject") == (outcome.is_ == "rejected"), outcome
+        seen[outcome.is_] += 1
     assert seen["rejected"] >= 5
 
 
 def test_the_number_of_jobs_changes_no_result() -> None:
-    one, two = (scored("pysyncobj", jobs=n).data() for n in (1, 2))
+    one, two = (run_mutate("pysyncobj", jobs=n).data() for n in (1, 2))
     assert {**one, "seconds": 0} == {**two, "seconds": 0}
-    assert one["fields"] != scored("pysyncobj", seed=2).data()["fields"]
+    assert one["fields"] != run_mutate("pysyncobj", seed=2).data()["fields"]
 
 
 def test_unread_fields_count_against_the_score(tmp_path: Path) -> None:
@@ -75,7 +76,7 @@ def test_unread_fields_count_against_the_score(tmp_path: Path) -> None:
     answer = mutate(
         "two_phase_commit", [str(log)], str(binding), kinds=["field"], limit=200, seed=0, jobs=1
     )
-    outcomes = {(o.mutant.field, o.is_) for o in answer.outcomes}
+    outcomes = {(outcome.mutant.field, outcome.is_) for outcome in answer.outcomes}
     assert ("note", "unread") in outcomes and ("note", "rejected") not in outcomes
     assert ("state", "rejected") in outcomes and ("state", "unread") not in outcomes
     score = answer.data()["all"]
@@ -96,19 +97,30 @@ def test_changes_that_break_an_agree_rule_are_rejected(tmp_path: Path) -> None:
     for at, tx, what in ((1, 1, "x"), (2, 2, "y"), (4, 1, "x")):
         rows[at] |= {"tx": tx, "what": what}
     log.write_text("".join(json.dumps(x) + "\n" for x in rows))
-    found = mutate(
+    outcomes = mutate(
         "two_phase_commit", [str(log)], str(binding), kinds=["field"], limit=200, seed=1, jobs=1
     ).outcomes
-    became = {(o.mutant.at, o.is_) for o in found if o.mutant.path == ("what",)}
-    assert became == {(1, "rejected"), (2, "unread"), (4, "rejected")}
+    statuses = {
+        (outcome.mutant.at, outcome.is_) for outcome in outcomes if outcome.mutant.path == ("what",)
+    }
+    assert statuses == {(1, "rejected"), (2, "unread"), (4, "rejected")}
 
 
+@pytest.mark.slow
 def test_distances_are_counted_from_the_change() -> None:
-    answer = scored("pysyncobj", 60)
+    answer = run_mutate("pysyncobj", 60)
     # Changes of clocks are left out, because they reorder the events.
-    fields = [o for o in answer.outcomes if o.mutant.kind == "field" and "vc" not in o.mutant.path]
-    place = {o.place: o for o in fields if o.is_ == "rejected" and o.distance == 0}
-    assert len(place) > 20 and all(o.at == p for p, o in place.items())
+    fields = [
+        outcome
+        for outcome in answer.outcomes
+        if outcome.mutant.kind == "field" and "vc" not in outcome.mutant.path
+    ]
+    place = {
+        outcome.place: outcome
+        for outcome in fields
+        if outcome.is_ == "rejected" and outcome.distance == 0
+    }
+    assert len(place) > 20 and all(outcome.at == p for p, outcome in place.items())
 
 
 def test_names_of_fields() -> None:
@@ -129,10 +141,10 @@ def test_a_changed_time_counts_as_read(tmp_path: Path) -> None:
     outcomes = mutate(
         "two_phase_commit", [str(log)], str(binding), kinds=["field"], limit=200, seed=0, jobs=1
     ).outcomes
-    of_times = [o for o in outcomes if o.mutant.field == "ts"]
-    assert {o.is_ for o in of_times if o.mutant.at > 0} == {"explained"}
+    of_times = [outcome for outcome in outcomes if outcome.mutant.field == "ts"]
+    assert {outcome.is_ for outcome in of_times if outcome.mutant.at > 0} == {"explained"}
     # the header is ignored, and needs no time
-    assert {o.is_ for o in of_times if o.mutant.at == 0} == {"unread"}
+    assert {outcome.is_ for outcome in of_times if outcome.mutant.at == 0} == {"unread"}
 
 
 def test_rows_keep_their_length_and_lists_do_not() -> None:

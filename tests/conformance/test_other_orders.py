@@ -57,10 +57,10 @@ def test_equivalent_orders_are_tried_once(tmp_path: Path, monkeypatch: pytest.Mo
 
     explain = LogSearch.explain
     monkeypatch.setattr(LogSearch, "explain", counted)
-    found = Validation(
+    result = Validation(
         load_model(Source("steps.spec", SPEC)), parse_binding(BINDING), [Log(str(tmp_path / "log"))]
     ).run()
-    assert found.verdict == "reject"
+    assert result.verdict == "reject"
     assert calls < 1_200  # there are 120 orders of five events, but only 32 sets of them
 
 
@@ -72,7 +72,7 @@ SILENT = '[[silent]]\ndo = "Skip"\n'
 UNLOGGED = '[unlogged]\nwhen = "ev == \'restart\'"\ndo = "Up"\n'
 
 
-def validated(tmp_path: Path, binding: str, *events: tuple[float, str, str, int]) -> Any:
+def run_validate(tmp_path: Path, binding: str, *events: tuple[float, str, str, int]) -> Any:
     lines = [dict(zip(("ts", "node", "ev", "value"), e, strict=True)) for e in events]
     (tmp_path / "log").write_text("\n".join(map(json.dumps, lines)))
     return Validation(
@@ -92,7 +92,7 @@ def test_an_event_that_waits_is_not_forgotten(
     The first one is impossible with the value 0, and waits meanwhile.
     """
     assert (
-        validated(
+        run_validate(
             tmp_path, UP_OR_RESTART + more, (1.0, "n0", "up", value), (1.1, "n1", *then)
         ).verdict
         == verdict
@@ -113,9 +113,10 @@ def test_an_unlogged_step_in_a_log_that_needs_the_thorough_search(tmp_path: Path
         + "when = 'ts == 2'\n"
     )
     events = (1, "n0", "restart", 1), (2, "n1", "restart", 0), (3, "n1", "up", 3)
-    assert validated(tmp_path, binding, *events).verdict == "accept"
+    assert run_validate(tmp_path, binding, *events).verdict == "accept"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lazy", ["true", "false"])
 @pytest.mark.parametrize(
     "logs", [40, pytest.param(100, marks=pytest.mark.slow), rotating(1000, seconds=75)]
@@ -139,9 +140,9 @@ def test_random_logs_of_independent_nodes(tmp_path: Path, lazy: str, logs: int) 
             ev = rng.choice(["up", "restart"])
             values[node] += rng.choice([1, 1, 3, 0] if ev == "up" else [0, 1, 2, -1])
             events.append((1 + 0.4 * i, node, ev, abs(values[node])))
-        exact = validated(
+        exact = run_validate(
             tmp_path, binding.replace("uncertainty = 1", "uncertainty = 0"), *events
         ).verdict
-        assert validated(tmp_path, binding, *events).verdict == exact, events
+        assert run_validate(tmp_path, binding, *events).verdict == exact, events
         verdicts.add(exact)
     assert verdicts == {"accept", "reject"}

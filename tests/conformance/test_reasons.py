@@ -1,6 +1,6 @@
 """A diagnosis names the right line and the right cause.
 
-Receiving a discarded message is no reason to reject.
+Receiving a discarded message does not cause a rejection.
 """
 
 from __future__ import annotations
@@ -73,8 +73,8 @@ complete = false
 
 
 @pytest.fixture
-def validated(tmp_path: Path) -> Any:
-    def validated(lines: list[dict[str, Any]], more: str = "") -> CommandResult:
+def run_validate(tmp_path: Path) -> Any:
+    def run_validate(lines: list[dict[str, Any]], more: str = "") -> CommandResult:
         (tmp_path / "votes.spec").write_text(SPEC)
         (tmp_path / "log.ndjson").write_text("".join(json.dumps(x) + "\n" for x in lines))
         binding = (
@@ -89,7 +89,7 @@ def validated(tmp_path: Path) -> Any:
             parse_binding(binding + more, "binding.toml"),
         )
 
-    return validated
+    return run_validate
 
 
 def start(node: str, **more: Any) -> dict[str, Any]:
@@ -110,43 +110,45 @@ def got(
 
 
 @pytest.mark.parametrize("ids", ["", IDS])
-def test_receiving_a_discarded_message_changes_nothing(validated: Any, ids: str) -> None:
+def test_receiving_a_discarded_message_changes_nothing(run_validate: Any, ids: str) -> None:
     yes = [{"id": "y", "msg": {"type": "Yes", "try": 1, "class": True}}]
     lines = [start("a"), got("b", "a", "Ask", "a1", yes), start("a", round=2)]
     late = got("a", "b", "Yes", "y")  # a is in round 2, where answers of round 1 count no more
-    assert validated([*lines, {**late, "round": 2, "yes": 0}, start("a", round=3)], ids).exit == 0
-    answer = validated([*lines, {**late, "yes": 1}], ids)
+    assert (
+        run_validate([*lines, {**late, "round": 2, "yes": 0}, start("a", round=3)], ids).exit == 0
+    )
+    answer = run_validate([*lines, {**late, "yes": 1}], ids)
     assert answer.exit == 14 and answer.diagnosis.place.endswith(":4")
     assert "discard r < round or not good" in " ".join(answer.diagnosis.reasons) or ids
     # b has not sent it
-    nobody = validated([*lines[:1], start("a", round=2), got("a", "b", "Yes", "y")], ids)
+    nobody = run_validate([*lines[:1], start("a", round=2), got("a", "b", "Yes", "y")], ids)
     assert nobody.exit == 14 and "is in flight to this receiver" in " ".join(
         nobody.diagnosis.reasons
     )
 
 
 @pytest.mark.parametrize("ids", ["", IDS])
-def test_one_receiver_discards_a_message_that_another_needs(validated: Any, ids: str) -> None:
+def test_one_receiver_discards_a_message_that_another_needs(run_validate: Any, ids: str) -> None:
     lines = [start("a"), start("b"), start("b", round=2)]
     late = got("b", "a", "Ask", "a1")  # a is still in round 1, so the message stays in the network
-    assert validated([*lines, {**late, "round": 2}, start("b", round=3)], ids).exit == 0
-    assert validated([*lines, {**late, "round": 1}], ids).exit == 14
+    assert run_validate([*lines, {**late, "round": 2}, start("b", round=3)], ids).exit == 0
+    assert run_validate([*lines, {**late, "round": 1}], ids).exit == 14
     # b does not discard it, so its round changes
-    assert validated([lines[0], {**late, "round": 0}], ids).exit == 14
+    assert run_validate([lines[0], {**late, "round": 0}], ids).exit == 14
 
 
-def test_a_property_is_named_only_if_a_step_explains_the_line(validated: Any) -> None:
+def test_a_property_is_named_only_if_a_step_explains_the_line(run_validate: Any) -> None:
     yes = [{"id": "y", "msg": {"type": "Yes", "try": 1, "class": True}}]
     lines = [start("a"), got("b", "a", "Ask", "a1", yes)]
     many = [got("a", "b", "Yes", "y", yes=n) for n in (1, 2, 3)]
-    broken = validated([*lines, *many])
+    broken = run_validate([*lines, *many])
     assert (broken.diagnosis.about, broken.diagnosis.property, broken.diagnosis.place[-2:]) == (
         "property",
         "Few",
         ":5",
     )
     # no step gives 5; the only step would violate Few
-    wrong = validated([*lines, *many[:2], {**many[2], "yes": 5}])
+    wrong = run_validate([*lines, *many[:2], {**many[2], "yes": 5}])
     assert (wrong.diagnosis.about, wrong.diagnosis.property) == ("behaviour", None)
     assert "`yes[self]` is 3 in the spec, but 5 in the log" in " ".join(wrong.diagnosis.reasons)
 
@@ -161,10 +163,10 @@ uncertainty = 0.5
 
 @pytest.mark.parametrize("lazy", ["", "lazy = true"])
 @pytest.mark.parametrize("at", range(1, 7))
-def test_the_postponed_line_is_reported(validated: Any, at: int, lazy: str) -> None:
+def test_the_postponed_line_is_reported(run_validate: Any, at: int, lazy: str) -> None:
     lines = [{"ev": "start", "node": "ab"[i % 2], "round": i // 2 + 1, "ts": i} for i in range(8)]
-    assert validated(lines, ORDER + lazy).exit == 0
+    assert run_validate(lines, ORDER + lazy).exit == 0
     lines[at] = {**lines[at], "round": 7}
-    answer = validated(lines, ORDER + lazy)
+    answer = run_validate(lines, ORDER + lazy)
     assert answer.exit == 14 and answer.diagnosis.place.endswith(f":{at + 1}")
     assert f"votes does not allow event {at + 1} of" in answer.lines(False)[0]

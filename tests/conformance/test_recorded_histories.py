@@ -109,18 +109,20 @@ def test_compressed(tmp_path: Path, pack: Any) -> None:
 
 
 @pytest.mark.parametrize(
-    ("told", "later"),
+    ("outcome", "later"),
     [
         ({"status": "timeout"}, "accept"), ({"status": "ERROR"}, "accept"), ({"outcome": "Timed out"}, "accept"),
         ({"error": "ConnectionError"}, "accept"), ({"status": 503}, "accept"), ({"status": "fail"}, "reject"),
     ],
 )  # fmt: skip
-def test_a_write_whose_outcome_is_not_known(write: Any, told: dict[str, Any], later: str) -> None:
+def test_a_write_whose_outcome_is_not_known(
+    write: Any, outcome: dict[str, Any], later: str
+) -> None:
     """A later read may return the old value.
 
     It may also return the new one, unless the status says that the write failed.
     """
-    rows = [row(0, "set", 1, "OK", 0, 10, status="ok"), row(0, "set", 2, None, 20, 30, **told)]
+    rows = [row(0, "set", 1, "OK", 0, 10, status="ok"), row(0, "set", 2, None, 20, 30, **outcome)]
     assert verdict(write([*rows, row(1, "get", None, 1, 40, 50)])) == "accept"
     assert verdict(write([*rows, row(1, "get", None, 2, 40, 50)])) == later
 
@@ -132,40 +134,44 @@ def test_a_write_whose_outcome_is_not_known(write: Any, told: dict[str, Any], la
         ("12:00 INFO write x 1\n", "spectrace extract"),
     ],
 )
-def test_hints_for_a_file_that_is_no_history(write: Any, text: str, hint: str) -> None:
+def test_hints_for_a_file_that_is_not_a_history(write: Any, text: str, hint: str) -> None:
     with pytest.raises(UsageError) as why:
         verdict(write(text))
     assert hint in (why.value.hint or "")
 
 
 def test_missing_or_unclear_fields_are_errors(write: Any, capsys: Any) -> None:
-    for bad, said in [
+    for bad, expected in [
         (
             row(0, "set", 1, True, 0, 1, status="committed?"),
             "`status` is 'committed?', which is not an outcome",
         ),
         (
             {k: v for k, v in row(0, "set", 1, True, 0, 1).items() if k != "arg"},
-            "no field says what `set` asks for",
+            "the argument of `set` (v) is missing",
         ),
         (
             {"client": 0, "op": "get", "start": 1, "end": 2, "seen": 5},
-            "no field says what `get` was answered",
+            "the result of `get` is missing",
         ),
         (
             {"client": 0, "op": "get", "ts": 1, "duration": 2},
             "did the operation begin or end at `ts`",
         ),
-        ({"client": 0, "op": "get", "start": 1, "duration": 2}, "what is the unit of `duration`"),
+        (
+            {"client": 0, "op": "get", "start": 1, "duration": 2},
+            "the unit of `duration` is unknown",
+        ),
     ]:
         assert run(["linearizable", write([bad])]) == 1
-        assert said in capsys.readouterr().err
+        assert expected in capsys.readouterr().err
 
 
 @pytest.mark.parametrize(
-    ("end", "said"), [("4ms", "accept"), ("1.5ms", "reject"), (0.004, "accept"), (0.0015, "reject")]
+    ("end", "expected"),
+    [("4ms", "accept"), ("1.5ms", "reject"), (0.004, "accept"), (0.0015, "reject")],
 )
-def test_durations(write: Any, end: Any, said: str) -> None:
+def test_durations(write: Any, end: Any, expected: str) -> None:
     write_ = {
         "client": 0,
         "op": "write",
@@ -183,7 +189,7 @@ def test_durations(write: Any, end: Any, said: str) -> None:
             "latency": "2ms",
         },
     ]
-    assert verdict(write(rows)) == said
+    assert verdict(write(rows)) == expected
 
 
 def test_several_files_and_clocks_that_differ(write: Any) -> None:
@@ -197,7 +203,7 @@ def test_several_files_and_clocks_that_differ(write: Any) -> None:
         {"client": 0, "event": "start", "op": "set", "value": 1},
         {"client": 0, "event": "end", "op": "set"},
     ]
-    with pytest.raises(UsageError, match="need a time"):
+    with pytest.raises(UsageError, match="needs a `time`"):
         verdict(write(events), write(events, "two"))
     assert run(["linearizable", one, two, "--uncertainty", "soon"]) == 1
 
@@ -281,18 +287,18 @@ def test_a_table_with_columns_for_cas(write: Any) -> None:
     )
 
 
-@pytest.mark.parametrize(("seen", "said"), [(1, "accept"), (2, "accept"), (3, "reject")])
-def test_a_client_that_does_not_wait(write: Any, seen: int, said: str) -> None:
+@pytest.mark.parametrize(("seen", "expected"), [(1, "accept"), (2, "accept"), (3, "reject")])
+def test_a_client_that_does_not_wait(write: Any, seen: int, expected: str) -> None:
     """The client has several open requests, each with an id."""
-    told = [
+    events = [
         ("start", 7, "set", 1),
         ("start", 8, "set", 2),
         ("end", 8, "set", None),
         ("end", 7, "set", None),
     ]
-    told += [("start", 9, "get", None), ("end", 9, "get", seen)]
+    events += [("start", 9, "get", None), ("end", 9, "get", seen)]
     rows = [
         {"type": t, "request_id": f"r{i}", "client": "a", "op": op, "value": v}
-        for t, i, op, v in told
+        for t, i, op, v in events
     ]
-    assert verdict(write(rows)) == said
+    assert verdict(write(rows)) == expected

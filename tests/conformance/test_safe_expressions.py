@@ -113,10 +113,10 @@ def test_known_escapes_are_harmless(
 ) -> None:
     monkeypatch.chdir(tmp_path)
     try:
-        found = FieldCompiler({"other": "xs[0]"}).read(text)(dict(LINE))
+        actual = FieldCompiler({"other": "xs[0]"}).read(text)(dict(LINE))
     except UsageError:
-        found = None
-    assert is_json_like(found), found
+        actual = None
+    assert is_json_like(actual), actual
     assert not list(tmp_path.iterdir())
 
 
@@ -141,9 +141,11 @@ def test_a_binding_runs_nothing(
     )
     (tmp_path / "log.ndjson").write_text('{"ev": "go"}\n')
     assert run(["validate", "two_phase_commit", str(tmp_path / "log.ndjson")]) == 1
-    told = capsys.readouterr().err
+    stderr = capsys.readouterr().err
     at = next(i for i, line in enumerate(top.splitlines(), 1) if "0 for" in line)
-    assert f"binding.toml:{at}: " in told and "is not possible in an expression over fields" in told
+    assert (
+        f"binding.toml:{at}: " in stderr and "is not allowed in an expression over fields" in stderr
+    )
     assert not marker.exists()
 
 
@@ -217,6 +219,7 @@ class RandomExpressions:
         ])  # fmt: skip
 
 
+@pytest.mark.slow
 def test_generated_code_uses_only_known_names() -> None:
     """The generated code has no attribute access and no name from the text."""
     reader = FieldCompiler()
@@ -272,7 +275,7 @@ COSTLY = [
 @pytest.mark.parametrize("text", COSTLY)
 def test_costly_expressions_are_stopped(text: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(functions, "MAX_ITEMS", 1_000_000)
-    with pytest.raises(UsageError, match=r"is too costly on this line|is not possible"):
+    with pytest.raises(UsageError, match=r"is too costly on this line|is not allowed"):
         FieldCompiler().read(text)(dict(LINE))
 
 
@@ -355,8 +358,8 @@ def test_an_invalid_regular_expression(pattern: str, request: pytest.FixtureRequ
     ],
 )
 def test_values(text: str, value: Any) -> None:
-    found = FieldCompiler().read(text)(dict(LINE))
-    assert found is MISSING if value is MISSING else found == value
+    actual = FieldCompiler().read(text)(dict(LINE))
+    assert actual is MISSING if value is MISSING else actual == value
 
 
 def test_fields_named_like_python_keywords() -> None:

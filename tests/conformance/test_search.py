@@ -96,9 +96,9 @@ def naive(case: str, instance: Instance, lines: Lines) -> tuple[int, set[Any]]:
 
     def steps(state: Any) -> Any:
         for a in instance.actions:
-            for o in successors(instance, a, state):
-                if o.state is not None:
-                    yield a.name, dict(o.choices), o.state
+            for outcome in successors(instance, a, state):
+                if outcome.state is not None:
+                    yield a.name, dict(outcome.choices), outcome.state
 
     def holds(state: Any) -> bool:
         from spectrace.core.semantics.interpreter import EvaluationScope, evaluate
@@ -153,6 +153,7 @@ def logs(draw: Any) -> tuple[str, Lines]:
     return case, lines
 
 
+@pytest.mark.slow
 @tried(30, 200, logs())
 def test_the_same_states_explain_a_log(log: tuple[str, Lines]) -> None:
     case, lines = log

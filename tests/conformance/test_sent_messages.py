@@ -18,9 +18,9 @@ def sent() -> SentMessages:
 def test_a_sent_message_is_found_unchanged() -> None:
     messages = sent()
     assert messages.get("b.c.1.1") == SentMessage("b.c", "a", "Vote", (1, True), {"b.c": 3})
-    found = messages.get("b.c.1.2")
-    assert found == SentMessage("b.c", "b.c", "Count", (1, 1), {"a": 2, "b.c": 4})
-    assert type(found.payload[1]) is int, "1 must not be replaced by the cached True"
+    message = messages.get("b.c.1.2")
+    assert message == SentMessage("b.c", "b.c", "Count", (1, 1), {"a": 2, "b.c": 4})
+    assert type(message.payload[1]) is int, "1 must not be replaced by the cached True"
     assert messages.get("b.c.2.1") == SentMessage("b.c", "a", "Vote", (1, False), {})
 
 

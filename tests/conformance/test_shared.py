@@ -17,9 +17,9 @@ from spectrace.core.typed.sequences import _common
 
 def grown(rng: random.Random, n: int) -> list[tuple[Any, tuple[Any, ...]]]:
     """Sequences derived from one another, each with the tuple that it should equal."""
-    found: list[tuple[Any, tuple[Any, ...]]] = [(new_root(), ())]
+    sequences: list[tuple[Any, tuple[Any, ...]]] = [(new_root(), ())]
     for _ in range(n):
-        s, t = rng.choice(found[-8:])
+        s, t = rng.choice(sequences[-8:])
         match rng.randrange(4):
             case 0:
                 k = rng.randint(0, len(t))
@@ -30,22 +30,22 @@ def grown(rng: random.Random, n: int) -> list[tuple[Any, tuple[Any, ...]]]:
                 s = s + more
                 t = t + more
             case 2:
-                (r, u) = rng.choice(found)
+                (r, u) = rng.choice(sequences)
                 k = rng.randint(0, len(t))
                 s = s[:k] + r
                 t = t[:k] + u
             case _:
                 s = s + (1,)
                 t = (*t, 1)
-        found.append((s, t))
-    return found
+        sequences.append((s, t))
+    return sequences
 
 
 @pytest.mark.parametrize("seed", range(20))
 def test_it_is_the_tuple_of_its_items(seed: int) -> None:
     rng = random.Random(seed)
-    found = grown(rng, 60)
-    for s, t in found:
+    sequences = grown(rng, 60)
+    for s, t in sequences:
         assert (
             type(s) is SharedSequence
             and tuple(s) == t
@@ -61,8 +61,8 @@ def test_it_is_the_tuple_of_its_items(seed: int) -> None:
         assert (7,) + s == (7, *t) and pickle.loads(pickle.dumps(s)) == t and (s, 1) == (t, 1)
         with pytest.raises(IndexError):
             s[len(t)]
-    for s, t in rng.choices(found, k=60):
-        r, u = rng.choice(found)
+    for s, t in rng.choices(sequences, k=60):
+        r, u = rng.choice(sequences)
         assert (
             (s == r) == (t == u)
             and (s != r) == (t != u)

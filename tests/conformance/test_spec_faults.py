@@ -1,4 +1,4 @@
-"""Spec faults in properties, numbers without room, and specs without an initial state: in logs,
+"""Spec faults in properties, capacity overflows, and specs without an initial state: in logs,
 runs, records and histories.
 """
 
@@ -45,7 +45,7 @@ def spec(property: str = "", initial: str = "= 1", value: str = "0") -> str:
         ("invariant I: log[0:1 - x] == log[0:1 - x]", "slice 0:1 of a sequence of length 0"),
     ],
 )
-def test_a_fault_of_a_property_is_reported_with_its_place(property: str, fault: str) -> None:
+def test_a_fault_of_a_property_is_reported_with_its_location(property: str, fault: str) -> None:
     file = spec(property)
     run = spectrace.run(file, duration=1, record="record")
     assert (run.verdict, run.message, run.place) == ("spec_fault", f"I: {fault}", "p.spec:8")
@@ -68,7 +68,7 @@ def test_a_step_that_overflows_is_inconclusive() -> None:
     assert spectrace.validate(spec(value=f"x * {HUGE}"), "log", BINDING).verdict == "inconclusive"
 
 
-def test_a_spec_without_an_initial_state_is_a_mistake() -> None:
+def test_a_spec_without_an_initial_state_is_an_error() -> None:
     file = spec(initial="in {1} where x > 3")
     Path("object.spec").write_text(
         "protocol p\naction A\n    x := 0\nvar x: 0..5 in {1} where x > 3\n"
@@ -80,7 +80,7 @@ def test_a_spec_without_an_initial_state_is_a_mistake() -> None:
         lambda: spectrace.run(file, check=False),
         lambda: spectrace.linearizable("history", "object.spec"),
     ):
-        with pytest.raises(spectrace.Mistake, match=r"\.spec:4: p has no initial state"):
+        with pytest.raises(spectrace.UsageError, match=r"\.spec:4: p has no initial state"):
             command()
 
 

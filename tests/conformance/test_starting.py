@@ -30,10 +30,13 @@ def test_it_finds_events_fields_variables_and_clocks(capsys: Any) -> None:
         == 0
     )
     text = capsys.readouterr().out
-    found = tomllib.loads(text)
-    assert found["order"] == {"by": "clock", "clock": "vc", "node": "node"}
-    assert found["after"]["term[self]"] == "post.term" and found["names"]["self"] == "Server = node"
-    assert [e["when"] for e in found["event"]][:2] == ["ev == 'recv'", "ev == 'tick'"]
+    generated = tomllib.loads(text)
+    assert generated["order"] == {"by": "clock", "clock": "vc", "node": "node"}
+    assert (
+        generated["after"]["term[self]"] == "post.term"
+        and generated["names"]["self"] == "Server = node"
+    )
+    assert [e["when"] for e in generated["event"]][:2] == ["ev == 'recv'", "ev == 'tick'"]
     assert (
         "# 22 lines" in text and 'post.role                            40  text: "follower"' in text
     )
@@ -59,7 +62,7 @@ def test_it_finds_actions_by_their_names(tmp_path: Path, capsys: Any) -> None:
     parse_binding(capsys.readouterr().out)
 
 
-def test_mistakes(tmp_path: Path, capsys: Any) -> None:
+def test_errors(tmp_path: Path, capsys: Any) -> None:
     assert run(["new"]) == 1
     assert run(["new", "x", "--binding", "y"]) == 1
     assert run(["new", "--binding", "nowhere"]) == 1
@@ -81,15 +84,15 @@ def test_it_finds_messages_and_values_in_fields_of_other_names(tmp_path: Path, c
     log = tmp_path / "log.ndjson"
     log.write_text("".join(json.dumps(x) + "\n" for x in TWO_PHASE))
     assert run(["new", "--binding", str(log), "--spec", "two_phase_commit"]) == 0
-    found = tomllib.loads(capsys.readouterr().out)
-    assert found["after"] == {"rm_state[self]": "st"}
-    assert found["values"] == {"RMState": {"PREPARED": "prepared", "COMMITTED": "committed"}}
-    assert found["receive"] == {"when": "has(pkt)", "message": "pkt"}
+    generated = tomllib.loads(capsys.readouterr().out)
+    assert generated["after"] == {"rm_state[self]": "st"}
+    assert generated["values"] == {"RMState": {"PREPARED": "prepared", "COMMITTED": "committed"}}
+    assert generated["receive"] == {"when": "has(pkt)", "message": "pkt"}
     assert (
-        found["message"]["Prepared"]["when"] == "kind == 'prepared'"
-        and "Commit" in found["message"]
+        generated["message"]["Prepared"]["when"] == "kind == 'prepared'"
+        and "Commit" in generated["message"]
     )
-    assert {e["when"] for e in found["event"]} == {
+    assert {e["when"] for e in generated["event"]} == {
         f"what == '{w}'" for w in ("prepare", "got", "decide")
     }
 
@@ -104,9 +107,12 @@ def test_it_finds_events_inside_of_an_object_that_every_line_has(
     ]
     log.write_text("".join(json.dumps(x) + "\n" for x in rows))
     assert run(["new", "--binding", str(log)]) == 0
-    found = tomllib.loads(capsys.readouterr().out)
-    assert found["order"]["node"] == "event.nid"
-    assert {e["when"] for e in found["event"]} == {"event.name == 'Send'", "event.name == 'Tick'"}
+    generated = tomllib.loads(capsys.readouterr().out)
+    assert generated["order"]["node"] == "event.nid"
+    assert {e["when"] for e in generated["event"]} == {
+        "event.name == 'Send'",
+        "event.name == 'Tick'",
+    }
 
 
 def test_it_reads_names_in_camel_case_and_nested(tmp_path: Path, capsys: Any) -> None:
@@ -125,20 +131,24 @@ def test_it_reads_names_in_camel_case_and_nested(tmp_path: Path, capsys: Any) ->
     log.write_text("".join(json.dumps(x) + "\n" for x in rows))
     assert run(["new", "--binding", str(log), "--spec", "raft"]) == 0
     text = capsys.readouterr().out
-    found = tomllib.loads(text)
+    generated = tomllib.loads(text)
     assert (
-        found["names"]["self"] == "Server = source.nodeId"
-        and found["order"]["node"] == "source.nodeId"
+        generated["names"]["self"] == "Server = source.nodeId"
+        and generated["order"]["node"] == "source.nodeId"
     )
     assert (
-        found["sizes"]["max_term"]["max"] == "state.currentTerm"
-        and found["sizes"]["max_log"]["max"] == "len(state.log)"
+        generated["sizes"]["max_term"]["max"] == "state.currentTerm"
+        and generated["sizes"]["max_log"]["max"] == "len(state.log)"
     )
-    assert found["receive"] == {"when": "eventType in ['recvRequestVote']", "message": "message"}
+    assert generated["receive"] == {
+        "when": "eventType in ['recvRequestVote']",
+        "message": "message",
+    }
     assert (
-        found["message"]["RequestVote"]["term"] == "payload.term" and 'message["fromNode"]' in text
+        generated["message"]["RequestVote"]["term"] == "payload.term"
+        and 'message["fromNode"]' in text
     )
-    assert {e["when"] for e in found["event"]} == {
+    assert {e["when"] for e in generated["event"]} == {
         "eventType == 'sendRequestVote'",
         "eventType == 'recvRequestVote'",
     }
@@ -175,11 +185,11 @@ def test_the_binding_for_an_event_log_works_unchanged(tmp_path: Path, capsys: An
     assert (
         run(["new", "--binding", str(file), "--spec", "two_phase_commit", "-o", str(binding)]) == 0
     )
-    found = tomllib.loads(binding.read_text())
+    generated = tomllib.loads(binding.read_text())
     assert (
-        found["faults"] == ["crash(TM) <= 10"]
-        and found["values"]["TM"] == {"tm": "TM"}
-        and found["receive"]["id"] == "mid"
+        generated["faults"] == ["crash(TM) <= 10"]
+        and generated["values"]["TM"] == {"tm": "TM"}
+        and generated["receive"]["id"] == "mid"
     )
     assert run(["validate", "two_phase_commit", str(file), "--binding", str(binding)]) == 0
     assert "warning" not in capsys.readouterr().out.replace("warning: `ready", "")
@@ -188,7 +198,7 @@ def test_the_binding_for_an_event_log_works_unchanged(tmp_path: Path, capsys: An
     file.write_text("".join(lines[:3] + lines[4:5]))
     assert run(["validate", "two_phase_commit", str(file), "--binding", str(binding)]) == 0
     assert (
-        "the vector clock of tm is 3, and was 1 in its line before: are lines missing?"
+        "the vector clock of tm is 3, but was 1 in its previous line: are lines missing?"
         in capsys.readouterr().out
     )
     file.write_text("".join(lines))
@@ -267,8 +277,8 @@ def test_fields_of_the_wrong_process_or_type_are_not_guessed(tmp_path: Path) -> 
         header = step.send("s1", {"type": "ask", "number": 1})
     server.event("ask", received=header, seen=1)
     assert run(["new", "--binding", str(file), "--spec", str(spec), "-o", str(binding)]) == 0
-    found = tomllib.loads(binding.read_text())
-    assert found["after"] == {} and found["sizes"]["mode"] == "fast"
+    generated = tomllib.loads(binding.read_text())
+    assert generated["after"] == {} and generated["sizes"]["mode"] == "fast"
     assert run(["validate", str(spec), str(file), "--binding", str(binding)]) == 0
 
 
@@ -277,9 +287,9 @@ def test_it_finds_the_parameters_of_global_actions(tmp_path: Path, capsys: Any) 
     out = tmp_path / "binding.toml"
     assert run(["new", "--binding", str(log), "--spec", "raft_election", "-o", str(out)]) == 0
     text = out.read_text()
-    found = tomllib.loads(text)
-    assert found["names"] == {"n": "Node = node", "t": "Term = term", "c": "Node = candidate"}
-    assert found["ignore"] == ["ev == 'meta'"]  # the line that `spectrace extract` writes first
+    generated = tomllib.loads(text)
+    assert generated["names"] == {"n": "Node = node", "t": "Term = term", "c": "Node = candidate"}
+    assert generated["ignore"] == ["ev == 'meta'"]  # the line that `spectrace extract` writes first
     out.write_text(
         text.replace('"Node = node"', '"Node = id"').replace('from = "node"', 'from = "id"')
     )

@@ -47,8 +47,8 @@ AT = 1795613711.729
     ],
 )
 def test_times(format: str, zone: str, text: Any, seconds: float | None) -> None:
-    found = TimeReader(format, zone).read(text)
-    assert found == (None if seconds is None else pytest.approx(seconds, abs=2e-6))
+    parsed = TimeReader(format, zone).read(text)
+    assert parsed == (None if seconds is None else pytest.approx(seconds, abs=2e-6))
 
 
 def test_without_a_zone_it_is_that_of_the_machine() -> None:

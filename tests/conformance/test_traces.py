@@ -57,6 +57,7 @@ def in_the_root_folder(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(TRACES.parent)
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     "path", shipped_logs("accepted"), ids=lambda p: f"{p.parents[1].name}-{p.name}"
 )
@@ -65,7 +66,7 @@ def test_accepted(path: Path) -> None:
     assert header(path)["header"]
 
 
-def rejected() -> Iterator[object]:
+def rejected_logs() -> Iterator[object]:
     """The rejected logs.  In folders with more than ten, two of three are marked as slow."""
     for folder in sorted({p.parent for p in shipped_logs("rejected")}):
         logs = [p for p in shipped_logs("rejected") if p.parent == folder]
@@ -74,18 +75,19 @@ def rejected() -> Iterator[object]:
             yield pytest.param(path, id=f"{folder.parent.name}-{path.name}", marks=marks)
 
 
-@pytest.mark.parametrize("path", list(rejected()))
+@pytest.mark.mostly_slow(every=4)
+@pytest.mark.parametrize("path", list(rejected_logs()))
 def test_rejected(path: Path, snapshot: Any) -> None:
-    said = answer(path)
-    assert said.exit == 14
-    at = int(said.data()["diagnosis"]["place"].split(":")[1].split("-")[0])
+    result = answer(path)
+    assert result.exit == 14
+    at = int(result.data()["diagnosis"]["place"].split(":")[1].split("-")[0])
     assert abs(at - header(path)["line"]) <= MAX_DISTANCE
-    lines = said.lines(False)
+    lines = result.lines(False)
     assert len(lines) <= 40
-    told = "\n".join(lines).replace(str(TRACES.parent) + "/", "")
-    told = re.sub(r", [\d.]+ s(, [\d,]+ lines/s)?$", "", told, flags=re.M)
+    report = "\n".join(lines).replace(str(TRACES.parent) + "/", "")
+    report = re.sub(r", [\d.]+ s(, [\d,]+ lines/s)?$", "", report, flags=re.M)
     # edits of a spec shift its line numbers
-    assert re.sub(r": line \d+: ", ": line N: ", told) == snapshot
+    assert re.sub(r": line \d+: ", ": line N: ", report) == snapshot
 
 
 def test_the_diagnosis_as_json() -> None:
@@ -100,6 +102,7 @@ def test_the_diagnosis_as_json() -> None:
     assert json.loads(json.dumps(data)) == data
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("index", "exit_code"), [(126, 0), (127, 14)])
 def test_a_killed_process_may_have_sent_an_unlogged_message(
     index: int, exit_code: int, tmp_path: Path

@@ -23,33 +23,33 @@ from spectrace.conformance.objects.linearize import Subhistory
 from spectrace.conformance.objects.store import StoreObject, components
 from spectrace.conformance.objects.transactions import execute
 
-# ── against the definition ──
+# ── comparison with brute force ──
 
 
-def conditional(o: ClientOperation) -> bool:
+def conditional(operation: ClientOperation) -> bool:
     """Is it of the form [conditions, steps]?"""
-    return not all(part and isinstance(part[0], str) for part in o.given)
+    return not all(part and isinstance(part[0], str) for part in operation.given)
 
 
-def effect(o: ClientOperation, state: dict[str, Any]) -> dict[str, Any] | None:
+def effect(operation: ClientOperation, state: dict[str, Any]) -> dict[str, Any] | None:
     """The state after an operation, None if it does not fit."""
     new = dict(state)
     read = []
-    expects, body = o.given if conditional(o) else ([], o.given)
+    expects, body = operation.given if conditional(operation) else ([], operation.given)
     if any(state.get(k) != v for k, v in expects):
-        return new if not o.known or o.answer is False else None
+        return new if not operation.known or operation.answer is False else None
     for f, k, v in body:
         read.append([f, k, new.get(k) if f == "r" else v])
         if f == "w":
             new[k] = v
         elif f == "append":
             new[k] = [*(new.get(k) or []), v]
-    answer = [x if f == "r" else True for f, _, x in read] if conditional(o) else read
-    return new if not o.known or answer == o.answer else None
+    answer = [x if f == "r" else True for f, _, x in read] if conditional(operation) else read
+    return new if not operation.known or answer == operation.answer else None
 
 
 def by_definition(ops: list[ClientOperation]) -> bool:
-    known = {i for i, o in enumerate(ops) if o.known}
+    known = {i for i, operation in enumerate(ops) if operation.known}
     every = range(len(ops))
     return any(
         known <= set(p) and _fits([ops[i] for i in p])
@@ -60,10 +60,10 @@ def by_definition(ops: list[ClientOperation]) -> bool:
 
 def _fits(order: list[ClientOperation]) -> bool:
     state: dict[str, Any] | None = {}
-    for i, o in enumerate(order):
-        if any(later.ret < o.call for later in order[i + 1 :]):
+    for i, operation in enumerate(order):
+        if any(later.ret < operation.call for later in order[i + 1 :]):
             return False
-        state = effect(o, state) if state is not None else None
+        state = effect(operation, state) if state is not None else None
     return state is not None
 
 
@@ -100,20 +100,21 @@ def histories(draw: Any, kinds: list[str], conditions: bool) -> list[ClientOpera
                 given = [draw(expected), given]
             ops[i] = ClientOperation("txn", None, given, i, at, LogLine("", at, {}))
         elif draw(st.integers(0, 3)):
-            o, o_body = ops[i], ops[i].given[1] if conditional(ops[i]) else ops[i].given
-            o.ret = at
-            o.answer = [
+            operation, o_body = ops[i], ops[i].given[1] if conditional(ops[i]) else ops[i].given
+            operation.ret = at
+            operation.answer = [
                 [f, k, draw(st.sampled_from(values)) if f == "r" else v] for f, k, v in o_body
             ]
-            if conditional(o):
-                o.answer = (
-                    [x if f == "r" else True for f, _, x in o.answer]
+            if conditional(operation):
+                operation.answer = (
+                    [x if f == "r" else True for f, _, x in operation.answer]
                     if draw(st.booleans())
                     else False
                 )
-    return sorted(ops.values(), key=lambda o: o.call)
+    return sorted(ops.values(), key=lambda operation: operation.call)
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("examples", [40, pytest.param(400, marks=pytest.mark.slow)])
 @pytest.mark.parametrize("conditions", [False, True])
 @pytest.mark.parametrize("kind", ["w", "append"])
@@ -124,9 +125,9 @@ def test_the_search_finds_an_order_if_there_is_one(
     @given(histories([kind], conditions))
     def agrees(ops: list[ClientOperation]) -> None:
         store = StoreObject(ops)
-        found = components(store, list(filter(store.matters, ops)))
+        groups = components(store, list(filter(store.matters, ops)))
         assert all(
-            Subhistory(store, part).search(100_000).verdict == "accept" for part in found
+            Subhistory(store, part).search(100_000).verdict == "accept" for part in groups
         ) == by_definition(ops)
 
     agrees()

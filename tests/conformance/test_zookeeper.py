@@ -49,7 +49,7 @@ def recorded(
     return list(extract_events(read_rules(FOLDER / "extract.toml"), logs))
 
 
-def shipped(name: str) -> list[dict[str, Any]]:
+def read_shipped_log(name: str) -> list[dict[str, Any]]:
     with gzip.open(FOLDER / "accepted" / f"{name}.ndjson.gz") as file:
         return [json.loads(line) for line in file]
 
@@ -61,7 +61,7 @@ def answer(events: list[dict[str, Any]], tmp_path: Path) -> CommandResult:
 
 
 @pytest.mark.slow
-def test_what_it_logs_is_accepted(recorded: list[dict[str, Any]], tmp_path: Path) -> None:
+def test_a_recorded_log_is_accepted(recorded: list[dict[str, Any]], tmp_path: Path) -> None:
     kinds = {e["ev"] for e in recorded}
     assert {
         "Crash",
@@ -73,8 +73,8 @@ def test_what_it_logs_is_accepted(recorded: list[dict[str, Any]], tmp_path: Path
         "Apply",
     } <= kinds
     assert sum(e["ev"] == "L.Established" for e in recorded) >= 2
-    said = answer(recorded, tmp_path)
-    assert said.result.verdict == "accept", "\n".join(said.lines(False))
+    result = answer(recorded, tmp_path)
+    assert result.result.verdict == "accept", "\n".join(result.lines(False))
 
 
 @pytest.mark.slow
@@ -85,8 +85,8 @@ def test_a_log_with_a_missing_line_is_rejected(
     at = [
         i for i, e in enumerate(recorded) if e["ev"] == kind and e.get("type") in (None, "PROPOSAL")
     ][3]
-    said = answer([*recorded[:at], *recorded[at + 1 :]], tmp_path)
-    assert said.result.verdict == "reject"
+    result = answer([*recorded[:at], *recorded[at + 1 :]], tmp_path)
+    assert result.result.verdict == "reject"
 
 
 def test_server_ports_are_below_the_ephemeral_range(recorder: ModuleType) -> None:
@@ -101,7 +101,7 @@ def test_a_follower_that_does_not_run_yet_forgets_what_it_has_acknowledged(tmp_p
     """The follower loses its leader between NEWLEADER and UPTODATE.  Its server has not started, so
     there is no shutdown that would apply the logged transactions to its database.
     """
-    events = shipped("truncated")
+    events = read_shipped_log("truncated")
     known = (
         next(
             i
@@ -134,7 +134,7 @@ def test_a_follower_that_does_not_run_yet_forgets_what_it_has_acknowledged(tmp_p
 
 
 def test_phases_may_name_the_mode_of_a_synchronization_that_was_cut_short(tmp_path: Path) -> None:
-    events = shipped("failover")
+    events = read_shipped_log("failover")
     chosen = next(
         i for i, e in enumerate(events) if e.get("phase") == "following - synchronization - diff"
     )
@@ -193,6 +193,7 @@ AGREE = [
 LEADS = {"node": 2, "ev": "Phase", "phase": "leading"}
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     ("lines", "verdict"),
     [
@@ -246,13 +247,13 @@ LEADS = {"node": 2, "ev": "Phase", "phase": "leading"}
 def test_the_thread_that_receives_notifications_races_with_the_election(
     tmp_path: Path, lines: list[dict[str, Any]], verdict: str
 ) -> None:
-    events = shipped("failover")
+    events = read_shipped_log("failover")
     known = next(
         i for i, e in enumerate(events) if e.get("mystate") == "FOLLOWING" and e["round"] == 2
     )
     then = [{**e, "ts": events[known]["ts"] + i / 100} for i, e in enumerate(lines)]
-    said = answer([*events[:known], *then], tmp_path)
-    assert said.result.verdict == verdict, "\n".join(said.lines(False))
+    result = answer([*events[:known], *then], tmp_path)
+    assert result.result.verdict == verdict, "\n".join(result.lines(False))
     if verdict == "reject":
         assert answer([*events[:known], *then[:-1]], tmp_path).result.verdict == "accept"
 
@@ -288,9 +289,9 @@ def test_logs_of_each_version_and_pattern(tmp_path: Path, pattern: str, notifica
             for i, (a, b, c) in enumerate(rows)
         )
     )
-    said = list(extract_events(read_rules(FOLDER / "extract.toml"), [log]))[1:]
-    assert [(e["node"], e["ev"]) for e in said] == [(2, "Start"), (2, "FLE.Send")]
-    assert {n: said[1][n] for n in ("to", "vote", "zxid", "round", "epoch")} == {
+    result = list(extract_events(read_rules(FOLDER / "extract.toml"), [log]))[1:]
+    assert [(e["node"], e["ev"]) for e in result] == [(2, "Start"), (2, "FLE.Send")]
+    assert {n: result[1][n] for n in ("to", "vote", "zxid", "round", "epoch")} == {
         "to": 1,
         "vote": 3,
         "zxid": [1, 2],

@@ -34,9 +34,7 @@ QUEUE = "fifo_queue"
 
 
 def _find_matching_object(operations: list[ClientOperation]) -> str | None:
-    """The name of a shipped object that has all these operations and matches their results; None if
-    there is none.
-    """
+    """The first shipped object that has all these operations and matches their results."""
     names = {operation.f for operation in operations}
     if any(kind(f) == "txn" for f in names):
         return NAME
@@ -53,14 +51,11 @@ def _find_matching_object(operations: list[ClientOperation]) -> str | None:
         candidates = [
             n for n in candidates if all(isinstance(x, READ_TYPES.get(n, object)) for x in read)
         ]
-    empty = any(operation.answer == "" for operation in operations) and not any(
-        operation.given == "" for operation in operations
-    )
-    return (
-        "append_register"
-        if empty and "append_register" in candidates
-        else next(iter(candidates), None)
-    )
+    reads_empty = any(operation.answer == "" for operation in operations)
+    writes_empty = any(operation.given == "" for operation in operations)
+    if reads_empty and not writes_empty and "append_register" in candidates:
+        return "append_register"
+    return next(iter(candidates), None)
 
 
 def choose_objects(
@@ -70,9 +65,7 @@ def choose_objects(
     whole: bool,
     initial: InitialValues,
 ) -> list[tuple[SpecObject | StoreObject, dict[str, list[ClientOperation]]]]:
-    """The objects, each with its operations on each key, or on each group of keys that transactions
-    connect.
-    """
+    """The objects, each with its operations by key, or by group of connected keys."""
     if spec in (None, NAME) and are_transactions(operations):
         for operation in operations:
             operation.f = operation.f if kind(operation.f) == "txn" else "txn"
@@ -90,14 +83,14 @@ def choose_objects(
     # each key is an object of its own, perhaps of another kind
     by_object: dict[str, dict[str, list[ClientOperation]]] = {}
     for k, group in groups.items():
-        by_object.setdefault(_find_matching_object(group) or _object_by_names(group), {})[k] = group
-    return [
-        (
-            _load_object(n, [operation for g in gs.values() for operation in g], instance, initial),
-            gs,
-        )
-        for n, gs in by_object.items()
-    ]
+        by_object.setdefault(_find_matching_object(group) or _find_object_by_names(group), {})[
+            k
+        ] = group
+    objects: list[tuple[SpecObject | StoreObject, dict[str, list[ClientOperation]]]] = []
+    for name, own_groups in by_object.items():
+        own_operations = [operation for group in own_groups.values() for operation in group]
+        objects.append((_load_object(name, own_operations, instance, initial), own_groups))
+    return objects
 
 
 def _load_object(
@@ -113,7 +106,7 @@ def _load_object(
     return obj
 
 
-def _object_by_names(operations: list[ClientOperation]) -> str:
+def _find_object_by_names(operations: list[ClientOperation]) -> str:
     """The first shipped object that has these operations, whatever their results.
 
     Raises UsageError.
@@ -122,22 +115,18 @@ def _object_by_names(operations: list[ClientOperation]) -> str:
     for name in OBJECTS:
         if all(has_operation(load(name), f) for f in names):
             return name
-    new = next(
-        (
-            operation
-            for operation in operations
-            if not any(has_operation(load(n), operation.f) for n in OBJECTS)
-        ),
-        operations[0],
+    unsupported = (
+        op for op in operations if not any(has_operation(load(n), op.f) for n in OBJECTS)
     )
-    told = ", ".join(
-        f"`{n}`" for n in ([new.f] if new.f in names and new is not operations[0] else names)
-    )
+    culprit = next(unsupported, operations[0])
+    listed = ", ".join(f"`{name}`" for name in (names if culprit is operations[0] else [culprit.f]))
     hint = (
         "--object takes a spec whose global actions are the operations, "
         "see `spectrace docs linearizable`"
     )
-    raise UsageError(f"{new.at.place}: no shipped object has {told}{format_key(new.key)}", hint)
+    raise UsageError(
+        f"{culprit.at.place}: no shipped object has {listed}{format_key(culprit.key)}", hint
+    )
 
 
 def make_subhistories(

@@ -1,9 +1,7 @@
 """The file format of bindings, which map the lines of a log to a spec.
 
-`validation/rules` interprets them.
-
-`spectrace docs validate` explains them by examples. Errors name the line of the binding where
-possible; unknown keys are errors.
+`validation/rules` interprets them, and `spectrace docs validate` explains them with examples.
+Errors name the line of the binding where possible. Unknown keys are errors.
 """
 
 from __future__ import annotations
@@ -21,82 +19,65 @@ Texts = dict[str, Any]
 
 @dataclass
 class EventSection:
-    """One kind of event.
-
-    `do`: its steps (empty if the event only reports the state).
-    `set`: the initial values it gives. `at`, here and in the other lists of tables: the line of the
-        table in the binding, 0 if unknown.
-    """
+    """One kind of event."""
 
     name: str = ""
     when: str = "true"
-    do: str | list[str] = ""
+    do: str | list[str] = ""  # its steps; empty if the event only reports the state
     args: Texts = field(default_factory=dict)
     before: Texts = field(default_factory=dict)
     after: Texts = field(default_factory=dict)
     require: list[str] = field(default_factory=list)
     require_before: list[str] = field(default_factory=list)
-    set: Texts = field(default_factory=dict)
+    set: Texts = field(default_factory=dict)  # the initial values that it gives
     observe: bool = True  # also apply the binding's top-level [before] and [after]
     sends: bool = True  # also compare the sent messages, as [send] describes them
-    at: int = 0
+    at: int = 0  # the line of this table in the binding; 0 if unknown
 
 
 @dataclass
 class SilentSteps:
-    """Steps that are not logged: `do` may happen before an event that matches `when`, at most
-    `limit` times in total and `run` times in a row.
-    """
+    """Steps that are not logged."""
 
     do: str = ""
-    when: str = "true"
+    when: str = "true"  # they may happen before events that match this
     args: Texts = field(default_factory=dict)
-    limit: int = 1_000_000
-    run: int = 1
-    at: int = 0
+    limit: int = 1_000_000  # in total
+    run: int = 1  # in a row
+    at: int = 0  # the line of this table in the binding; 0 if unknown
 
 
 @dataclass
 class UnloggedSteps:
-    """Before an event that matches `when`, its process may have been killed between taking a step
-    and logging it. `do`: the candidates for that step.
-    """
+    """A step that a killed process may have taken without logging it."""
 
-    when: str = "false"
-    do: str | list[str] = ""
+    when: str = "false"  # matches the event with which the process restarts
+    do: str | list[str] = ""  # the candidates for the step
     args: Texts = field(default_factory=dict)
 
 
 @dataclass
 class Sends:
-    """The messages that an event sent.
+    """The messages that an event sent."""
 
-    `each`: an expression for their list.
-    `as_`: the name of one item of it, in the expressions `message`, `id`, `to` and `lost`.
-    `complete`: the list omits no message.
-    """
-
-    each: str = "[]"
-    as_: str = "it"
+    each: str = "[]"  # their list
+    as_: str = "it"  # the name of one item, in the expressions below
     message: str = "it"
     id: str | None = None
     to: str | None = None
     lost: str = "false"
-    complete: bool = True
+    complete: bool = True  # the list omits no message
 
 
 @dataclass
 class Receives:
-    """The message that an event received.
-
-    `open`: it may come from outside the log, so it need not have been sent.
-    """
+    """The message that an event received."""
 
     when: str = "false"
     message: str = "msg"
     id: str | None = None
     sender: str | None = None
-    open: bool = False
+    open: bool = False  # it may come from outside the log, so it need not have been sent
 
 
 @dataclass
@@ -125,25 +106,24 @@ class OrderSection:
 
 @dataclass
 class AgreeSection:
-    """Events on which the expression `of` has equal values must also have equal values of `field`,
-    where both are present. For facts that no variable of the spec holds.
+    """A consistency rule for facts that no variable of the spec holds.
+
+    Events with equal values of `of` must have equal values of `field`, where both are present.
     """
 
     of: str = "missing"
     field: str = "missing"
-    at: int = 0
+    at: int = 0  # the line of this table in the binding; 0 if unknown
 
 
 @dataclass
 class GroupSection:
-    """Lines that form one event: consecutive ones with the same `by`, or those from `begin` to
-    `end`. `per`: the node of a line; the lines of each node are grouped separately.
-    """
+    """Lines that form one event."""
 
-    by: str | None = None
-    begin: str | None = None
-    end: str | None = None
-    per: str = "node"
+    by: str | None = None  # consecutive lines with the same value of this
+    begin: str | None = None  # or the lines from one that matches this
+    end: str | None = None  # to one that matches this
+    per: str = "node"  # the node of a line; the lines of each node are grouped separately
 
 
 @dataclass
@@ -185,9 +165,9 @@ def load_binding(path: str | Path) -> Binding:
 
 def parse_binding(text: str, file: str = "<binding>") -> Binding:
     """Parses a binding. Raises UsageError."""
-    b = Binding(file, text)
-    _fill(b, b, b.data(), "the binding")
-    return b
+    binding = Binding(file, text)
+    _fill(binding, binding, binding.data(), "the binding")
+    return binding
 
 
 TABLES: dict[str, type] = {
@@ -201,45 +181,45 @@ TABLE_LISTS: dict[str, type] = {"event": EventSection, "silent": SilentSteps, "a
 RENAMED = {"as": "as_", "from": "sender"}
 
 
-def _fill(b: Binding, target: Any, data: dict[str, Any], where: str) -> None:
-    """Sets the attributes of `target` from a TOML table, checking each value against the declared
-    type.
-    """
-    known = [f for f in target.__dataclass_fields__ if f not in ("file", "text", "at")]
+def _fill(binding: Binding, target: Any, data: dict[str, Any], where: str) -> None:
+    """Sets the attributes of `target` from a TOML table, and checks their types."""
+    attributes = [f for f in target.__dataclass_fields__ if f not in ("file", "text", "at")]
     for key, value in data.items():
         name = RENAMED.get(key, key)
-        if name not in known or (key in RENAMED.values()):
-            shown = sorted({v: k for k, v in RENAMED.items()}.get(k, k) for k in known)
-            raise b.error(
+        if name not in attributes or (key in RENAMED.values()):
+            keys = sorted({v: k for k, v in RENAMED.items()}.get(k, k) for k in attributes)
+            raise binding.error(
                 f"{where} has no `{key}`",
                 key,
-                suggest_name(key, shown) or f"it has {', '.join(shown)}",
+                suggest_name(key, keys) or f"it has {', '.join(keys)}",
             )
-        if target is b and name in TABLES:
-            _check_type(b, value, dict, key, where)
-            _fill(b, getattr(b, name), value, f"[{name}]")
-        elif target is b and name in TABLE_LISTS:
-            _check_type(b, value, list, key, where)
-            setattr(b, name, [_item(b, name, i, v) for i, v in enumerate(value)])
+        if target is binding and name in TABLES:
+            _check_type(binding, value, dict, key, where)
+            _fill(binding, getattr(binding, name), value, f"[{name}]")
+        elif target is binding and name in TABLE_LISTS:
+            _check_type(binding, value, list, key, where)
+            setattr(binding, name, [_parse_item(binding, name, i, v) for i, v in enumerate(value)])
         else:
-            _check_field(b, target, name, value, key, where)
+            _check_field(binding, target, name, value, key, where)
             setattr(target, name, value)
 
 
-def _item(b: Binding, name: str, i: int, data: Any) -> Any:
+def _parse_item(binding: Binding, name: str, i: int, data: Any) -> Any:
     item = TABLE_LISTS[name]()
     heads = [
         n
-        for n, line in enumerate(b.text.split("\n"), 1)
+        for n, line in enumerate(binding.text.split("\n"), 1)
         if re.match(rf"\s*\[\[\s*{name}\s*\]\]", line)
     ]
     item.at = heads[i] if i < len(heads) else 0
-    _check_type(b, data, dict, name, f"[[{name}]]")
-    _fill(b, item, data, f"[[{name}]]")
+    _check_type(binding, data, dict, name, f"[[{name}]]")
+    _fill(binding, item, data, f"[[{name}]]")
     return item
 
 
-def _check_field(b: Binding, target: Any, name: str, value: Any, key: str, where: str) -> None:
+def _check_field(
+    binding: Binding, target: Any, name: str, value: Any, key: str, where: str
+) -> None:
     kind = str(target.__dataclass_fields__[name].type)
     wanted: tuple[type, ...] = (str,)
     if kind.startswith(("dict", "Texts")):
@@ -252,47 +232,37 @@ def _check_field(b: Binding, target: Any, name: str, value: Any, key: str, where
         wanted = (bool,) if kind == "bool" else (int,)
     elif kind == "float":
         wanted = (int, float)
-    if name in (
-        "id",
-        "to",
-        "sender",
-        "when",
-        "by",
-        "each",
-        "message",
-        "lost",
-        "node",
-    ) and kind.startswith("str"):
-        wanted = (str,)
     if not isinstance(value, wanted) or (wanted == (int,) and isinstance(value, bool)):
-        raise b.error(
-            f"`{key}` of {where} is {_shown(value)}, and should be {_type_in_words(wanted[0])}", key
+        raise binding.error(
+            f"`{key}` of {where} is {_abbreviate(value)}, "
+            f"but should be {_type_in_words(wanted[0])}",
+            key,
         )
     if isinstance(value, list) and not all(isinstance(x, str) for x in value):
-        raise b.error(f"`{key}` of {where} is a list of texts", key)
+        raise binding.error(f"`{key}` of {where} should be a list of strings", key)
     if (
         name in ("fields", "names")
         and isinstance(value, dict)
         and not all(isinstance(x, str) for x in value.values())
     ):
-        raise b.error(f"`{key}` gives each name a text", key)
+        raise binding.error(f"`{key}` should map names to strings", key)
     if name in ("values", "message") and isinstance(value, dict):
         for inner in value.values():
-            _check_type(b, inner, dict, key, where)
+            _check_type(binding, inner, dict, key, where)
 
 
-def _check_type(b: Binding, value: Any, kind: type, key: str, where: str) -> None:
+def _check_type(binding: Binding, value: Any, kind: type, key: str, where: str) -> None:
     if not isinstance(value, kind):
-        raise b.error(
-            f"`{key}` of {where} is {_shown(value)}, and should be {_type_in_words(kind)}", key
+        raise binding.error(
+            f"`{key}` of {where} is {_abbreviate(value)}, but should be {_type_in_words(kind)}", key
         )
 
 
 def _type_in_words(t: type) -> str:
-    words = {str: "a text", dict: "a table", list: "a list", bool: "true or false"}
+    words = {str: "a string", dict: "a table", list: "a list", bool: "true or false"}
     return words.get(t, "a number")
 
 
-def _shown(v: Any) -> str:
+def _abbreviate(v: Any) -> str:
     text = repr(v)
     return text if len(text) < 40 else text[:38] + " …"

@@ -19,13 +19,12 @@ Heap = list[tuple[Any, int, LogEvent]]
 
 
 class CausalOrder:
-    """What has happened so far (the last clock of each node, and the messages sent), and the queues
-    of waiting events.
+    """The queues of waiting events, and the clocks and messages of those that have happened.
 
     `by`: "clock" or "pairs".
     `sent`, `received`: the message ids of an event.
     `forgets`: a restarted node may have forgotten the clocks of others.
-    `gaps`: collects the places where a line of a node is missing.
+    `gaps`: collects the locations where a line of a node is missing.
     """
 
     def __init__(
@@ -41,9 +40,8 @@ class CausalOrder:
         self.received = received
         self.forgets = forgets
         self.gaps = gaps
-        # how many events are queued, and how many were ever added
-        self.waiting = 0
-        self.read = 0
+        self.waiting = 0  # events that are queued
+        self.read = 0  # events that were ever added
         self.last: dict[str, int] = {}  # node → its own count in its last event
         self.clocks: dict[str, dict[str, int]] = {}
         self.ids: set[Any] = set()  # the ids of messages that were sent
@@ -66,139 +64,136 @@ class CausalOrder:
         """Is there an event in this queue?"""
         return bool(self.queues.get(key))
 
-    def add(self, e: LogEvent, key: Any) -> None:
+    def add(self, event: LogEvent, key: Any) -> None:
         self.read += 1
         self.waiting += 1
-        e.seq = self.read
-        e.queue = key
+        event.seq = self.read
+        event.queue = key
         queue = self.queues.setdefault(key, deque())
-        queue.append(e)
-        if e.clock:
-            heappush(self.own[str(e.node)], (e.clock[str(e.node)], e.seq, e))
+        queue.append(event)
+        if event.clock:
+            heappush(self.own[str(event.node)], (event.clock[str(event.node)], event.seq, event))
         if len(queue) == 1:
-            self._add_head(e)
+            self._add_head(event)
         if self.skipped_counts or self.skipped_ids:
-            self.misordered |= self._was_skipped(e)
+            self.misordered |= self._was_skipped(event)
 
-    def note_skipped_causes(self, e: LogEvent) -> None:
+    def note_skipped_causes(self, event: LogEvent) -> None:
         """Remembers what an event waits for, as it is taken although more events are to come."""
         if self.by == "pairs" and self.received:
-            self.skipped_ids.add(self.received(e.data))
-        for node, count in e.clock.items():
-            if node != str(e.node):
+            self.skipped_ids.add(self.received(event.data))
+        for node, count in event.clock.items():
+            if node != str(event.node):
                 self.skipped_counts[node] = max(count, self.skipped_counts.get(node, count))
 
-    def _was_skipped(self, e: LogEvent) -> bool:
+    def _was_skipped(self, event: LogEvent) -> bool:
         if self.by == "pairs" and self.sent:
-            return not self.skipped_ids.isdisjoint(self.sent(e.data))
-        node = str(e.node)
+            return not self.skipped_ids.isdisjoint(self.sent(event.data))
+        node = str(event.node)
         return (
-            node in e.clock
+            node in event.clock
             and node in self.skipped_counts
-            and e.clock[node] <= self.skipped_counts[node]
+            and event.clock[node] <= self.skipped_counts[node]
         )
 
-    def _add_head(self, e: LogEvent) -> None:
-        heappush(self.heads, (e.seq, e.seq, e))
-        self._register(e)
+    def _add_head(self, event: LogEvent) -> None:
+        heappush(self.heads, (event.seq, event.seq, event))
+        self._register(event)
 
-    def _register(self, e: LogEvent) -> None:
-        """Registers the head of a queue as ready, or under the message or count that it waits
-        for.
-        """
-        if e.finished:  # it was forced while it waited
+    def _register(self, event: LogEvent) -> None:
+        """Registers the head of a queue as ready, or under what it waits for."""
+        if event.finished:  # it was forced while it waited
             return
         if self.by == "pairs" and self.received:
-            got = self.received(e.data)
-            if got is not MISSING and got not in self.ids:
-                self.for_id[got].append(e)
+            message_id = self.received(event.data)
+            if message_id is not MISSING and message_id not in self.ids:
+                self.for_id[message_id].append(event)
                 return
         else:
-            for n, k in e.clock.items():
-                if self.last.get(n, 0) < k and n != str(e.node):
-                    heappush(self.for_count[n], (k, e.seq, e))
+            for n, k in event.clock.items():
+                if self.last.get(n, 0) < k and n != str(event.node):
+                    heappush(self.for_count[n], (k, event.seq, event))
                     return
-        heappush(self.ready, (e.time, e.seq, e))
+        heappush(self.ready, (event.time, event.seq, event))
 
-    def take(self, e: LogEvent) -> None:
+    def take(self, event: LogEvent) -> None:
         """Takes an event from the head of its queue: it happens now."""
         self.waiting -= 1
-        e.finished = True
-        queue = self.queues[e.queue]
+        event.finished = True
+        queue = self.queues[event.queue]
         queue.popleft()
         _top(self.heads)  # drops finished events
         if queue:
             self._add_head(queue[0])
-        if e.clock:
-            self._advance_clock(e)
+        if event.clock:
+            self._advance_clock(event)
         elif self.sent and self.by == "pairs":
-            for mid in self.sent(e.data):
-                self.ids.add(mid)
-                for other in self.for_id.pop(mid, ()):
+            for message_id in self.sent(event.data):
+                self.ids.add(message_id)
+                for other in self.for_id.pop(message_id, ()):
                     self._register(other)
 
-    def _advance_clock(self, e: LogEvent) -> None:
-        """Checks an event's clock against its node's previous clock and the received message's,
-        then wakes the waiting events.
-        """
-        node = str(e.node)
-        count = e.clock[str(e.node)]
+    def _advance_clock(self, event: LogEvent) -> None:
+        """Checks and records an event's clock, and wakes the events that wait for it."""
+        node = str(event.node)
+        count = event.clock[str(event.node)]
         _top(self.own[node])
         if node in self.last and count <= self.last[node]:
-            e.clock_error = (
+            event.clock_error = (
                 f"the vector clock of {node} does not advance: it is {count}, "
-                f"and was {self.last[node]} before"
+                f"after {self.last[node]}"
             )
         elif (before := self.last.get(node)) is not None and count > before + 1:
             self.gaps.append(
-                f"{e.place}: the vector clock of {node} is {count}, "
-                f"and was {before} in its line before"
+                f"{event.place}: the vector clock of {node} is {count}, "
+                f"but was {before} in its previous line"
             )
         if not self.forgets:
-            e.clock_error = e.clock_error or _clock_behind(
-                e.clock, self.clocks.get(node, {}), "as before"
+            event.clock_error = event.clock_error or _clock_behind(
+                event.clock, self.clocks.get(node, {}), "as in the previous event of its node"
             )
         self.last[node] = count
-        self.clocks[node] = e.clock
+        self.clocks[node] = event.clock
         if self.sent and self.received:
-            self._check_message_clock(e, self.received(e.data))
-            e.sent_ids = tuple(self.sent(e.data))
-            for mid in e.sent_ids:  # of several sends of one id, a receipt need only know the first
-                if mid not in self.ids:
-                    self.ids.add(mid)
-                    self.message_clocks[mid] = e.clock
+            self._check_message_clock(event, self.received(event.data))
+            event.sent_ids = tuple(self.sent(event.data))
+            for (
+                message_id
+            ) in event.sent_ids:  # of several sends of one id, a receipt need only know the first
+                if message_id not in self.ids:
+                    self.ids.add(message_id)
+                    self.message_clocks[message_id] = event.clock
         waiting = self.for_count.get(node)
         while waiting and waiting[0][0] <= count:
             self._register(heappop(waiting)[2])
 
-    def _check_message_clock(self, e: LogEvent, mid: Any) -> None:
-        sent_at = self.message_clocks.pop(mid, {})
-        e.clock_error = e.clock_error or _clock_behind(
-            e.clock, sent_at, "as where the message was sent"
+    def _check_message_clock(self, event: LogEvent, message_id: Any) -> None:
+        sent_at = self.message_clocks.pop(message_id, {})
+        event.clock_error = event.clock_error or _clock_behind(
+            event.clock, sent_at, "as in the event that sent the message"
         )
-        if mid is not MISSING and mid not in self.ids:
-            e.unsent_id = mid
+        if message_id is not MISSING and message_id not in self.ids:
+            event.unsent_id = message_id
 
     def first(self) -> LogEvent | None:
-        """The next event that is ready: the earliest, if there are times, else the one that was
-        read first.
-        """
+        """The next event that is ready: the earliest by time, then the first that was read."""
         return _top(self.ready)
 
     def forced(self) -> LogEvent | None:
-        """The next event when none is ready: the first that waits for no queued event (its
-        predecessors are missing from the logs), else the first that was read. May set its
-        `log_truncated` or `clock_error`.
+        """The next event when none is ready. May set its `log_truncated` or `clock_error`.
+
+        That is the first whose predecessors are missing from the logs, and not just queued. If
+        there is none, it is the first that was read.
         """
         first = _top(self.heads)
         passed = []
         candidate = None
-        while candidate is None and (e := _top(self.heads)) is not None:
+        while candidate is None and (event := _top(self.heads)) is not None:
             passed.append(heappop(self.heads))
-            if e.clock and not any(
-                self._is_queued(n, k) for n, k in e.clock.items() if n != str(e.node)
+            if event.clock and not any(
+                self._is_queued(n, k) for n, k in event.clock.items() if n != str(event.node)
             ):
-                candidate = e
+                candidate = event
         for entry in passed:
             heappush(self.heads, entry)
         if candidate is not None:
@@ -217,15 +212,15 @@ class CausalOrder:
 
     def _is_queued(self, node: str, count: int) -> bool:
         """Is an event of this node, up to this count, still queued?"""
-        e = _top(self.own[node])
-        return e is not None and e.clock[node] <= count
+        event = _top(self.own[node])
+        return event is not None and event.clock[node] <= count
 
-    def _queued_cause(self, e: LogEvent) -> str | None:
+    def _queued_cause(self, event: LogEvent) -> str | None:
         """A queued event that happened before e."""
         before = (
             _top(self.own[n])
-            for n, k in e.clock.items()
-            if n != str(e.node) and self._is_queued(n, k)
+            for n, k in event.clock.items()
+            if n != str(event.node) and self._is_queued(n, k)
         )
         return min(((f.seq, f.place) for f in before if f), default=(0, None))[1]
 
@@ -246,24 +241,24 @@ class PairClocks:
         self.clocks: dict[str, dict[str, int]] = {}  # node → the clock of its last event
         self.first_sends: dict[Any, tuple[str, dict[str, int]]] = {}  # id → sender and clock
 
-    def stamp(self, e: LogEvent) -> LogEvent:
+    def stamp(self, event: LogEvent) -> LogEvent:
         """Sets the clock of the next event."""
-        if e.node is None:
-            return e
-        node = str(e.node)
+        if event.node is None:
+            return event
+        node = str(event.node)
         clock = dict(self.clocks.get(node, {}))
-        message_id = self.received(e.data)
+        message_id = self.received(event.data)
         if message_id in self.first_sends and message_id not in self.shared_ids:
             for other, count in self.first_sends[message_id][1].items():
                 clock[other] = max(count, clock.get(other, 0))
         clock[node] = clock.get(node, 0) + 1
-        for message_id in self.sent(e.data):
+        for message_id in self.sent(event.data):
             sender, _ = self.first_sends.setdefault(message_id, (node, clock))
             if sender != node:
                 self.shared_ids.add(message_id)
-        e.clock = clock
+        event.clock = clock
         self.clocks[node] = clock
-        return e
+        return event
 
 
 def _top(heap: Heap) -> LogEvent | None:
@@ -273,11 +268,12 @@ def _top(heap: Heap) -> LogEvent | None:
     return heap[0][2] if heap else None
 
 
-def _clock_behind(clock: dict[str, int], known: dict[str, int], how: str) -> str:
+def _clock_behind(clock: dict[str, int], earlier: dict[str, int], reason: str) -> str:
     """An error message if `clock` is behind `known` in some component, else ""."""
-    for n, k in known.items():
-        if clock.get(n, 0) < k:
+    for node, count in earlier.items():
+        if clock.get(node, 0) < count:
             return (
-                f"its vector clock has {clock.get(n, 0)} for {n}, and must have at least {k}, {how}"
+                f"its vector clock has {clock.get(node, 0)} for {node}, "
+                f"but must have at least {count}, {reason}"
             )
     return ""

@@ -22,10 +22,11 @@ from spectrace.base.errors import UsageError
 from spectrace.base.python_code import without_syntax_warnings
 from spectrace.conformance.events.regex import compile_pattern, shorten
 
-# characters of an expression; levels of nesting
-MAX_LENGTH = 20_000
-MAX_DEPTH = 100
+MAX_LENGTH = 20_000  # characters of an expression
+MAX_DEPTH = 100  # levels of nesting
 WORDS = {"null": None, "none": None, "true": True, "false": False}
+COMPARISONS: set[type] = {ast.Eq, ast.NotEq, ast.Lt, ast.LtE, ast.Gt, ast.GtE}
+COMPARISONS |= {ast.In, ast.NotIn, ast.Is, ast.IsNot}
 # names in the generated code
 LINE = "_line"
 GET = "_get"
@@ -65,9 +66,9 @@ def parse_expression(text: str) -> ast.expr:
         with without_syntax_warnings():
             tree = ast.parse(_escape(text.strip()), mode="eval").body
     except (SyntaxError, ValueError, RecursionError, MemoryError) as why:
-        said = getattr(why, "msg", None) or str(why) or "it is nested too deeply"
+        reason = getattr(why, "msg", None) or str(why) or "it is nested too deeply"
         raise UsageError(
-            f"`{shorten(text)}` is not an expression over fields: {said.replace(MARK, '')}"
+            f"`{shorten(text)}` is not an expression over fields: {reason.replace(MARK, '')}"
         ) from None
     level: list[ast.AST] = [tree]
     for _ in range(MAX_DEPTH):
@@ -112,10 +113,8 @@ class FieldDefinitions:
 
     def _follow(self, name: str, direct: dict[str, set[str]], path: list[str]) -> None:
         if name in path or len(path) > MAX_DEPTH:
-            raise UsageError(
-                f"the field `{name}` is defined "
-                + ("by itself" if name in path else "by too many others")
-            )
+            problem = "refers to itself" if name in path else "is nested too deeply"
+            raise UsageError(f"the definition of the field `{name}` {problem}")
         if name in self.uses:
             return
         for other in direct[name] & direct.keys():
@@ -148,34 +147,33 @@ class Formula:
             for n in ast.walk(self.body)
             if isinstance(n, ast.Call) and isinstance(n.func, ast.Name)
         }
-        # more than a lookup of fields
+        # It is costly if it does more than look up fields.
         self.is_costly = bool(calls - {GET, "has", "get", "len", "abs"})
 
     def code(self) -> Any:
         """The code of a function of a line."""
-        made = ast.parse(f"lambda {LINE}: 0", mode="eval")
-        made.body.body = self.body  # type: ignore[attr-defined]
+        tree = ast.parse(f"lambda {LINE}: 0", mode="eval")
+        tree.body.body = self.body  # type: ignore[attr-defined]
         try:
             with without_syntax_warnings():
-                return compile(ast.fix_missing_locations(made), "<binding>", "eval")
+                return compile(ast.fix_missing_locations(tree), "<binding>", "eval")
         except (RecursionError, MemoryError, SyntaxError, ValueError):
             raise UsageError(
                 f"`{shorten(self.text)}` is too complex for an expression over fields"
             ) from None
 
-    def refused(self, node: ast.AST) -> UsageError:
+    def unsupported_error(self, node: ast.AST) -> UsageError:
         what = ast.unparse(node) if isinstance(node, ast.expr) else type(node).__name__.lower()
         return UsageError(
-            f"`{shorten(self.text)}`: `{shorten(what)}` is not possible in an expression over "
-            "fields"
+            f"`{shorten(self.text)}`: `{shorten(what)}` is not allowed in an expression over fields"
         )
 
     def expr(self, e: ast.expr) -> ast.expr:
         """Translates a node."""
-        make = KINDS.get(type(e))
-        if make is None:
-            raise self.refused(e)
-        return make(self, e)
+        translate = KINDS.get(type(e))
+        if translate is None:
+            raise self.unsupported_error(e)
+        return translate(self, e)
 
     def exprs(self, es: Iterable[ast.expr]) -> list[ast.expr]:
         return [self.expr(e) for e in es]
@@ -184,7 +182,7 @@ class Formula:
 
     def constant(self, e: ast.Constant) -> ast.expr:
         if type(e.value) not in (str, int, float, bool, type(None)):
-            raise self.refused(e)
+            raise self.unsupported_error(e)
         return ast.Constant(e.value)
 
     def name(self, e: ast.Name) -> ast.expr:
@@ -219,7 +217,7 @@ class Formula:
 
     def unary(self, e: ast.UnaryOp) -> ast.expr:
         if not isinstance(e.op, ast.Not | ast.USub):
-            raise self.refused(e)
+            raise self.unsupported_error(e)
         return ast.UnaryOp(
             ast.Not() if isinstance(e.op, ast.Not) else ast.USub(), self.expr(e.operand)
         )
@@ -241,23 +239,11 @@ class Formula:
                 return ast.BinOp(a, ast.FloorDiv(), b)
             case ast.Mod():
                 return ast.BinOp(a, ast.Mod(), b) if _is_number(a) else _call("_rest", a, b)
-        raise self.refused(e)
+        raise self.unsupported_error(e)
 
     def compare(self, e: ast.Compare) -> ast.expr:
-        known = (
-            ast.Eq,
-            ast.NotEq,
-            ast.Lt,
-            ast.LtE,
-            ast.Gt,
-            ast.GtE,
-            ast.In,
-            ast.NotIn,
-            ast.Is,
-            ast.IsNot,
-        )
-        if not all(type(op) in known for op in e.ops):
-            raise self.refused(e)
+        if not all(type(op) in COMPARISONS for op in e.ops):
+            raise self.unsupported_error(e)
         sides = self.exprs((e.left, *e.comparators))
         if (
             self.bound
@@ -281,7 +267,7 @@ class Formula:
             raise UsageError(f"`{shorten(self.text)}`: there is no function `{name}`", hint)
         name = next(f for f in self.functions if f == e.func.id)
         if e.keywords or any(isinstance(a, ast.Starred) for a in e.args):
-            raise UsageError(f"`{shorten(self.text)}`: `{name}` takes plain arguments")
+            raise UsageError(f"`{shorten(self.text)}`: `{name}` takes only positional arguments")
         if name == "matches" and len(e.args) == 2 and isinstance(e.args[1], ast.Constant):
             compile_pattern(e.args[1].value)
         if name in ("any", "all") and len(e.args) == 1 and isinstance(e.args[0], ast.GeneratorExp):
@@ -296,8 +282,8 @@ class Formula:
         return ast.Set(items) if isinstance(e, ast.Set) else type(e)(items, ast.Load())
 
     def dict_(self, e: ast.Dict) -> ast.expr:
-        made = ast.Dict([None if k is None else self.expr(k) for k in e.keys], self.exprs(e.values))
-        return _call("_each", made) if None in e.keys else made
+        node = ast.Dict([None if k is None else self.expr(k) for k in e.keys], self.exprs(e.values))
+        return _call("_each", node) if None in e.keys else node
 
     def list_comp(self, e: ast.ListComp | ast.GeneratorExp) -> ast.expr:
         return self.comprehension(e, ast.ListComp)
@@ -309,18 +295,22 @@ class Formula:
         return self.comprehension(e, ast.DictComp)
 
     def comprehension(self, e: Any, kind: Callable[..., ast.expr]) -> ast.expr:
-        around = self.bound
+        outer_names = self.bound
         self.bound = dict(self.bound)
         parts = []
-        for g in e.generators:
-            if g.is_async:
-                raise self.refused(e)
-            over = _call("_each", self.expr(g.iter))
-            parts.append(ast.comprehension(self.target(g.target), over, self.exprs(g.ifs), 0))
+        for generator in e.generators:
+            if generator.is_async:
+                raise self.unsupported_error(e)
+            iterable = _call("_each", self.expr(generator.iter))
+            parts.append(
+                ast.comprehension(
+                    self.target(generator.target), iterable, self.exprs(generator.ifs), 0
+                )
+            )
         items = (e.key, e.value) if isinstance(e, ast.DictComp) else (e.elt,)
-        made = kind(*self.exprs(items), parts)
-        self.bound = around
-        return made
+        node = kind(*self.exprs(items), parts)
+        self.bound = outer_names
+        return node
 
     def target(self, e: ast.expr) -> ast.expr:
         """The target of a comprehension: names only, each replaced by a new one."""
@@ -333,29 +323,28 @@ class Formula:
                 return ast.Tuple([self.target(x) for x in e.elts], ast.Store())
             case ast.Starred(value=ast.Name()):
                 return ast.Starred(self.target(e.value), ast.Store())
-        raise self.refused(e)
+        raise self.unsupported_error(e)
 
 
-F = Formula
 KINDS: dict[type, Callable[[Formula, Any], ast.expr]] = {
-    ast.Constant: F.constant,
-    ast.Name: F.name,
-    ast.Attribute: F.attribute,
-    ast.Subscript: F.subscript,
-    ast.BoolOp: F.bool_op,
-    ast.UnaryOp: F.unary,
-    ast.BinOp: F.binary,
-    ast.Compare: F.compare,
-    ast.IfExp: F.conditional,
-    ast.Call: F.call,
-    ast.List: F.collection,
-    ast.Tuple: F.collection,
-    ast.Set: F.collection,
-    ast.Dict: F.dict_,
-    ast.ListComp: F.list_comp,
-    ast.GeneratorExp: F.list_comp,
-    ast.SetComp: F.set_comp,
-    ast.DictComp: F.dict_comp,
+    ast.Constant: Formula.constant,
+    ast.Name: Formula.name,
+    ast.Attribute: Formula.attribute,
+    ast.Subscript: Formula.subscript,
+    ast.BoolOp: Formula.bool_op,
+    ast.UnaryOp: Formula.unary,
+    ast.BinOp: Formula.binary,
+    ast.Compare: Formula.compare,
+    ast.IfExp: Formula.conditional,
+    ast.Call: Formula.call,
+    ast.List: Formula.collection,
+    ast.Tuple: Formula.collection,
+    ast.Set: Formula.collection,
+    ast.Dict: Formula.dict_,
+    ast.ListComp: Formula.list_comp,
+    ast.GeneratorExp: Formula.list_comp,
+    ast.SetComp: Formula.set_comp,
+    ast.DictComp: Formula.dict_comp,
 }
 
 
@@ -392,9 +381,7 @@ def _indexing(keys: Keys) -> ast.expr:
 
 
 def _lookup(keys: Keys) -> ast.expr:
-    """Like `_indexing`, but for use inside a larger expression: a missing part is MISSING and does
-    not raise.
-    """
+    """Like `_indexing`, but a missing part gives MISSING and does not raise."""
     node: ast.expr = _name(LINE)
     for key in keys:
         node = _call(GET, node, ast.Constant(key))

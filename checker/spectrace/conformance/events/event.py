@@ -15,12 +15,12 @@ from spectrace.conformance.logs.lines import LogLine
 
 @dataclass(slots=True)
 class LogEvent:
-    """One atomic event: its lines and their fields. `seq`: its position in the order."""
+    """One atomic event: its lines and their fields."""
 
     lines: list[LogLine]
     data: Fields
     node: Any = None
-    seq: int = 0
+    seq: int = 0  # its position in the order
     clock: dict[str, int] = field(default_factory=dict)
     time: float = 0.0
     clock_error: str = ""  # how it contradicts its vector clock
@@ -51,14 +51,14 @@ class _OpenGroup:
 
 
 class Grouping:
-    """Groups lines to events, in the order of their first lines."""
+    """Groups lines into events, in the order of their first lines."""
 
     def __init__(self, binding: Binding, reader: FieldCompiler) -> None:
-        g = binding.group
-        self.by = reader.read(g.by) if g.by else None
-        self.begin = reader.read(g.begin) if g.begin else None
-        self.end = reader.read(g.end) if g.end else None
-        self.per = reader.read(g.per)
+        section = binding.group
+        self.by = reader.read(section.by) if section.by else None
+        self.begin = reader.read(section.begin) if section.begin else None
+        self.end = reader.read(section.end) if section.end else None
+        self.per = reader.read(section.per)
         if self.end and not self.begin:
             raise binding.error("[group] has an `end` but no `begin`", "[group]")
 
@@ -81,11 +81,10 @@ class Grouping:
         node = make_hashable(self.per(line.data))
         group = current.get(node)
         key = make_hashable(self.by(line.data)) if self.by else None
-        starts = (
-            bool(self.begin(line.data))
-            if self.begin
-            else key is None or group is None or group.key != key
-        )
+        if self.begin:
+            starts = bool(self.begin(line.data))
+        else:
+            starts = key is None or group is None or group.key != key
         if group is None or starts:
             if group is not None:
                 group.done = True

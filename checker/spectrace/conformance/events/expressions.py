@@ -1,8 +1,7 @@
-"""Expressions over the fields of a line, like `msg.entries[0][1]` or
-`ev == "recv" and src != node`.
+"""Expressions over the fields of a line, such as `ev == "recv" and msg.entries[0][1] > 2`.
 
 They are a subset of Python's. Names are fields of the line (`_["in"]` for a field named like an
-operator), `.` and `[…]` select parts, `null`, `true` and `false` are as in JSON.  A missing field
+operator), `.` and `[…]` select parts, `null`, `true` and `false` are as in JSON. A missing field
 is `missing`; so is anything computed from it, except that comparisons with it are false (`!=` and
 `not in`: true). `compiler` accepts this subset only, `functions` limits its cost.
 """
@@ -31,6 +30,14 @@ from spectrace.conformance.events.toml_file import TomlFile
 Fields = dict[str, Any]
 Getter = Callable[[Fields], Any]
 Code = tuple[CodeType, bool]  # a compiled expression, and whether it can be costly
+EVALUATION_ERRORS = (
+    TypeError,
+    ValueError,
+    LookupError,
+    ArithmeticError,
+    AttributeError,
+    RecursionError,
+)
 
 
 class ExpressionTooCostly(UsageError):
@@ -63,9 +70,7 @@ def get(base: Any, key: Any) -> Any:
 
 
 def key_of(x: Any) -> Any:
-    """A value as a key, such as the id of a message: null counts as missing, lists and objects
-    become text.
-    """
+    """A value as a dict key: null counts as missing, lists and objects become strings."""
     if x is None:
         return MISSING
     return str(x) if isinstance(x, list | dict) else x
@@ -90,7 +95,7 @@ class FieldCompiler:
             "__builtins__": {},
             GET: get,
             MISSING_NAME: MISSING,
-            NAMED: self.named,
+            NAMED: self.evaluate_named,
             **self.budget.functions,
             **self.budget.operators,
         }
@@ -102,9 +107,9 @@ class FieldCompiler:
         # names that depend on the round
         self.by_round = {name for name, uses in self.names.uses.items() if "i" in uses}
         self.line: Fields | None = None
-        self.known: dict[str, Any] = {}
+        self.cached_values: dict[str, Any] = {}
 
-    def named(self, fields: Fields, name: str) -> Any:
+    def evaluate_named(self, fields: Fields, name: str) -> Any:
         """The value of a defined name on a line, computed once."""
         if isinstance(fields, Round):
             if name in self.by_round:
@@ -113,10 +118,10 @@ class FieldCompiler:
             fields = fields.line
         if self.line is not fields:
             self.line = fields
-            self.known = {}
-        if name not in self.known:
-            self.known[name] = self.getters[name](fields)
-        return self.known[name]
+            self.cached_values = {}
+        if name not in self.cached_values:
+            self.cached_values[name] = self.getters[name](fields)
+        return self.cached_values[name]
 
     def field(self, name: str) -> Getter:
         """The field of this name, even if it is a keyword of Python."""
@@ -125,9 +130,10 @@ class FieldCompiler:
         return lambda fields: fields.get(name, MISSING)
 
     def read(self, text: Any, near: Any = None) -> Getter:
-        """The expression as a function of the fields of a line; anything but a string is a
-        constant. `near`: what to search for in the file to locate an error (default: `text`).
-        Raises UsageError.
+        """Compiles an expression to a function of a line. Raises UsageError.
+
+        Anything but a string is a constant. `near`: what to search for in the file to locate an
+        error (default: `text`).
         """
         if not isinstance(text, str):
             return lambda _: text
@@ -143,9 +149,8 @@ class FieldCompiler:
                 return value(fields)
             except TooCostly as why:
                 what = f"`{shorten(text)}` is too costly on this line: {why}"
-                raise ExpressionTooCostly(
-                    (self.file.error(what, near or text) if self.file else UsageError(what)).text
-                ) from None
+                error = self._locate_error(UsageError(what), near or text)
+                raise ExpressionTooCostly(error.text) from None
 
         return evaluate_within_budget
 
@@ -161,8 +166,8 @@ class FieldCompiler:
     def _code(self, tree: ast.expr, text: str, near: Any) -> Code:
         if text not in self.codes:
             try:
-                made = Formula(text, tree, self.names, self.budget.functions)
-                self.codes[text] = made.code(), made.is_costly
+                formula = Formula(text, tree, self.names, self.budget.functions)
+                self.codes[text] = formula.code(), formula.is_costly
             except UsageError as why:
                 raise self._locate_error(why, near or text) from None
         return self.codes[text]
@@ -174,14 +179,7 @@ class FieldCompiler:
         def value(fields: Fields) -> Any:
             try:
                 return run(fields)
-            except (
-                TypeError,
-                ValueError,
-                LookupError,
-                ArithmeticError,
-                AttributeError,
-                RecursionError,
-            ):
+            except EVALUATION_ERRORS:
                 return MISSING
 
         return value

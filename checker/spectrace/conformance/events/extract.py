@@ -1,21 +1,20 @@
-"""Extracts events from text logs, by the regular expressions in a TOML file (`extract_rules`);
-written as NDJSON for `validate`.
+"""Extracts events from text logs, with the regular expressions in a TOML file (`extract_rules`).
 
 Each log belongs to one node and is in order. Between logs, messages come before their receipts;
-otherwise time decides. Invariant: the result is never empty; `mismatch` explains why no line is an
-event. `ExtractionReport` counts whatever is left out.
+otherwise time decides. `ExtractionReport` counts whatever is left out.
+
+Invariant: the result is never empty; `mismatch` explains why no line is an event.
 """
 
 from __future__ import annotations
 
 import gzip
-import heapq
 import json
 import os
 import re
 from collections import defaultdict, deque
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from decimal import Decimal
 from functools import cached_property
 from itertools import pairwise
@@ -41,18 +40,13 @@ ROTATED = re.compile(
 
 @dataclass
 class ExtractedEvent:
-    """An event with its fields and time.
-
-    `after`: the event that sent the message it receives.
-    `done`: it has its place in the merged order.
-    `written_time`: its time with all digits, as the log has it.
-    """
+    """An event with its fields and time."""
 
     fields: dict[str, Any]
     time: float
-    after: ExtractedEvent | None = None
-    done: bool = field(default=False)
-    written_time: Any = None
+    after: ExtractedEvent | None = None  # the event that sent the message it receives
+    done: bool = False  # it has been merged
+    written_time: Any = None  # its time with all digits, as the log has it
 
     @cached_property
     def moment(self) -> tuple[float, Decimal]:
@@ -79,13 +73,14 @@ def extract_events(
             raise UsageError(f"there is nothing in {', '.join(names)}")
         if not any(logs):
             raise NoLineMatches(rules, [(r.name, r.sample) for r in readers]).error()
-        _pair_messages(rules, [e for events in logs for e in events])
+        _pair_messages(rules, [event for events in logs for event in events])
     nodes = sorted(
-        {key_of(e.fields.get("node")) for events in logs for e in events} - {MISSING}, key=str
+        {key_of(event.fields.get("node")) for events in logs for event in events} - {MISSING},
+        key=str,
     )
     yield {"i": 1, "ev": "meta", **rules.meta, "nodes": nodes}
-    for i, e in enumerate(_merge(logs), 2):
-        yield {"i": i, **e.fields}
+    for i, event in enumerate(_merge(logs), 2):
+        yield {"i": i, **event.fields}
 
 
 def _events_of(pieces: list[_LogReader], report: ExtractionReport) -> list[ExtractedEvent]:
@@ -93,8 +88,8 @@ def _events_of(pieces: list[_LogReader], report: ExtractionReport) -> list[Extra
     events = [event for reader in pieces for event in reader.events()]
     if not events:
         report.empty_logs.append(pieces[-1].name)
-    if report.rules.each is not None and all(e.written_time is not None for e in events):
-        return sorted(events, key=lambda e: e.moment)
+    if report.rules.each is not None and all(event.written_time is not None for event in events):
+        return sorted(events, key=lambda event: event.moment)
     for before, event in pairwise(events):
         if event.time < before.time:
             report.note(
@@ -104,14 +99,20 @@ def _events_of(pieces: list[_LogReader], report: ExtractionReport) -> list[Extra
 
 
 def _log_names(paths: list[Path]) -> list[str]:
-    """The names of the logs in events: file names, with as many folders as are needed to tell them
-    apart.
-    """
-    known = [Path(os.path.abspath(p)).parts for p in paths]
-    most = max(map(len, known), default=1)
-    n = next((n for n in range(1, most) if len({x[-n:] for x in known}) == len(set(known))), most)
+    """The file names of the logs, with as many folders as are needed to make them unique."""
+    split_paths = [Path(os.path.abspath(p)).parts for p in paths]
+    max_depth = max(map(len, split_paths), default=1)
+    n = next(
+        (
+            n
+            for n in range(1, max_depth)
+            if len({x[-n:] for x in split_paths}) == len(set(split_paths))
+        ),
+        max_depth,
+    )
     return [
-        "/".join(x[-n:]) if len({y for y in known if y[-1] == x[-1]}) > 1 else x[-1] for x in known
+        "/".join(x[-n:]) if len({y for y in split_paths if y[-1] == x[-1]}) > 1 else x[-1]
+        for x in split_paths
     ]
 
 
@@ -132,7 +133,7 @@ def _group_rotated(readers: list[_LogReader]) -> list[list[_LogReader]]:
             pieces[main_log].append((age, reader))
             del pieces[path]
             reader.main_log = given[main_log].path
-            reader.known = given[main_log].known
+            reader.tables = given[main_log].tables
     return [[r for _, r in sorted(match, key=lambda x: x[0])] for match in pieces.values()]
 
 
@@ -151,7 +152,7 @@ class _LogReader:
         self.kinds = [
             (r, [(part, p.search, p.pattern) for part, p in r.match]) for r in rules.events
         ]
-        self.known: dict[str, Any] = defaultdict(dict)  # tables filled by `learn`
+        self.tables: dict[str, Any] = defaultdict(dict)  # tables filled by `learn`
         self.time = 0.0
         self.sample: list[tuple[int, str]] = []  # the first lines, for `mismatch`
 
@@ -163,7 +164,7 @@ class _LogReader:
                 self.report.lines += record.lines
                 if len(self.sample) < 200:
                     self.sample.append((record.number, record.text))
-                yield from self._record_events(record, {**self.known, **named})
+                yield from self._record_events(record, {**self.tables, **named})
                 WATCHDOG.pattern = ""
         except (TooCostly, ExpressionTooCostly) as why:
             raise UsageError(
@@ -172,10 +173,12 @@ class _LogReader:
         finally:
             WATCHDOG.pattern = ""
 
-    def _record_events(self, record: TextRecord, known: dict[str, Any]) -> Iterator[ExtractedEvent]:
+    def _record_events(
+        self, record: TextRecord, context: dict[str, Any]
+    ) -> Iterator[ExtractedEvent]:
         """The events in a record. What is left out is counted."""
         place = f"{self.name}:{record.number}"
-        objects = [] if record.groups is None else self.groups.objects(known | record.groups)
+        objects = [] if record.groups is None else self.groups.objects(context | record.groups)
         if record.groups is not None and self.groups.has_broken_json:
             self.report.note("lines with JSON that cannot be read", place)
         if not objects:
@@ -193,7 +196,7 @@ class _LogReader:
                 yield event
         if is_used or (trimmed := record.text.strip()) == record.text:
             return
-        if any(self._find_rule(groups) for groups in self.groups.all(trimmed, known)):
+        if any(self._find_rule(groups) for groups in self.groups.all(trimmed, context)):
             self.report.note("lines that match only without the spaces around them", place)
 
     def _find_rule(
@@ -201,7 +204,8 @@ class _LogReader:
     ) -> tuple[int, dict[str, Any]] | None:
         """The index of the first rule that applies, and the groups with those of its patterns.
 
-        `place`: the line, if conditions without a value are to be reported."""
+        `place`: the line, if conditions without a value are to be reported.
+        """
         is_text = type(groups) is PlainLine
         for index, (rule, parts) in enumerate(self.kinds):
             if is_text and not rule.reads_text:
@@ -225,23 +229,22 @@ class _LogReader:
     def _apply_rule(
         self, rule: ExtractionRule, fields: dict[str, Any], groups: dict[str, Any], place: str
     ) -> ExtractedEvent | None:
-        """Stores what the rule learns from a line, and returns the event; None if the rule gives no
-        fields.
-        """
-        given = (
-            {k: _copy(g(fields)) for k, g in (self.rules.give | rule.give).items()}
-            if rule.give
-            else {}
-        )
-        for table, key, value in [
-            (t, key_of(k(fields)), _copy(v(fields))) for t, (k, v) in rule.learn.items()
-        ]:
-            self.known[table][key] = value
+        """Stores what the rule learns from a line. Returns the event, if the rule gives fields."""
+        getters = self.rules.give | rule.give if rule.give else {}
+        given = {name: _copy(getter(fields)) for name, getter in getters.items()}
+        # All entries are computed before any is stored.
+        learned = [
+            (table, key_of(get_key(fields)), _copy(get_value(fields)))
+            for table, (get_key, get_value) in rule.learn.items()
+        ]
+        for table, key, value in learned:
+            self.tables[table][key] = value
         if not rule.give:
             return None
         if str(self.path) == "-" and "node" in given and given["node"] in (None, MISSING):
             raise UsageError(
-                "standard input has no name, and `node` is made of it", "give the log as a file"
+                "`node` comes from the file name, but standard input has none",
+                "give the log as a file",
             )
         event = ExtractedEvent({}, self.time)
         if self.rules.time is not None:
@@ -268,32 +271,28 @@ class _LogReader:
         rules = self.rules
         assert rules.time is not None
         is_text = type(groups) is PlainLine
-        said = rules.time(groups)
-        if said is MISSING and (is_text or rules.line) and (rules.has_time_key or "time" in fields):
-            said = rules.time(fields)  # a group of the rule's own patterns
-        if said is MISSING and not rules.line:
+        written = rules.time(groups)
+        if (
+            written is MISSING
+            and (is_text or rules.line)
+            and (rules.has_time_key or "time" in fields)
+        ):
+            written = rules.time(fields)  # a group of the rule's own patterns
+        if written is MISSING and not rules.line:
             if not is_text or rules.has_time_key:
                 event.fields["ts"] = self.time
                 self.report.note("events without a time, which get that of the event before", place)
             return
-        seconds = rules.times.after(said, self.time)
+        seconds = rules.times.after(written, self.time)
         if seconds is None:
-            how = (
-                f"as `time_format` says: {rules.times.format}"
-                if rules.times.format
-                else "of a kind that is known"
-            )
-            hint = (
-                "`time` is the group, or an expression over groups; `time_format` how it is written"
-            )
-            raise UsageError(f"{place}: `{said}` is not a time {how}", hint)
+            how = f"the format {rules.times.format}" if rules.times.format else "a known format"
+            hint = "`time` selects the group or expression, and `time_format` gives its format"
+            raise UsageError(f"{place}: `{written}` is not a time in {how}", hint)
         self.time = event.time = event.fields["ts"] = seconds
-        event.written_time = said
+        event.written_time = written
 
     def _file_groups(self) -> dict[str, Any]:
-        """The groups that `file` matches in the file's name, or else in its path with one folder,
-        two folders, and so on.
-        """
+        """The groups that `file` matches in the shortest matching suffix of the log's path."""
         if str(self.path) == "-":
             return dict.fromkeys(self.rules.file.groupindex)
         parts = Path(os.path.abspath(self.main_log)).parts
@@ -333,7 +332,7 @@ def _copy(x: Any) -> Any:
 
 
 def _has_missing(x: Any) -> bool:
-    """Is a value missing, or a part of it, or is it no JSON?"""
+    """Is a value or a part of it missing, or not representable in JSON?"""
     if isinstance(x, dict):
         return any(k is MISSING or isinstance(k, tuple) or _has_missing(v) for k, v in x.items())
     return any(map(_has_missing, x)) if isinstance(x, list) else x is MISSING
@@ -344,36 +343,38 @@ def _pair_messages(rules: ExtractionRules, events: list[ExtractedEvent]) -> None
     n = 0
     for pair in rules.pairs:
         sent: dict[Any, deque[ExtractedEvent]] = defaultdict(deque)
-        for e in sorted((e for e in events if pair.send(e.fields)), key=lambda e: e.moment):
-            sent[key_of(pair.sent(e.fields))].append(e)
-        for e in sorted((e for e in events if pair.receive(e.fields)), key=lambda e: e.moment):
-            queue = sent[key_of(pair.received(e.fields))]
-            if queue and queue[0].time <= e.time:
-                e.after = queue.popleft()
+        for event in sorted(
+            (event for event in events if pair.send(event.fields)), key=lambda event: event.moment
+        ):
+            sent[key_of(pair.sent(event.fields))].append(event)
+        for event in sorted(
+            (event for event in events if pair.receive(event.fields)),
+            key=lambda event: event.moment,
+        ):
+            queue = sent[key_of(pair.received(event.fields))]
+            if queue and queue[0].time <= event.time:
+                event.after = queue.popleft()
                 n += 1
-                e.fields["mid"] = e.after.fields["mid"] = f"m{n}"
+                event.fields["mid"] = event.after.fields["mid"] = f"m{n}"
 
 
 def _merge(logs: list[list[ExtractedEvent]]) -> Iterator[ExtractedEvent]:
-    """Merges the logs: each keeps its own order, sends come before their receives, and otherwise
-    time decides.
-    """
+    """Merges the logs by time, keeping the order of each, and sends before their receipts."""
     if len(logs) == 1:
         yield from logs[0]
         return
     queues = [deque(events) for events in logs]
     while any(queues):
-        heads = [(q[0].moment, n) for n, q in enumerate(queues) if q]
-        heapq.heapify(heads)
-        able = [n for _, n in sorted(heads) if (e := queues[n][0]).after is None or e.after.done]
-        e = queues[able[0] if able else sorted(heads)[0][1]].popleft()
-        e.done = True
-        yield e
+        by_time = sorted(filter(None, queues), key=lambda queue: queue[0].moment)
+        ready = (queue for queue in by_time if queue[0].after is None or queue[0].after.done)
+        event = next(ready, by_time[0]).popleft()
+        event.done = True
+        yield event
 
 
 def encode_events(events: list[dict[str, Any]], name: str) -> bytes:
     """The events as the content of a file: NDJSON, gzipped if the name ends in .gz."""
-    text = "".join(json.dumps(e, separators=(",", ":")) + "\n" for e in events).encode()
+    text = "".join(json.dumps(event, separators=(",", ":")) + "\n" for event in events).encode()
     return gzip.compress(text, mtime=0) if name.endswith(".gz") else text
 
 

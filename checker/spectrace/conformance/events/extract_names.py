@@ -37,6 +37,6 @@ def check_names(
         groups = ", ".join(sorted(known))
         hint = (
             suggest_name(name, known)
-            or f"there are {groups}; a text needs quotes, as in \"'{name}'\""
+            or f"there are {groups}; a string needs quotes, as in \"'{name}'\""
         )
-        raise source.error(f"`{name}` is no {what}", near, hint)
+        raise source.error(f"`{name}` is not a {what}", near, hint)

@@ -1,4 +1,4 @@
-"""What became of the lines of text logs: the events of each rule, and what may have been lost."""
+"""Counts the lines of text logs: the events of each rule, and what was left out."""
 
 from __future__ import annotations
 

@@ -1,5 +1,4 @@
-"""Rules for `spectrace extract`: the format of lines, which lines are events, and which fields the
-events get.
+"""Rules for `spectrace extract`: which lines are events, and which fields the events get.
 
 `spectrace docs extract` explains the file format. Errors give the line number.
 """
@@ -55,63 +54,41 @@ GROUP = "group of any pattern"
 
 @dataclass
 class ExtractionRule:
-    """One kind of event.
+    """One kind of event."""
 
-    `match`: groups of a line, each with a pattern that it must contain.
-    `give`: the fields of the event.
-    `learn`: what is stored for later lines, as table → (key, value).
-    `when`: a further condition.
-    `at`: its line in the file.
-    `reads_text`: it also applies to whole lines that are not JSON.
-    """
-
-    match: list[tuple[str, Pattern]]
-    give: dict[str, Getter]
-    learn: dict[str, tuple[Getter, Getter]]
-    when: Getter
-    at: int = 0
-    reads_text: bool = False
+    match: list[tuple[str, Pattern]]  # groups of a line, each with a pattern that it must contain
+    give: dict[str, Getter]  # the fields of the event
+    learn: dict[str, tuple[Getter, Getter]]  # stored for later lines: table → (key, value)
+    when: Getter  # a further condition
+    at: int = 0  # its line in the file
+    reads_text: bool = False  # it also applies to whole lines that are not JSON
 
 
 @dataclass
 class MessagePairing:
-    """Matches messages with their receipts: those with equal keys, first in first out.
+    """Matches messages with receipts that have the same key, first in first out."""
 
-    `send`, `receive`: whether an event sends or receives a message.
-    `sent`, `received`: the key of that message.
-    """
-
-    send: Getter
-    receive: Getter
-    sent: Getter
-    received: Getter
+    send: Getter  # does an event send a message?
+    receive: Getter  # does it receive one?
+    sent: Getter  # the key of the message that it sends
+    received: Getter  # the key of the one that it receives
 
 
 @dataclass
 class ExtractionRules:
-    """A file of rules, compiled.
-
-    `line`: the patterns that split a line into groups; without any, the whole line is one group
-        named "line".
-    `json`, `logfmt`: the groups whose text is parsed in these notations, for more fields.
-    `each`: the list of objects in a line, if a line has several.
-    `file`: a pattern for the name of a log, which gives more groups.
-    `time`: the time of a line as it is written (None if lines have no time), which `times` parses.
-    `meta`: more fields for the header.
-    `give`: fields of every event.
-    """
+    """A file of rules, compiled."""
 
     source: TomlFile
-    line: list[Pattern]
-    json: list[str]
-    logfmt: list[str]
-    each: Getter | None
-    file: Pattern
+    line: list[Pattern]  # split a line into groups; if empty, the only group is "line"
+    json: list[str]  # the groups that are parsed as JSON, for more fields
+    logfmt: list[str]  # those that are parsed as logfmt
+    each: Getter | None  # the list of objects in a line, if a line has several
+    file: Pattern  # for the name of a log; gives more groups
     encoding: str | None
-    time: Getter | None
-    times: AnyTimeReader
-    meta: dict[str, Any]
-    give: dict[str, Getter]
+    time: Getter | None  # the time of a line as it is written; None if lines have none
+    times: AnyTimeReader  # parses it
+    meta: dict[str, Any]  # more fields for the header
+    give: dict[str, Getter]  # fields of every event
     events: list[ExtractionRule]
     pairs: list[MessagePairing]
 
@@ -133,8 +110,8 @@ def spans_lines(pattern: Pattern) -> bool:
     return "\\n" in parts or ("\n" in parts and not pattern.flags & re.VERBOSE)
 
 
-class _File:
-    """The file while it is read."""
+class _RuleParser:
+    """Parses a file of rules."""
 
     def __init__(self, path: str | Path) -> None:
         self.source = TomlFile(str(path), read_toml(path))
@@ -149,7 +126,7 @@ class _File:
 
     def check_keys(self, data: Any, keys: tuple[str, ...], where: str, near: Any) -> None:
         if not isinstance(data, dict):
-            raise self.source.error(f"{where} is a table", near)
+            raise self.source.error(f"{where} should be a table", near)
         for key in data:
             if key not in keys:
                 raise self.source.error(
@@ -161,20 +138,20 @@ class _File:
     def table(self, data: dict[str, Any], key: str) -> dict[str, Any]:
         value = data.get(key, {})
         if not isinstance(value, dict):
-            raise self.source.error(f"`{key}` is a table", key)
+            raise self.source.error(f"`{key}` should be a table", key)
         return value
 
     def texts(self, data: dict[str, Any], key: str) -> dict[str, str]:
         value = self.table(data, key)
         for name, text in value.items():
             if not isinstance(text, str):
-                raise self.source.error(f"`{name}` of `{key}` is a text", name)
+                raise self.source.error(f"`{name}` of `{key}` should be a string", name)
         return value
 
     def text(self, key: str, default: str) -> str:
         value = self.data.get(key, default)
         if not isinstance(value, str):
-            raise self.source.error(f"`{key}` is a text", key)
+            raise self.source.error(f"`{key}` should be a string", key)
         return value
 
     def patterns(self, given: Any, near: Any) -> list[Pattern]:
@@ -191,37 +168,39 @@ class _File:
         value = self.data.get(key, default)
         value = [value] if isinstance(value, str) else value
         if not isinstance(value, list) or not all(isinstance(x, str) for x in value):
-            raise self.source.error(f"`{key}` is a text, or a list of texts", key)
+            raise self.source.error(f"`{key}` should be a string or a list of strings", key)
         return value
 
     def getters(self, data: dict[str, Any], key: str) -> dict[str, Getter]:
         return {name: self.reader.read(text) for name, text in self.table(data, key).items()}
 
-    def rule(self, r: Any, at: int) -> ExtractionRule:
-        self.check_keys(r, ("match", "give", "learn", "when"), "[[event]]", at)
+    def rule(self, data: Any, at: int) -> ExtractionRule:
+        self.check_keys(data, ("match", "give", "learn", "when"), "[[event]]", at)
         learn = {}
-        for table, entry in self.table(r, "learn").items():
+        for table, entry in self.table(data, "learn").items():
             if not isinstance(entry, dict) or set(entry) != {"key", "value"}:
-                raise self.source.error(f"`{table}` of `learn` is {{ key = …, value = … }}", at)
+                raise self.source.error(
+                    f"`{table}` of `learn` should be {{ key = …, value = … }}", at
+                )
             learn[table] = self.reader.read(entry["key"]), self.reader.read(entry["value"])
         match = [
             (part, p)
-            for part, given in self.table(r, "match").items()
+            for part, given in self.table(data, "match").items()
             for p in self.patterns(given, at)
         ]
         return ExtractionRule(
-            match, self.getters(r, "give"), learn, self.reader.read(r.get("when", "true")), at
+            match, self.getters(data, "give"), learn, self.reader.read(data.get("when", "true")), at
         )
 
-    def pair(self, p: Any) -> MessagePairing:
+    def pair(self, data: Any) -> MessagePairing:
         keys = ("send", "receive", "sent", "received")
-        self.check_keys(p, keys, "[[pair]]", "[[pair]]")
-        if lacking := [k for k in keys if k not in p]:
+        self.check_keys(data, keys, "[[pair]]", "[[pair]]")
+        if missing := [k for k in keys if k not in data]:
             hint = "conditions `send` and `receive`, and their keys `sent`, `received`"
-            raise self.source.error(f"[[pair]] needs `{lacking[0]}`", "[[pair]]", hint)
+            raise self.source.error(f"[[pair]] needs `{missing[0]}`", "[[pair]]", hint)
         # over the fields that events give, not over groups
         reader = FieldCompiler(file=self.source)
-        return MessagePairing(*(reader.read(p[k]) for k in keys))
+        return MessagePairing(*(reader.read(data[k]) for k in keys))
 
     def rules(self) -> ExtractionRules:
         events = self.data.get("event")
@@ -235,16 +214,11 @@ class _File:
         line = [re.compile(p.pattern, re.MULTILINE) if spans_lines(p) else p for p in line]
         logfmt = self.names("logfmt", [])
         json = self.names("json", [] if line or logfmt else ["line"])
-        timeless = (
-            "time" not in self.data
-            and not json + logfmt
-            and not any("time" in p.groupindex for p in line)
-        )
-        time = (
-            self.reader.read(self.text("time", "time"))
-            if "time" in self.data or not json + logfmt
-            else _usual_time
-        )
+        time: Getter | None = None
+        if "time" not in self.data and (json or logfmt):
+            time = _usual_time
+        elif "time" in self.data or any("time" in p.groupindex for p in line):
+            time = self.reader.read(self.text("time", "time"))
         pairs = self.data.get("pair", [])
         pairs = pairs if isinstance(pairs, list) else [pairs]
         rules = ExtractionRules(
@@ -255,7 +229,7 @@ class _File:
             self.reader.read(self.text("each", "")) if "each" in self.data else None,
             self.patterns(self.text("file", "(?P<node>.*)"), "file")[0],
             self.encoding(),
-            None if timeless else time,
+            time,
             self.times(),
             self.table(self.data, "meta"),
             self.getters(self.data, "give"),
@@ -270,9 +244,7 @@ class _File:
         return rules
 
     def check_groups(self, rules: ExtractionRules) -> None:
-        """Raises UsageError for a name that is no group, and marks the rules that read whole
-        lines.
-        """
+        """Raises UsageError for an unknown group, and marks the rules that read whole lines."""
         of_line = {name for p in (*rules.line, rules.file) for name in p.groupindex}
         of_line |= {table for rule in rules.events for table in rule.learn}
         if not rules.line:
@@ -293,11 +265,9 @@ class _File:
                         self.source, names_in(expression, self.reader), known, expression, GROUP
                     )
             elif is_whole_line:
-                used = (
-                    matched
-                    if "line" in matched
-                    else matched.union(*(names_in(x, self.reader) for x in expressions))
-                )
+                used = matched
+                if "line" not in matched:
+                    used = matched.union(*(names_in(x, self.reader) for x in expressions))
                 rule.reads_text = "line" in used and used <= known
 
     def check_pairs(self, rules: ExtractionRules, pairs: list[dict[str, Any]]) -> None:
@@ -345,4 +315,4 @@ def _usual_time(fields: dict[str, Any]) -> Any:
 
 def read_rules(path: str | Path) -> ExtractionRules:
     """The rules in a file. Raises UsageError."""
-    return _File(path).rules()
+    return _RuleParser(path).rules()

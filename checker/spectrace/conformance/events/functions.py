@@ -59,28 +59,28 @@ class ExpressionBudget:
         self.left = MAX_ITEMS
         self.functions: dict[str, Callable[..., Any]] = {
             "len": len,
-            "min": self.charged(min),
-            "max": self.charged(max),
+            "min": self.with_charge(min),
+            "max": self.with_charge(max),
             "sum": self.sum,
             "any": any,
             "all": all,
-            "sorted": self.charged(sorted),
+            "sorted": self.with_charge(sorted),
             "int": _int,
             "float": float,
             "str": self.text,
             "abs": abs,
-            "reversed": self.charged(lambda x: list(reversed(x))),
+            "reversed": self.with_charge(lambda x: list(reversed(x))),
             "has": lambda x: x is not MISSING,
             "get": lambda x, default: default if x is MISSING else x,
             "matches": _matches,
-            "split": self.charged(_split),
-            "json": self.charged(_json),
-            "keys": self.charged(list),
-            "enumerate": self.charged(lambda x: list(enumerate(x))),
+            "split": self.with_charge(_split),
+            "json": self.with_charge(_json),
+            "keys": self.with_charge(list),
+            "enumerate": self.with_charge(lambda x: list(enumerate(x))),
             "zip": self.zip,
         }
         self.operators: dict[str, Callable[..., Any]] = {
-            "_each": self.iterated,
+            "_each": self.charge_iterable,
             "_among": self.contains,
             "_plus": self.plus,
             "_times": self.product,
@@ -96,7 +96,7 @@ class ExpressionBudget:
         if self.left < 0:
             raise TooCostly("it visits too many values")
 
-    def charged(self, function: Callable[..., Any]) -> Callable[..., Any]:
+    def with_charge(self, function: Callable[..., Any]) -> Callable[..., Any]:
         """Charges a function for the length of its first argument."""
 
         def call_and_charge(first: Any, *rest: Any) -> Any:
@@ -106,7 +106,7 @@ class ExpressionBudget:
 
         return call_and_charge
 
-    def iterated(self, xs: Any) -> Any:
+    def charge_iterable(self, xs: Any) -> Any:
         """The iterable of a comprehension."""
         self.spend(len(xs))
         return xs
@@ -138,7 +138,7 @@ class ExpressionBudget:
         if not isinstance(a, str):
             return a % b
         if "*" in a or re.search(r"\d{4}", a):
-            raise TooCostly("the text gets too long")
+            raise TooCostly("the string gets too long")
         return self.charge_result(a % b)
 
     def slice_of(self, xs: Any, start: Any, end: Any, step: Any) -> Any:
@@ -147,9 +147,9 @@ class ExpressionBudget:
     def text(self, x: Any) -> str:
         return str(self.charge_result(str(x)))
 
-    def charge_result(self, made: Any) -> Any:
-        self.spend(len(made))
-        return made
+    def charge_result(self, result: Any) -> Any:
+        self.spend(len(result))
+        return result
 
     def sum(self, xs: Any, start: Any = 0) -> Any:
         """The sum of numbers, or lists joined to one."""
@@ -159,7 +159,7 @@ class ExpressionBudget:
         for x in xs:
             if not isinstance(x, list):
                 raise TypeError
-            out += self.iterated(x)
+            out += self.charge_iterable(x)
         return out
 
     def zip(self, *xs: Any) -> list[Any]:

@@ -1,6 +1,4 @@
-"""Splits a line into named groups, as the rules specify: by a regular expression, and by parsing
-JSON or logfmt.
-"""
+"""Splits a line into named groups, by a regular expression and by parsing JSON or logfmt."""
 
 from __future__ import annotations
 
@@ -33,9 +31,7 @@ class LineGroups:
         self.has_broken_json = False  # in the last line
 
     def all(self, text: str, known: Fields) -> Iterator[Fields]:
-        """The groups of each object in a line, merged over `known`; nothing if the line does not
-        match.
-        """
+        """The groups of each object in a line, added to `known`. Empty if it does not match."""
         if (groups := self.split(text)) is not None:
             yield from self.objects({**known, **groups})
 

@@ -1,8 +1,7 @@
-"""Explains why rules for text logs match no line: the closest line, and the part of the regular
-expression where the match ends.
+"""Explains why the rules for text logs match no line.
 
-A regular expression is cut after each of its parts, and the longest prefix that matches is found by
-bisection.
+The error shows the closest line, and where the match ends. For that, a regular expression is cut
+after each of its parts, and the longest prefix that matches is found by bisection.
 """
 
 from __future__ import annotations
@@ -29,12 +28,10 @@ Sample = list[tuple[int, str]]  # lines with their numbers
 
 @dataclass
 class _Group:
-    """An open group: the number of cuts before it, and whether it can only be matched as a
-    whole.
-    """
+    """A group of the pattern that is not closed yet."""
 
-    cuts: int
-    whole: bool = False
+    cuts: int  # the number of cuts before it
+    whole: bool = False  # it can only be matched as a whole
 
 
 @dataclass(order=True)
@@ -66,41 +63,38 @@ def cut_positions(pattern: str) -> list[tuple[int, int]]:
     A prefix up to a cut matches whatever the whole pattern matches.
     """
     positions: list[tuple[int, int]] = []
-    open_: list[_Group] = []
+    open_groups: list[_Group] = []
     i = 0
     while i < len(pattern):
-        c = pattern[i]
-        if c == "(" and (head := GROUP_START.match(pattern, i)):
+        char = pattern[i]
+        if char == "(" and (head := GROUP_START.match(pattern, i)):
             i = head.end()
             kind = head["kind"] or ""
             if not kind.endswith(")"):
-                open_.append(
-                    _Group(
-                        len(positions), kind in ("=", "!", "<=", "<!", ">") or kind.startswith("(")
-                    )
-                )
+                is_atomic = kind in ("=", "!", "<=", "<!", ">") or kind.startswith("(")
+                open_groups.append(_Group(len(positions), is_atomic))
             continue
-        if c == "|":
-            if not open_:
+        if char == "|":
+            if not open_groups:
                 return []
-            open_[-1].whole = True
+            open_groups[-1].whole = True
             i += 1
             continue
-        if c == "[":
+        if char == "[":
             end = pattern.find("]", i + (3 if pattern[i + 1 : i + 2] == "^" else 2))
             i = end + 1 if end > 0 else len(pattern)
             while end > 0 and pattern[end - 1] == "\\" and pattern[end - 2] != "\\":
                 end = pattern.find("]", end + 1)
                 i = end + 1
         else:
-            i += 2 if c == "\\" else 1
-        times = QUANTIFIER.match(pattern, i)
-        i = times.end() if times else i
-        if c == ")" and open_:
-            group = open_.pop()
-            if group.whole or times:
+            i += 2 if char == "\\" else 1
+        quantifier = QUANTIFIER.match(pattern, i)
+        i = quantifier.end() if quantifier else i
+        if char == ")" and open_groups:
+            group = open_groups.pop()
+            if group.whole or quantifier:
                 del positions[group.cuts :]
-        positions.append((i, len(open_)))
+        positions.append((i, len(open_groups)))
     return positions
 
 
@@ -108,13 +102,13 @@ def match_partially(pattern: Pattern, text: str, anchored: bool) -> PartialMatch
     """How far a pattern matches. `anchored`: it must match at the beginning of the text."""
     if search(pattern, text, anchored):
         return PartialMatch(len(pattern.pattern), pattern.pattern, "", "")
-    places = cut_positions(pattern.pattern)
+    cuts = cut_positions(pattern.pattern)
     low = 0
     best = None
-    high = len(places)
+    high = len(cuts)
     while low < high:
         mid = (low + high) // 2
-        end, open_ = places[mid]
+        end, open_ = cuts[mid]
         try:
             part = re.compile(pattern.pattern[:end] + ")" * open_, pattern.flags)
             matched = search(part, text, anchored)
@@ -125,7 +119,7 @@ def match_partially(pattern: Pattern, text: str, anchored: bool) -> PartialMatch
             best = matched
         else:
             high = mid
-    end = places[low - 1][0] if best else 0
+    end = cuts[low - 1][0] if best else 0
     return PartialMatch(
         end, pattern.pattern[:end], pattern.pattern[end:], text[best.end() :] if best else text
     )
@@ -152,39 +146,45 @@ class NoLineMatches:
     def error(self) -> UsageError:
         groups = LineGroups(self.rules)
         matched = [(at, text, m) for at, text in self.lines for m in groups.all(text, {})]
-        if not matched and (
-            not self.rules.line
-            or any(p.match(text) for p in self.rules.line for _, text in self.lines)
-        ):
-            at, text = self.lines[0]
-            where = "" if not self.rules.each else ", or `each` finds none in it"
-            hint = f"it is `{shorten(text)}`; `line` says how a line of text looks"
-            return UsageError(
-                f"{at}: no line has fields in {'logfmt' if self.rules.logfmt else 'JSON'}{where}",
-                hint,
-            )
-        if not matched:
-            fits = [
-                (
-                    match_partially(p, self._text_from(index) if spans_lines(p) else text, True),
-                    p,
-                    at,
-                    text,
-                )
-                for index, (at, text) in enumerate(self.lines[:MAX_LINES])
-                for p in self.rules.line
-            ]
-            best, pattern, at, text = max(fits, key=lambda x: x[0])  # the first one wins a tie
-            place = self.rules.source.error("", pattern.pattern).text.rstrip(": ")
-            return UsageError(
-                f"{at}: no line matches `line` ({place}). This one comes closest: "
-                f"{best.describe()}",
-                f"it is `{shorten(text)}`",
-            )
-        tries = [x for at, text, m in matched[:MAX_LINES] for x in self._rule_fits(at, text, m)]
-        _, _, described, at, text = max(tries, key=lambda x: x[:2])
+        if matched:
+            return self._no_event_error(matched)
+        patterns = self.rules.line
+        if not patterns or any(p.match(text) for p in patterns for _, text in self.lines):
+            return self._no_fields_error()
+        return self._no_match_error()
+
+    def _no_fields_error(self) -> UsageError:
+        location, text = self.lines[0]
+        notation = "logfmt" if self.rules.logfmt else "JSON"
+        problem = f"{location}: no line has fields in {notation}"
+        if self.rules.each:
+            problem += ", or `each` finds none in it"
+        hint = f"it is `{shorten(text)}`; for plain text, give a pattern in `line`"
+        return UsageError(problem, hint)
+
+    def _no_match_error(self) -> UsageError:
+        attempts = []
+        for index, (location, text) in enumerate(self.lines[:MAX_LINES]):
+            for pattern in self.rules.line:
+                subject = self._text_from(index) if spans_lines(pattern) else text
+                attempts.append((match_partially(pattern, subject, True), pattern, location, text))
+        best, pattern, location, text = max(attempts, key=lambda x: x[0])  # the first wins a tie
+        rule_location = self.rules.source.error("", pattern.pattern).text.rstrip(": ")
         return UsageError(
-            f"{at}: no line is an event. This one comes closest: {described}",
+            f"{location}: no line matches `line` ({rule_location}). This one comes closest: "
+            f"{best.describe()}",
+            f"it is `{shorten(text)}`",
+        )
+
+    def _no_event_error(self, matched: list[tuple[str, str, Fields]]) -> UsageError:
+        attempts = [
+            (score, explanation, location, text)
+            for location, text, groups in matched[:MAX_LINES]
+            for score, explanation in self._score_rules(groups)
+        ]
+        _, explanation, location, text = max(attempts, key=lambda x: x[0])
+        return UsageError(
+            f"{location}: no line is an event. This one comes closest: {explanation}",
             f"it is `{shorten(text)}`",
         )
 
@@ -192,33 +192,22 @@ class NoLineMatches:
         """A line and those after it."""
         return "\n".join(text for _, text in self.lines[index : index + MAX_LINES])
 
-    def _rule_fits(
-        self, at: str, text: str, groups: Fields
-    ) -> Iterator[tuple[int, int, str, str, str]]:
-        """For each rule: how many parts of a line match, how far the first failing part matches, an
-        explanation, and the line.
+    def _score_rules(self, groups: Fields) -> Iterator[tuple[tuple[int, int], str]]:
+        """For each rule, how close a line comes to it, and an explanation.
+
+        The score is the number of matching patterns, and how far the first failing one matches.
         """
         for rule in self.rules.events:
-            which = f"the [[event]] at {self.rules.name}:{rule.at}"
-            fits = [
-                (match_partially(p, as_text(lookup(groups, part)), False), part)
-                for part, p in rule.match
+            title = f"the [[event]] at {self.rules.name}:{rule.at}"
+            matches = [
+                (match_partially(pattern, as_text(lookup(groups, part)), False), part)
+                for part, pattern in rule.match
             ]
-            if bad := [x for x in fits if x[0].pattern_left]:
-                closest, part = bad[0]
-                yield (
-                    len(fits) - len(bad),
-                    closest.length,
-                    f"for `{part}` of {which}, {closest.describe()}",
-                    at,
-                    text,
-                )
+            failures = [(match, part) for match, part in matches if match.pattern_left]
+            if failures:
+                match, part = failures[0]
+                score = len(matches) - len(failures), match.length
+                yield score, f"for `{part}` of {title}, {match.describe()}"
             else:
-                yield (
-                    len(fits) + 1,
-                    0,
-                    f"{which} matches, but "
-                    + ("its `when` is false" if rule.give else "gives no fields"),
-                    at,
-                    text,
-                )
+                problem = "its `when` is false" if rule.give else "gives no fields"
+                yield (len(matches) + 1, 0), f"{title} matches, but {problem}"

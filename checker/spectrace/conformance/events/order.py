@@ -1,5 +1,4 @@
-"""Puts the events of a log in one order that agrees with what is known of it: one linear extension
-of a partial order.
+"""Puts the events of a log in a linear extension of their partial order.
 
 `Ordering.events` streams such an order. `may_wait(e, f)` says whether e, which came first, may
 also happen after f. It defines the partial order: an order of the events is possible if it
@@ -35,13 +34,12 @@ class Ordering:
             raise binding.error(
                 f"the order is by file, clock, time or pairs, not by `{self.kind}`", self.kind
             )
-        self.node, self.clock, self.time = (
-            reader.read(x) for x in (binding.order.node, binding.order.clock, binding.order.time)
-        )
-        self.loose, self.sent_id, self.received_id = (
-            reader.read(x)
-            for x in (binding.order.loose, binding.order.sent, binding.order.received)
-        )
+        self.node = reader.read(binding.order.node)
+        self.clock = reader.read(binding.order.clock)
+        self.time = reader.read(binding.order.time)
+        self.loose = reader.read(binding.order.loose)
+        self.sent_id = reader.read(binding.order.sent)
+        self.received_id = reader.read(binding.order.received)
         self.grouping = Grouping(binding, reader)
         self.agreement = Agreement(binding, reader)
         self.times = TimeReader()
@@ -74,11 +72,10 @@ class Ordering:
         timed = self.kind == "time" or (merge and self.kind == "file")
         self.by_time = merge and self.kind == "clock" and not self.binding.order.shuffled
         streams = [self._events_of(log, n, timed, len(logs) > 1) for n, log in enumerate(logs)]
-        ordered = (
-            self._merge(streams, timed)
-            if timed or self.kind != "file"
-            else (e for s in streams for e in s)
-        )
+        if timed or self.kind != "file":
+            ordered = self._merge(streams, timed)
+        else:
+            ordered = (e for stream in streams for e in stream)
         if self.kind == "time":
             ordered = self._with_deadlines(ordered)
         elif self.kind == "pairs" and self.sent and self.received:
@@ -125,48 +122,54 @@ class Ordering:
         """
         sent_ids: set[Any] = set()
         deadlines: dict[Any, float] = {}
-        for e in events:
-            sent_ids.add(key_of(self.sent_id(e.data)))
-            received_id = key_of(self.received_id(e.data))
-            is_loose = self.loose(e.data) and (received_id is MISSING or received_id in sent_ids)
-            own_deadline = _add_uncertainty(e.time, self.binding.order.uncertainty)
-            if is_loose and not self.is_ignored(e):
-                deadlines[e.node] = own_deadline
-            e.deadline = min(own_deadline, deadlines.get(e.node, -inf))
-            yield e
+        for event in events:
+            sent_ids.add(key_of(self.sent_id(event.data)))
+            received_id = key_of(self.received_id(event.data))
+            is_loose = self.loose(event.data) and (
+                received_id is MISSING or received_id in sent_ids
+            )
+            own_deadline = _add_uncertainty(event.time, self.binding.order.uncertainty)
+            if is_loose and not self.is_ignored(event):
+                deadlines[event.node] = own_deadline
+            event.deadline = min(own_deadline, deadlines.get(event.node, -inf))
+            yield event
 
-    def _clock_of(self, e: LogEvent) -> dict[str, int]:
-        clock = self.clock(e.lines[-1].data)
-        if clock is MISSING or e.node is None:
+    def _clock_of(self, event: LogEvent) -> dict[str, int]:
+        clock = self.clock(event.lines[-1].data)
+        if clock is MISSING or event.node is None:
             return {}
         if not isinstance(clock, dict) or not all(isinstance(n, int) for n in clock.values()):
             raise UsageError(
-                f"{e.place}: `{self.binding.order.clock}` is not a vector clock: "
+                f"{event.place}: `{self.binding.order.clock}` is not a vector clock: "
                 "an object with a number for each node"
             )
-        if str(e.node) not in clock:
-            raise UsageError(f"{e.place}: the vector clock has nothing for `{e.node}` itself")
+        if str(event.node) not in clock:
+            raise UsageError(
+                f"{event.place}: the vector clock has no entry for `{event.node}` itself"
+            )
         return clock
 
-    def _time_of(self, e: LogEvent, last: float, log: Iterable[LogLine]) -> float:
+    def _time_of(self, event: LogEvent, last: float, log: Iterable[LogLine]) -> float:
         """The time of an event.
 
         An event of no node, such as a header, may have none: then it has that of its
         predecessor.
         """
-        t = self._seconds(e, is_table=isinstance(log, Log) and bool(log.columns))
-        if t is None and (self.by_time or (e.node is None and self.time(e.data) is MISSING)):
+        t = self._seconds(event, is_table=isinstance(log, Log) and bool(log.columns))
+        if t is None and (
+            self.by_time or (event.node is None and self.time(event.data) is MISSING)
+        ):
             return last
         if t is None:
             raise UsageError(
-                f"{e.place}: `{self.binding.order.time}` is neither a number nor a date",
+                f"{event.place}: `{self.binding.order.time}` is neither a number nor a date",
                 "dates are written as in ISO 8601",
             )
         return t
 
-    def _seconds(self, e: LogEvent, is_table: bool) -> float | None:
+    def _seconds(self, event: LogEvent, is_table: bool) -> float | None:
         """The time of an event, if it has one: a number as it is, a date in seconds."""
-        t = self.time(e.data)
+        t = self.time(event.data)
         if is_table and isinstance(t, str) and DECIMAL.fullmatch(t):  # `1.50` beside `1.5`
             return float(t)
         if isinstance(t, str):
@@ -186,25 +189,25 @@ class Ordering:
                 for n, s in live:
                     if not causal.waits(n) and (head := next(s, None)) is not None:
                         causal.add(head, n)
-            e = causal.first()
-            while e is None and live and causal.waiting < self.max_read_ahead:
+            event = causal.first()
+            while event is None and live and causal.waiting < self.max_read_ahead:
                 for n, s in list(live):
                     head = next(s, None)
                     if head is None:
                         live.remove((n, s))
                     else:
                         causal.add(head, head.node if by_node else n)
-                e = causal.first()
-            if e is None:
-                e = causal.forced()
-                if e is None:
+                event = causal.first()
+            if event is None:
+                event = causal.forced()
+                if event is None:
                     return
                 if live:
                     self.gave_up_waiting = True
-                    causal.note_skipped_causes(e)
-            causal.take(e)
+                    causal.note_skipped_causes(event)
+            causal.take(event)
             self.misordered = causal.misordered
-            yield e
+            yield event
 
     def may_wait(self, e: LogEvent, f: LogEvent) -> bool:
         """May e, which was yielded before f, happen after f?"""
@@ -240,17 +243,17 @@ class Agreement:
         """The key and the value that each rule reads from a line."""
         return [(key_of(of(data)), field_(data)) for _, of, field_ in self.rules]
 
-    def conflict(self, e: LogEvent, statements: Statements) -> str:
+    def conflict(self, event: LogEvent, statements: Statements) -> str:
         """How an event contradicts an earlier one, "" if it does not.
 
         Adds what the event says to `statements`.
         """
-        if not self.rules or any(x(e.data) is True for x in self.ignored):
+        if not self.rules or any(x(event.data) is True for x in self.ignored):
             return ""
-        for n, (key, value) in enumerate(self.content(e.data)):
+        for n, (key, value) in enumerate(self.content(event.data)):
             if key is MISSING or value is MISSING:
                 continue
-            before, place = statements.setdefault((n, key), (value, e.place))
+            before, place = statements.setdefault((n, key), (value, event.place))
             if before != value:
                 rule = self.rules[n][0]
                 return (
@@ -270,16 +273,20 @@ def message_ids(
     binding: Binding, reader: FieldCompiler
 ) -> tuple[Callable[[Fields], list[Any]], Getter]:
     """The ids that an event sends, and the one that it receives, as functions."""
-    s = binding.send
-    r = binding.receive
-    each = reader.read(s.each)
-    one = reader.read(s.id)
-    got = reader.read(r.id)
-    when = reader.read(r.when)
+    get_items = reader.read(binding.send.each)
+    get_sent_id = reader.read(binding.send.id)
+    get_received_id = reader.read(binding.receive.id)
+    receives = reader.read(binding.receive.when)
+    item_name = binding.send.as_
 
-    def sent(data: Fields) -> list[Any]:
-        items = each(data)
-        ids = [key_of(one({**data, s.as_: x})) for x in items] if isinstance(items, list) else []
+    def sent_ids(data: Fields) -> list[Any]:
+        items = get_items(data)
+        if not isinstance(items, list):
+            return []
+        ids = [key_of(get_sent_id({**data, item_name: item})) for item in items]
         return [x for x in ids if x is not MISSING]
 
-    return sent, lambda data: key_of(got(data)) if when(data) else MISSING
+    def received_id(data: Fields) -> Any:
+        return key_of(get_received_id(data)) if receives(data) else MISSING
+
+    return sent_ids, received_id

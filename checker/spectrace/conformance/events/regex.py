@@ -1,9 +1,8 @@
-"""Regular expressions from users' files: errors in them become UsageErrors, and a search that takes
-too long is stopped.
+"""Regular expressions from users' files, with a time limit on searches.
 
 `(a+)+b` needs exponential time on some lines. Inside `limit_search_time`, a timer of CPU time
-stops a search after SEARCH_SECONDS.  That needs the main thread and a system with such timers;
-elsewhere nothing stops it.
+stops a search after SEARCH_SECONDS. That needs the main thread and a system with such timers;
+elsewhere there is no limit.
 """
 
 from __future__ import annotations
@@ -34,9 +33,8 @@ class Watchdog(threading.local):
     """
 
     def __init__(self) -> None:
-        # searches so far; the current pattern, empty between searches
-        self.number = 0
-        self.pattern = ""
+        self.number = 0  # searches so far
+        self.pattern = ""  # the current pattern; empty between searches
         self.number_at_last_tick = -1
         self.ticks = 0
         self.on = False
@@ -58,8 +56,10 @@ WATCHDOG = Watchdog()
 @contextmanager
 def limit_search_time() -> Iterator[None]:
     """Stops searches in the block that take too long."""
-    able = threading.current_thread() is threading.main_thread() and hasattr(signal, "setitimer")
-    if not able or WATCHDOG.on:
+    has_timer = threading.current_thread() is threading.main_thread() and hasattr(
+        signal, "setitimer"
+    )
+    if not has_timer or WATCHDOG.on:
         yield
         return
     before = signal.signal(signal.SIGVTALRM, WATCHDOG.tick)
@@ -87,7 +87,7 @@ def compile_pattern(text: Any) -> re.Pattern[str]:
     """The compiled regular expression. Raises UsageError."""
     if not isinstance(text, str):
         raise UsageError(
-            f"`{shorten(str(text))}` is not a regular expression, but should be a text"
+            f"`{shorten(str(text))}` is not a regular expression: it should be a string"
         )
     if len(text) > MAX_PATTERN:
         raise UsageError(

@@ -14,11 +14,11 @@ from spectrace.conformance.events.regex import WATCHDOG
 
 @dataclass(slots=True)
 class TextRecord:
-    """`number`: its first line. `groups`: those of `line`; None if no pattern matches."""
+    """One or more lines that belong together."""
 
-    number: int
+    number: int  # of its first line
     text: str
-    groups: Fields | None
+    groups: Fields | None  # those of `line`; None if no pattern matches
 
     @property
     def lines(self) -> int:

@@ -26,13 +26,14 @@ class TomlFile:
         if isinstance(near, int):
             at = near
         elif isinstance(near, str) and near:
-            at = self._line(near)
-        return UsageError(f"{self.file}{f':{at}' if at else ''}: {what}", hint)
+            at = self._find_line(near)
+        location = f"{self.file}:{at}" if at else self.file
+        return UsageError(f"{location}: {what}", hint)
 
-    def _line(self, near: str) -> int:
+    def _find_line(self, near: str) -> int:
         """The line of a text: as a whole value or key if possible, else as a part of one.
 
-        0 if it is nowhere.
+        0 if it does not occur.
         """
         forms = dict.fromkeys(
             (near, near.replace("\\", "\\\\").replace('"', '\\"'), near.replace("\\", "\\\\"))
@@ -40,9 +41,9 @@ class TomlFile:
         lines = [
             (n, x) for n, x in enumerate(self.text.split("\n"), 1) if not x.lstrip().startswith("#")
         ]
-        for make in (r"""(["']){}\1""", r"""^\s*["']?{}["']?\s*=""", r"(?<!\w){}(?!\w)", "{}"):
+        for template in (r"""(["']){}\1""", r"""^\s*["']?{}["']?\s*=""", r"(?<!\w){}(?!\w)", "{}"):
             for form in forms:
-                pattern = re.compile(make.replace("{}", re.escape(form)))
+                pattern = re.compile(template.replace("{}", re.escape(form)))
                 if number := next((n for n, x in lines if pattern.search(x)), 0):
                     return number
         # a text over several lines
@@ -63,7 +64,7 @@ class TomlFile:
 
 
 def read_toml(path: str | Path) -> str:
-    """The text of a TOML file, UTF-8 or UTF-16.  Raises UsageError."""
+    """The text of a TOML file, UTF-8 or UTF-16. Raises UsageError."""
     try:
         return decode_text(load_bytes(Path(path)))
     except UnicodeDecodeError as why:

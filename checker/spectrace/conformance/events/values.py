@@ -38,13 +38,13 @@ class ForeignValue(UsageError):
     """
 
 
-def text_of(j: Any) -> str:
+def text_of(encoded: Any) -> str:
     """A JSON scalar as a key of `[values.TYPE]` or as the name of an identity."""
-    if j is None:
+    if encoded is None:
         return "null"
-    if isinstance(j, bool):
-        return "true" if j else "false"
-    return str(j)
+    if isinstance(encoded, bool):
+        return "true" if encoded else "false"
+    return str(encoded)
 
 
 class Decoder:
@@ -62,88 +62,96 @@ class Decoder:
             for s in instance.model.sorts
         }
 
-    def read(self, t: types.Type, j: Any) -> Value:
+    def read(self, t: types.Type, encoded: Any) -> Value:
         """The value of type t. Ranges are not checked. Raises UnreadableValue."""
-        known = self.readers.get(id(t))  # keyed by id, as hashing a type is slow
-        if known is None:
-            known = self.readers[id(t)] = t, self._reader(t)
-        return known[1](j)
+        cached = self.readers.get(id(t))  # keyed by id, as hashing a type is slow
+        if cached is None:
+            cached = self.readers[id(t)] = t, self._reader(t)
+        return cached[1](encoded)
 
-    def field(self, at: Any, t: types.Type, j: Any, text: str) -> Value:
+    def field(self, event: Any, t: types.Type, encoded: Any, text: str) -> Value:
         """The value of a field of the event `at`.
 
-        `text`: the field as the binding writes it. If the value is not of type t, raises Foreign,
-        or UsageError if the field was never readable.
+        `text`: the field as the binding writes it. If the value is not of type t, raises
+        ForeignValue, or UsageError if the field was never readable.
         """
         try:
-            value = self.read(t, j)
+            value = self.read(t, encoded)
         except UnreadableValue as why:
             kind = ForeignValue if text in self.readable_fields else UsageError
-            raise kind(f"{at.place}: `{text}`: {why}", why.hint) from None
+            raise kind(f"{event.place}: `{text}`: {why}", why.hint) from None
         self.readable_fields.add(text)
         return value
 
     def _reader(self, t: types.Type) -> Callable[[Any], Value]:
-        """A reader for values of one type, which handles the common cases without looking at the
-        type.
-        """
+        """A reader for one type, with fast paths for the common cases."""
         if getattr(t, "name", None) in self.written:
-            return lambda j: self._read(t, j)
+            return lambda encoded: self._read(t, encoded)
         match t:
             case types.Int():
-                return lambda j: j if type(j) is int else self._read(t, j)
+                return lambda encoded: encoded if type(encoded) is int else self._read(t, encoded)
             case types.Sort(s, _) | types.Enum(s, _):
-                known = (
+                by_name = (
                     self.identities[s] if isinstance(t, types.Sort) else {m: m for m in t.members}
                 )
-                return lambda j: known[j] if type(j) is str and j in known else self._read(t, j)
+                return lambda encoded: (
+                    by_name[encoded]
+                    if type(encoded) is str and encoded in by_name
+                    else self._read(t, encoded)
+                )
             case types.Option(e) if getattr(e, "name", None) not in self.written:
                 inner = self._reader(e)
-                return lambda j: None if j is None else inner(j)
+                return lambda encoded: None if encoded is None else inner(encoded)
             case types.Record(name, fields):
-                inside = [(n, self._reader(f)) for n, f in fields]
-                return lambda j: (
-                    Rec(name, tuple([f(x) for (_, f), x in zip(inside, j, strict=True)]))
-                    if type(j) is list and len(j) == len(inside)
-                    else self._read(t, j)
+                field_readers = [(n, self._reader(f)) for n, f in fields]
+                return lambda encoded: (
+                    Rec(
+                        name,
+                        tuple([f(x) for (_, f), x in zip(field_readers, encoded, strict=True)]),
+                    )
+                    if type(encoded) is list and len(encoded) == len(field_readers)
+                    else self._read(t, encoded)
                 )
             case types.Seq(e, _):
-                each = self._reader(e)
-                return lambda j: (
-                    tuple([each(x) for x in j]) if type(j) is list else self._read(t, j)
+                read_item = self._reader(e)
+                return lambda encoded: (
+                    tuple([read_item(x) for x in encoded])
+                    if type(encoded) is list
+                    else self._read(t, encoded)
                 )
-        return lambda j: self._read(t, j)
+        return lambda encoded: self._read(t, encoded)
 
-    def _read(self, t: types.Type, j: Any) -> Value:
+    def _read(self, t: types.Type, encoded: Any) -> Value:
         name = getattr(t.elem if isinstance(t, types.Option) else t, "name", None)
-        if name in self.written and not isinstance(j, list | dict):
-            other = self.written[name].get(text_of(j))
+        if name in self.written and not isinstance(encoded, list | dict):
+            other = self.written[name].get(text_of(encoded))
             if other is not None:
                 return self._literal(t, other)
         match t:
             case types.Option(e):
-                return None if j is None else self.read(e, j)
-            case types.Bool() if isinstance(j, bool):
-                return j
-            case types.Int() if isinstance(j, int) and not isinstance(j, bool):
-                return j
-            case types.Int() if isinstance(j, float) and j.is_integer():
-                return int(j)
-            case types.Int() if isinstance(j, str) and NUMBER.fullmatch(j):
-                return int(j)
-            case types.Int() if isinstance(j, str) and _is_whole_number(j):
-                return int(Decimal(j))
+                return None if encoded is None else self.read(e, encoded)
+            case types.Bool() if isinstance(encoded, bool):
+                return encoded
+            case types.Int() if isinstance(encoded, int) and not isinstance(encoded, bool):
+                return encoded
+            case types.Int() if isinstance(encoded, float) and encoded.is_integer():
+                return int(encoded)
+            case types.Int() if isinstance(encoded, str) and NUMBER.fullmatch(encoded):
+                return int(encoded)
+            case types.Int() if isinstance(encoded, str) and _is_whole_number(encoded):
+                return int(Decimal(encoded))
             case types.Enum(_, members):
-                if j in members:
-                    return j
+                if encoded in members:
+                    return encoded
                 raise UnreadableValue(
-                    f"{_shown(j)} is no {types.show(t)}", self._hint(name, j, members)
+                    f"{_abbreviate(encoded)} is not of type {types.show(t)}",
+                    self._hint(name, encoded, members),
                 )
             case types.Sort(s, _):
-                return self._identity(s, j)
-            case _ if isinstance(j, list | dict):
-                return self._structure(t, j)
-        raise UnreadableValue(f"{_shown(j)} is no {types.show(t)}")
+                return self._identity(s, encoded)
+            case _ if isinstance(encoded, list | dict):
+                return self._structure(t, encoded)
+        raise UnreadableValue(f"{_abbreviate(encoded)} is not of type {types.show(t)}")
 
     def _literal(self, t: types.Type, text: str) -> Value:
         if text == "none" and isinstance(t, types.Option):
@@ -155,63 +163,74 @@ class Decoder:
             return text == "true"
         return self._identity(t.name, text) if isinstance(t, types.Sort) else text
 
-    def _identity(self, sort: str, j: Any) -> Id:
-        known = self.identities[sort]
+    def _identity(self, sort: str, encoded: Any) -> Id:
+        by_name = self.identities[sort]
         identity = None
-        if isinstance(j, str):
-            identity = known.get(j)
-        elif not isinstance(j, list | dict):
-            identity = known.get(text_of(j))
+        if isinstance(encoded, str):
+            identity = by_name.get(encoded)
+        elif not isinstance(encoded, list | dict):
+            identity = by_name.get(text_of(encoded))
         if identity is None:
-            raise UnreadableValue(f"{_shown(j)} is no {sort}", self._hint(sort, j, known))
+            raise UnreadableValue(
+                f"{_abbreviate(encoded)} is not of type {sort}", self._hint(sort, encoded, by_name)
+            )
         return identity
 
-    def _hint(self, name: str | None, j: Any, known: Any) -> str:
-        close = suggest_name(text_of(j), known)
-        listed = ", ".join(list(known)[:12]) + (" …" if len(known) > 12 else "")
-        return f"{close or f'there are {listed}'}; `[values.{name}]` says what is written otherwise"
+    def _hint(self, name: str | None, encoded: Any, names: Any) -> str:
+        suggestion = suggest_name(text_of(encoded), names)
+        listed = ", ".join(list(names)[:12]) + (" …" if len(names) > 12 else "")
+        return f"{suggestion or f'there are {listed}'}; `[values.{name}]` maps other spellings"
 
-    def _structure(self, t: types.Type, j: Any) -> Value:
+    def _structure(self, t: types.Type, encoded: Any) -> Value:
         match t:
-            case types.Record(name, fields) if isinstance(j, dict) and all(
-                f in j for f, _ in fields
+            case types.Record(name, fields) if isinstance(encoded, dict) and all(
+                f in encoded for f, _ in fields
             ):
-                return Rec(name, tuple(self.read(ft, j[f]) for f, ft in fields))
-            case types.Record(name, fields) if isinstance(j, list) and len(j) == len(fields):
+                return Rec(name, tuple(self.read(ft, encoded[f]) for f, ft in fields))
+            case types.Record(name, fields) if isinstance(encoded, list) and len(encoded) == len(
+                fields
+            ):
                 return Rec(
-                    name, tuple(self.read(ft, x) for (_, ft), x in zip(fields, j, strict=True))
+                    name,
+                    tuple(self.read(ft, x) for (_, ft), x in zip(fields, encoded, strict=True)),
                 )
-            case types.Tuple(es) if isinstance(j, list) and len(j) == len(es):
-                return tuple(self.read(e, x) for e, x in zip(es, j, strict=True))
-            case types.Seq(e, _) if isinstance(j, list):
-                return tuple(self.read(e, x) for x in j)
-            case types.Set(e, _) if isinstance(j, list):
-                return frozenset(self.read(e, x) for x in j)
-            case types.BagOf(e, _) if isinstance(j, list):
+            case types.Tuple(es) if isinstance(encoded, list) and len(encoded) == len(es):
+                return tuple(self.read(e, x) for e, x in zip(es, encoded, strict=True))
+            case types.Seq(e, _) if isinstance(encoded, list):
+                return tuple(self.read(e, x) for x in encoded)
+            case types.Set(e, _) if isinstance(encoded, list):
+                return frozenset(self.read(e, x) for x in encoded)
+            case types.BagOf(e, _) if isinstance(encoded, list):
                 bag = Bag()
-                for x in j:
+                for x in encoded:
                     bag = bag.add(self.read(e, x))
                 return bag
-            case types.MapOf(k, v) if isinstance(j, dict) and types.is_sparse(t):
-                pairs = {self.read(k, int(x)): self.read(v, y) for x, y in j.items() if x != REST}
-                if REST in j:
-                    return Sparse(self.read(v, j[REST]), pairs)
-                raise UnreadableValue(f"{_shown(j)} lacks the value of all other keys, `{REST}`")
-            case types.MapOf(k, v) if isinstance(j, dict):
+            case types.MapOf(k, v) if isinstance(encoded, dict) and types.is_sparse(t):
+                pairs = {
+                    self.read(k, int(x)): self.read(v, y) for x, y in encoded.items() if x != REST
+                }
+                if REST in encoded:
+                    return Sparse(self.read(v, encoded[REST]), pairs)
+                raise UnreadableValue(
+                    f"{_abbreviate(encoded)} lacks the value of all other keys, `{REST}`"
+                )
+            case types.MapOf(k, v) if isinstance(encoded, dict):
                 entries = {
                     self.read(k, int(x) if isinstance(k, types.Int) else x): self.read(v, y)
-                    for x, y in j.items()
+                    for x, y in encoded.items()
                 }
                 if len(entries) == types.card(k):
                     return Map(entries)
-                raise UnreadableValue(f"{_shown(j)} should have each {types.show(k)} as a key")
-        raise UnreadableValue(f"{_shown(j)} is no {types.show(t)}")
+                raise UnreadableValue(
+                    f"{_abbreviate(encoded)} should have each {types.show(k)} as a key"
+                )
+        raise UnreadableValue(f"{_abbreviate(encoded)} is not of type {types.show(t)}")
 
 
 def _is_whole_number(text: str) -> bool:
     """Is this an integer in another notation, as `12.00` or `1e3`?
 
-    1.79801E+18 is a rounded one.
+    1.79801E+18 does not count, as it was rounded.
     """
     if not DECIMAL.fullmatch(text) or ROUNDED.fullmatch(text):
         return False
@@ -223,8 +242,8 @@ def _names(instance: Instance, sort: str) -> list[str]:
     return [given[i] if i < len(given) else f"{sort}{i + 1}" for i in range(instance.sizes[sort])]
 
 
-def _shown(j: Any) -> str:
+def _abbreviate(encoded: Any) -> str:
     import msgspec
 
-    text = msgspec.json.encode(j, enc_hook=repr).decode()  # enc_hook: a part may be MISSING
+    text = msgspec.json.encode(encoded, enc_hook=repr).decode()  # enc_hook: a part may be MISSING
     return text if len(text) <= 60 else text[:58] + " …"

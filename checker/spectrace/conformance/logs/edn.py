@@ -1,5 +1,4 @@
-"""Jepsen histories: EDN (history.edn: a series or a vector of maps), and the columns of
-history.txt.
+"""Parses Jepsen histories: the EDN maps of history.edn, and the columns of history.txt.
 
 EDN becomes JSON: keywords and symbols become strings without the colon; lists, vectors and sets
 become lists; tags are dropped. The members of a set are sorted. Each form comes with its line
@@ -27,7 +26,7 @@ TOKEN = re.compile(
 NUMBER = re.compile(r"[-+]?\d+[NM]?$|[-+]?\d+/\d+$|[-+]?\d*\.?\d+(?:[eE][-+]?\d+)?M?$")
 WORDS = {"nil": None, "true": True, "false": False}
 COLUMNS = re.compile(r"(?:^|.*?\s)(\S+)\s+:(invoke|ok|fail|info)\s+:(\S+)(?:\s+(.*))?$")
-# for the reader to refuse
+# a line with an unknown type, which is passed on so that it can be reported
 OTHER_TYPE = re.compile(r"(?:^|.*?\s)(\d+)\s+:(\S+)\s+:(\S+)(?:\s+(.*))?$")
 
 
@@ -35,7 +34,7 @@ MAX_DIGITS = 4300  # digits; `int` refuses more
 
 
 class NotEdn(Exception):
-    """The text is not EDN.  `line`: where."""
+    """The text is not valid EDN at the line `line`."""
 
     def __init__(self, line: int, what: str) -> None:
         super().__init__(what)
@@ -57,14 +56,17 @@ def parse_forms(text: str) -> Iterator[tuple[int, Any]]:
 def parse_columns(text: str) -> Iterator[tuple[int, Any]]:
     """Parses lines of the form `process  :type  :f  value`, ignoring any logger prefix."""
     for n, line in enumerate(text.split("\n"), 1):
-        m = COLUMNS.match(line) or OTHER_TYPE.match(line)
-        if m:
+        matched = COLUMNS.match(line) or OTHER_TYPE.match(line)
+        if matched:
             try:
-                rest = [x for _, x in _items(_tokens(m[4] or ""), None)]
+                rest = [x for _, x in _items(_tokens(matched[4] or ""), None)]
             except NotEdn as why:
                 raise NotEdn(n, str(why)) from None
             value = to_json(rest[0]) if rest else None
-            yield n, {"process": _atom(m[1]), "type": m[2], "f": m[3], "value": value}
+            yield (
+                n,
+                {"process": _atom(matched[1]), "type": matched[2], "f": matched[3], "value": value},
+            )
 
 
 class _List:
@@ -87,33 +89,33 @@ def _tokens(text: str) -> Iterator[tuple[int, str, str]]:
     at = 0
     line = 1
     while at < len(text):
-        m = TOKEN.match(text, at)
-        if m is None:
+        matched = TOKEN.match(text, at)
+        if matched is None:
             raise NotEdn(line, f"`{text[at : at + 20]}`")
-        kind = str(m.lastgroup)
+        kind = str(matched.lastgroup)
         if kind not in ("space", "tag"):
-            yield line, kind, m[0]
-        line += m[0].count("\n")
-        at = m.end()
+            yield line, kind, matched[0]
+        line += matched[0].count("\n")
+        at = matched.end()
 
 
 def _items(tokens: Iterator[tuple[int, str, str]], close: str | None) -> Iterator[tuple[int, Any]]:
     """The forms up to a closing bracket or the end, without those that `#_` discards."""
     line = 1
-    left_out = 0
+    to_discard = 0
     for line, kind, text in tokens:
         if kind == "discard":
-            left_out += 1
+            to_discard += 1
             continue
         if kind == "close":
             if text != close:
-                raise NotEdn(line, f"`{text}` closes nothing")
-            if left_out:
-                raise NotEdn(line, "`#_` has nothing to leave out")
+                raise NotEdn(line, f"unmatched `{text}`")
+            if to_discard:
+                raise NotEdn(line, "`#_` is not followed by a form")
             return
         form = _form(line, kind, text, tokens)
-        if left_out:
-            left_out -= 1
+        if to_discard:
+            to_discard -= 1
         else:
             yield line, form
     if close:

@@ -19,7 +19,7 @@ from spectrace.base.source import MARKS
 
 LATIN = "spectrace-latin"
 # by the first bytes
-PACKED = {b"\x1f\x8b": gzip.open, b"BZh": bz2.open, b"\xfd7zXZ\x00": lzma.open}
+DECOMPRESSORS = {b"\x1f\x8b": gzip.open, b"BZh": bz2.open, b"\xfd7zXZ\x00": lzma.open}
 ZSTD = b"\x28\xb5\x2f\xfd"
 DAMAGED = (OSError, EOFError, lzma.LZMAError)  # raised while a damaged file is read
 
@@ -30,7 +30,7 @@ def _first_bytes(path: Path) -> bytes:
 
 
 def is_compressed(path: Path) -> bool:
-    return _first_bytes(path).startswith((ZSTD, *PACKED))
+    return _first_bytes(path).startswith((ZSTD, *DECOMPRESSORS))
 
 
 def open_decompressed(path: Path) -> BinaryIO:
@@ -38,22 +38,20 @@ def open_decompressed(path: Path) -> BinaryIO:
     first = _first_bytes(path)
     if first.startswith(ZSTD):
         return io.BufferedReader(_zstd(path))
-    opener: Any = next((o for mark, o in PACKED.items() if first.startswith(mark)), None)
+    opener: Any = next((o for mark, o in DECOMPRESSORS.items() if first.startswith(mark)), None)
     return opener(path, "rb") if opener else path.open("rb")
 
 
 def _zstd(path: Path) -> Any:
-    """Opens a Zstandard file: with the standard library from Python 3.14, otherwise with the
-    package `zstandard`.
-    """
+    """Opens a Zstandard file, with the standard library (Python 3.14) or `zstandard`."""
     for module in ("compression.zstd", "zstandard"):
         try:
             return import_module(module).open(path, "rb")
         except ImportError:
             continue
     raise UsageError(
-        f"{path} is compressed by Zstandard",
-        "`python -m pip install zstandard`, or unpack it by `zstd -d`",
+        f"{path} is compressed with Zstandard",
+        "`python -m pip install zstandard`, or decompress it with `zstd -d`",
     )
 
 
@@ -62,10 +60,10 @@ def encoding_of(first: bytes) -> str:
     for mark, name in MARKS.items():
         if first.startswith(mark):
             return name
-    some = first[:64]
+    sample = first[:64]
     # ASCII characters in UTF-16 have one zero byte each
-    if len(some) >= 4 and some.count(0) * 3 >= len(some):
-        return "utf-16-be" if some[0] == 0 else "utf-16-le"
+    if len(sample) >= 4 and sample.count(0) * 3 >= len(sample):
+        return "utf-16-be" if sample[0] == 0 else "utf-16-le"
     return "utf-8"
 
 

@@ -1,5 +1,4 @@
-"""Writes the log of one node, in the format of `spectrace validate`. Needs only the standard
-library.
+"""Writes the log of one node for `spectrace validate`. Needs only the standard library.
 
     log = EventLog("n1", "n1.ndjson")
     with log.step("recv", received=header, term=3) as step:      # also works as a decorator
@@ -8,6 +7,7 @@ library.
 
 A step is one atomic piece of work and becomes one line. Its vector clock orders the logs of
 several nodes.
+
 Invariant: the node's own entry of the clock grows by one with each line, and each received clock is
 merged before it.
 """
@@ -29,9 +29,12 @@ Header = dict[str, Any]
 
 
 class EventLog:
-    """The log of one node. `to`: a file, to which lines are appended, or an object with `write`.
-    `incarnation`: a new number after each restart, so that message ids stay unique. `clock`: the
-    vector clock of the last line before a restart.
+    """The log of one node.
+
+    Args:
+        to: a file, to which lines are appended, or an object with `write`.
+        incarnation: a new number after each restart, so that message ids stay unique.
+        clock: the vector clock of the last line before a restart.
     """
 
     def __init__(
@@ -41,10 +44,8 @@ class EventLog:
         incarnation: int = 0,
         clock: Mapping[str, int] | None = None,
     ) -> None:
-        self.node, self.incarnation = (
-            arguments.convert_argument("node", node, Hashable),
-            incarnation,
-        )  # numbers can name nodes, too
+        self.node = arguments.convert_argument("node", node, Hashable)  # may be a number, too
+        self.incarnation = incarnation
         self.clock: dict[str, int] = arguments.convert_argument(
             "clock", clock or {}, Mapping[Hashable, int]
         )
@@ -145,9 +146,13 @@ class Step(ContextDecorator):
         field: str = "sent",
         form: Callable[[str, Any, str], Any] | None = None,
     ) -> Header:
-        """Records a message to a node. Returns its header, which must travel with it, for
-        `step(…, received=…)` there. `field`: the list in the line that gets the entry.
-        `form(to, msg, id)`: builds that entry in another shape.
+        """Records a message to a node, and returns its header.
+
+        The header must travel with the message, for `step(…, received=…)` at the receiver.
+
+        Args:
+            field: the list in the line that gets the entry.
+            form: `form(to, msg, id)` builds that entry in another shape.
         """
         log = self.log
         log.sent += 1

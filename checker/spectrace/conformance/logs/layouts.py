@@ -21,25 +21,22 @@ FRAME = re.compile(
 
 def parse_literal(x: str) -> Any:
     """Parses a Python list, tuple or dict literal; returns the text unchanged if it is not one."""
+    if len(x) > MAX_LITERAL:
+        return x
     try:
-        return (
-            msgspec.json.decode(msgspec.json.encode(ast.literal_eval(x)))
-            if len(x) <= MAX_LITERAL
-            else x
-        )
+        return msgspec.json.decode(msgspec.json.encode(ast.literal_eval(x)))
     except (ValueError, SyntaxError, TypeError, MemoryError, RecursionError):
         return x
 
 
 def pandas_rows(data: bytes) -> Iterator[Row] | None:
-    """The rows of a table that pandas wrote as one JSON object, whatever its `orient`; None if it
-    is not one.
-    """
+    """The rows of a table that pandas wrote as one JSON object, in any `orient`; else None."""
     try:
         whole = msgspec.json.decode(data)
     except (msgspec.DecodeError, RecursionError):
         return None
-    names, rows = whole.get("columns"), whole.get("data")
+    names = whole.get("columns")
+    rows = whole.get("data")
     if (
         isinstance(names, list)
         and isinstance(rows, list)
@@ -48,16 +45,11 @@ def pandas_rows(data: bytes) -> Iterator[Row] | None:
         return enumerate((dict(zip(map(str, names), r, strict=True)) for r in rows), 1)
     if isinstance(rows, list) and isinstance(whole.get("schema"), dict):
         return enumerate(rows, 1)
-    names, columns = list(whole), list(whole.values())
+    columns = list(whole.values())
     if not all(isinstance(c, dict) and c.keys() == columns[0].keys() for c in columns):
         return None
-    return enumerate(
-        (
-            dict(zip(names, r, strict=True))
-            for r in zip(*(c.values() for c in columns), strict=True)
-        ),
-        1,
-    )
+    records = zip(*(column.values() for column in columns), strict=True)
+    return enumerate((dict(zip(whole, record, strict=True)) for record in records), 1)
 
 
 def array_items(data: bytes, decoder: msgspec.json.Decoder[Any]) -> Iterator[Row]:

@@ -1,7 +1,7 @@
 """Lines of a log file: NDJSON or another layout, plain or compressed, or standard input.
 
 Files are streamed, once for each pass; standard input is first copied to a temporary file.
-Invariant: every Line knows its place, `file:number`.
+Invariant: every LogLine knows its location, `file:number`.
 """
 
 from __future__ import annotations
@@ -77,9 +77,8 @@ class Log(metaclass=_LogType):
     """
 
     def __init__(self, name: str) -> None:
-        # wait for more lines at the end; the user has interrupted the wait
-        self.follow = False
-        self.interrupted = False
+        self.follow = False  # wait for more lines at the end
+        self.interrupted = False  # the user has interrupted that wait
         self.at = 0
         self.columns: list[str] = []  # of a table, once it is read
         self.table_rows: list[tuple[int, Any]] | None = None  # kept for the next pass
@@ -104,15 +103,15 @@ class Log(metaclass=_LogType):
         return open_decompressed(self.path)
 
     def bytes(self) -> bytes:
-        """The whole content as UTF-8.  Raises UsageError."""
+        """The whole content as UTF-8. Raises UsageError."""
         try:
             with self.open() as f:
                 data = f.read().removeprefix(BOM)
-            known = encoding_of(data[:64])
-            return data if known == "utf-8" else data.decode(known).encode()
+            encoding = encoding_of(data[:64])
+            return data if encoding == "utf-8" else data.decode(encoding).encode()
         except UnicodeError:
             raise UsageError(
-                f"{self.name}: it begins as {known.upper()}, but later bytes are not"
+                f"{self.name}: it begins as {encoding.upper()}, but later bytes are not"
             ) from None
         except DAMAGED as why:
             raise UsageError(f"{self.name}: {_reason(why)}") from None
@@ -151,9 +150,7 @@ class Log(metaclass=_LogType):
         except FileNotFoundError:
             return  # perhaps it is being replaced
         if (now.st_dev, now.st_ino) != (was.st_dev, was.st_ino) or now.st_size < f.tell():
-            raise OSError(
-                "another file has its name now, or it was cut; a log that is followed only grows"
-            )
+            raise OSError("it was replaced or truncated; a log that is followed may only grow")
 
     def __iter__(self) -> Iterator[LogLine]:
         number = 0
@@ -162,16 +159,16 @@ class Log(metaclass=_LogType):
             with self.open() as f:
                 start = f.peek(4096)  # type: ignore[attr-defined]
                 rows = self._rows(f)
-                known = encoding_of(start[:64])
+                encoding = encoding_of(start[:64])
                 if not self.follow and (not start.startswith(b"{") or FRAME.match(start)):
                     items = self._layout(
-                        start.decode(known, "replace").removeprefix("\ufeff").lstrip()
+                        start.decode(encoding, "replace").removeprefix("\ufeff").lstrip()
                     )
                     if items is not None:
                         yield from (self._line(n, x) for n, x in items)
                         return
-                if known not in ("utf-8", "utf-8-sig"):
-                    rows = (line.encode() for line in io.TextIOWrapper(f, known, newline="\n"))
+                if encoding not in ("utf-8", "utf-8-sig"):
+                    rows = (line.encode() for line in io.TextIOWrapper(f, encoding, newline="\n"))
                 for number, raw in enumerate(rows, 1):
                     if number == 1:
                         raw = raw.removeprefix(BOM)
@@ -185,11 +182,11 @@ class Log(metaclass=_LogType):
                         self.truncated_line = number
                         return
                     if type(data) is not dict:
-                        raise self._no_object(number, raw)
+                        raise self._not_an_object_error(number, raw)
                     self.at = number
                     yield LogLine(self.name, number, data)
         except UnicodeError as why:
-            problem = f"no {why.encoding.upper()}: {why.reason}"  # type: ignore[attr-defined]
+            problem = f"not {why.encoding.upper()}: {why.reason}"  # type: ignore[attr-defined]
             raise UsageError(f"{self.name}:{number + 1}: {problem}") from None
         except msgspec.DecodeError as why:
             raise UsageError(f"{self.name}:{number}: not JSON: {why}", self._hint(number)) from None
@@ -217,13 +214,13 @@ class Log(metaclass=_LogType):
 
     def _line(self, number: int, data: Any) -> LogLine:
         if type(data) is not dict:
-            raise self._no_object(number, msgspec.json.encode(data))
+            raise self._not_an_object_error(number, msgspec.json.encode(data))
         self.at = number
         return LogLine(self.name, number, data)
 
-    def _no_object(self, number: int, raw: Raw) -> UsageError:
+    def _not_an_object_error(self, number: int, raw: Raw) -> UsageError:
         return UsageError(
-            f"{self.name}:{number}: not a JSON object: {_cut(raw)}",
+            f"{self.name}:{number}: not a JSON object: {_abbreviate(raw)}",
             "each line of a log is one object",
         )
 
@@ -239,10 +236,7 @@ class Log(metaclass=_LogType):
         if first.startswith(b"```"):
             return "remove the code fence around the log"
         if first.startswith((b"{", b"[")):
-            return (
-                "a log has one object a line; `jq -c .` writes one that is spread over several "
-                "lines so"
-            )
+            return "a log has one object per line; `jq -c .` converts indented JSON"
         return "`spectrace extract` converts text logs: see `spectrace docs extract`"
 
 
@@ -266,10 +260,10 @@ def decode_line(raw: Raw, decoder: msgspec.json.Decoder[Any] = DECODER) -> Any:
     try:
         return decoder.decode(raw)
     except msgspec.DecodeError:
-        if raw.startswith(b"{'") and isinstance(
-            literal := parse_literal(raw.decode(errors="replace").strip()), dict
-        ):
-            return literal
+        if raw.startswith(b"{'"):
+            literal = parse_literal(raw.decode(errors="replace").strip())
+            if isinstance(literal, dict):
+                return literal
         if b"NaN" not in raw and b"Infinity" not in raw:
             raise
         try:
@@ -279,7 +273,7 @@ def decode_line(raw: Raw, decoder: msgspec.json.Decoder[Any] = DECODER) -> Any:
         raise
 
 
-def _cut(raw: bytes) -> str:
+def _abbreviate(raw: bytes) -> str:
     text = raw.decode(errors="replace").strip()
     return text if len(text) <= 60 else text[:58] + " …"
 

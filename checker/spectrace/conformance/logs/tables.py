@@ -1,7 +1,7 @@
-"""Tables (CSV) as programs, people and spreadsheets write them.
+"""Reads CSV as programs, people and spreadsheets write it.
 
-A cell is text, unless it can be read as a number, a word of JSON or Python, a list or an object
-without loss: `1.10` and `12e3` are texts.
+A cell is a string, unless it can be read without loss as a number, a JSON or Python constant, a
+list or an object. So `1.10` and `12e3` stay strings.
 """
 
 from __future__ import annotations
@@ -40,7 +40,7 @@ Cells = tuple[int, list[str]]  # a line number, and cells with their quotes and 
 
 @dataclass
 class CsvTable:
-    """A table whose cells are still text. An empty cell is an empty text."""
+    """A table whose cells are still text. An empty cell is an empty string."""
 
     name: str
     separator: str
@@ -123,9 +123,7 @@ def _split_rows(text: str, separator: str, name: str) -> Iterator[Cells]:
             cell = cell_pattern.match(text, position)
             if cell is None:
                 what = f"the quotes of cell {len(cells) + 1} do not close at its end"
-                raise UsageError(
-                    f"{name}:{number}: {what}", 'inside of quotes, a quote is written ""'
-                )
+                raise UsageError(f"{name}:{number}: {what}", 'inside quotes, a quote is written ""')
             cells.append(cell[1])
             end = cell[2]
             position = cell.end()
@@ -224,7 +222,8 @@ def log_rows(table: CsvTable) -> Iterator[Row]:
 def _formatted_numbers(columns: list[set[str]]) -> dict[str, float]:
     """The cells of columns that are printed in one format, such as `%.3f`, as numbers.
 
-    That loses nothing, unless another cell of the table has the same number in other digits."""
+    That loses nothing, unless another cell of the table has the same number in other digits.
+    """
     formatted = [texts for texts in columns if _has_one_format(texts)]
     if not formatted:
         return {}

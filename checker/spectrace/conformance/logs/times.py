@@ -1,5 +1,7 @@
-"""Times in logs as seconds since 1970: dates with or without a time zone, and numbers of seconds,
-milli-, micro- or nanoseconds.
+"""Converts the times in logs to Unix time.
+
+A time is a date with or without a time zone, or a number of seconds, milliseconds, microseconds or
+nanoseconds.
 """
 
 from __future__ import annotations
@@ -32,7 +34,7 @@ UTC_ENDS = re.compile(
     r"(?: ?(?:UTC|GMT)| ([+-]\d\d:?(?:\d\d)?)(?: [A-Z]{3,4})?)(?: m=[+-][\d.]+)?$"
 )
 BELOW_MICROSECONDS = re.compile(r":\d\d[.,]\d{6}(\d{1,12})")
-FLOAT_LETTERS = 16  # a float keeps all digits of a number that is written with at most so many
+FLOAT_LENGTH = 16  # a float keeps all digits of a number with at most this many characters
 
 
 class WrittenFloat(float):
@@ -43,7 +45,7 @@ class WrittenFloat(float):
 
 def parse_float(text: str) -> float:
     """A number that may be a time, and then needs all its digits."""
-    if len(text) <= FLOAT_LETTERS and "e" not in text.lower():
+    if len(text) <= FLOAT_LENGTH and "e" not in text.lower():
         return float(text)
     number = WrittenFloat(text)
     number.text = text
@@ -57,13 +59,13 @@ def below_microseconds(text: str) -> Decimal:
 
 
 def tiebreak(x: Any) -> Decimal:
-    """Orders times that are written alike, and are equal when read as seconds in a float."""
+    """A key that orders times which are equal when rounded to a float."""
     text = str(x).strip()
     return Decimal(text) if NUMBER.fullmatch(text) else below_microseconds(text)
 
 
 def parse_date(text: str) -> datetime | None:
-    """A date as in ISO 8601.  It may end in ` UTC` or ` +0100`, as PostgreSQL and Go write it."""
+    """A date as in ISO 8601. It may end in ` UTC` or ` +0100`, as PostgreSQL and Go write it."""
     try:
         return datetime.fromisoformat(text)
     except ValueError:
@@ -130,8 +132,8 @@ class TimeReader:
         return round(int(x) / 10.0**self.places, 6)
 
     def _date(self, text: str) -> float | None:
-        seconds = parse_date(text)
-        return None if seconds is None else self._seconds(seconds)
+        moment = parse_date(text)
+        return None if moment is None else self._seconds(moment)
 
     def _parse(self, text: str) -> float | None:
         # %f has six digits
@@ -161,16 +163,16 @@ class AnyTimeReader:
     """
 
     def __init__(self, formats: list[str], zone: str = "") -> None:
-        self.every = [
+        self.readers = [
             TimeReader(f, zone) for f in (("", *USUAL_FORMATS) if formats == [""] else formats)
         ]
         self.format = " or ".join(formats)
 
     def after(self, x: Any, last: float) -> float | None:
-        if len(self.every) > len(USUAL_FORMATS) and isinstance(x, str):
+        if len(self.readers) > len(USUAL_FORMATS) and isinstance(x, str):
             x = x.replace(",", ".")
-        for each in self.every:
-            if (t := each.after(x, last)) is not None:
+        for reader in self.readers:
+            if (t := reader.after(x, last)) is not None:
                 return t
         return None
 
@@ -182,8 +184,8 @@ def _zone(name: str) -> tzinfo | None:
     if not name:
         return None
     if match := re.fullmatch(r"([+-])(\d\d):?(\d\d)", name):
-        away = timedelta(hours=int(match[2]), minutes=int(match[3]))
-        return timezone(-away if match[1] == "-" else away)
+        offset = timedelta(hours=int(match[2]), minutes=int(match[3]))
+        return timezone(-offset if match[1] == "-" else offset)
     if name in ("UTC", "Z"):
         return UTC
     try:

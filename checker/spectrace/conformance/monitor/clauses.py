@@ -24,12 +24,12 @@ from spectrace.conformance.monitor.shared import common_prefix as shared_prefix
 from spectrace.core.typed import ir
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Property
-from spectrace.core.typed.sequences import common_prefix_length as compared
+from spectrace.core.typed.sequences import common_prefix_length as compare_items
 from spectrace.core.typed.traversal import free_names, parts
 from spectrace.core.typed.types import Int, Option, Seq, Tuple, Type, card, values
 from spectrace.core.typed.values import Value
 
-# cannot collide: names of a spec are numbered
+# These cannot collide with a spec's own names, which are numbered.
 FIRST = "first"
 END = "end"
 MAX_CASES = 64  # quantifiers over at most this many values are expanded
@@ -39,17 +39,13 @@ Evaluate = Callable[[ir.Expr, dict[str, Value]], Value]  # evaluates an expressi
 
 @dataclass(frozen=True)
 class ClauseInput:
-    """Something a body depends on besides the index.
+    """Something that the body of a scan depends on, besides the index."""
 
-    kind: "items" of a sequence, up to the index + `offset`; a "bound" that the index is compared
-    with; or any other "value".
-    `names`: values of quantified variables in the expression.
-    """
-
+    # "items" of a sequence, a "bound" that the index is compared with, or any other "value"
     kind: str
     expr: ir.Expr
-    offset: int = 0
-    names: tuple[tuple[str, Value], ...] = ()
+    offset: int = 0  # items are read up to the index plus this
+    names: tuple[tuple[str, Value], ...] = ()  # values of the quantified variables in `expr`
 
     def unchanged_until(self, old: Any, new: Any) -> int:
         """The first index at which the change from `old` to `new` can matter."""
@@ -62,17 +58,13 @@ class ClauseInput:
 
 @dataclass
 class Scan:
-    """A body for every index of the sequence `over`.
+    """A quantifier over the indices of a sequence."""
 
-    `name`: the variable of the index.
-    `rest`: the same quantifier, over the indices from FIRST to END only.
-    """
-
-    name: str
-    over: ir.Expr
+    name: str  # the variable of the index
+    over: ir.Expr  # the sequence
     inputs: list[ClauseInput]
-    rest: ir.Expr
-    # Row → the inputs, and the index up to which the body held
+    rest: ir.Expr  # the same quantifier, over the indices from FIRST to END only
+    # row → the inputs, and the index up to which the body held
     known: dict[int, tuple[tuple[Any, ...], int]] = field(default_factory=dict)
 
     def exprs(self) -> tuple[ir.Expr, ...]:
@@ -96,12 +88,12 @@ class Prefix:
         (a, m), (b, n) = self.sides
         return a, _length(a) if m is None else m, b, _length(b) if n is None else n
 
-    def same(self, row: dict[str, Value], found: tuple[Any, ...]) -> bool | None:
+    def same(self, row: dict[str, Value], inputs: tuple[Any, ...]) -> bool | None:
         """Are the prefixes equal?
 
-        `found`: the values of `exprs`. None if a length is outside of its sequence.
+        `inputs`: the values of `exprs`. None if a length is outside of its sequence.
         """
-        a, m, b, n = found
+        a, m, b, n = inputs
         if not (
             0 <= m <= (a.n if type(a) is SharedSequence else len(a))
             and 0 <= n <= (b.n if type(b) is SharedSequence else len(b))
@@ -112,33 +104,25 @@ class Prefix:
         if (
             type(a) is SharedSequence
             and type(b) is SharedSequence
-            and (both := shared_prefix(a, b)) is not None
+            and (shared := shared_prefix(a, b)) is not None
         ):
-            return bool(both >= n)
-        before = self.known.get(id(row))
-        if before and before[2] >= n and before[0] is a and before[1] is b:
+            return bool(shared >= n)
+        cached = self.known.get(id(row))
+        if cached and cached[2] >= n and cached[0] is a and cached[1] is b:
             return True
-        sure = (
-            min(before[2], common_prefix_length(before[0], a), common_prefix_length(before[1], b))
-            if before
-            else 0
-        )
-        if sure < n and a[sure:n] != b[sure:n]:
+        verified = 0
+        if cached:
+            old_a, old_b, length = cached
+            verified = min(length, common_prefix_length(old_a, a), common_prefix_length(old_b, b))
+        if verified < n and a[verified:n] != b[verified:n]:
             return False
-        self.known[id(row)] = a, b, max(sure, n)
+        self.known[id(row)] = a, b, max(verified, n)
         return True
 
 
 @dataclass
 class PropertyClause:
-    """A part of a property.
-
-    `cells`: the variables that it reads, with the binders that index them (None: read in other ways
-        too).
-    `rows`: all assignments of values to the binders.
-    `frame`: the inputs of the scan or prefix as one expression; its value is None if the guard is
-        false.
-    """
+    """One conjunct of a property: `forall binders. guard implies body`."""
 
     property: Property
     binders: tuple[tuple[str, Type], ...]
@@ -146,28 +130,31 @@ class PropertyClause:
     body: ir.Expr
     scan: Scan | None
     prefix: Prefix | None = None
+    # the inputs of the scan or prefix as one expression, which is none if the guard is false
     frame: ir.Expr | None = None
+    # the variables that it reads → the binders that index them; None if read in other ways too
     cells: dict[str, frozenset[str] | None] = field(default_factory=dict)
-    rows: list[dict[str, Value]] = field(default_factory=list)
-    # by a binder and its value
+    rows: list[dict[str, Value]] = field(default_factory=list)  # all values of the binders
+    # the rows by a binder and its value
     rows_by_binder: dict[tuple[str, Value], list[dict[str, Value]]] = field(default_factory=dict)
 
     def first_expr(self) -> ir.Expr:
         """The expression to evaluate first: the frame, or else the body."""
         return self.body if self.frame is None else self.frame
 
-    def holds_given(self, row: dict[str, Value], found: Any, value: Evaluate) -> bool:
-        """Does it hold, given the value of `first_expr`? Raises Fault."""
-        if self.frame is None or found is None:
-            return found is None or bool(found)
+    def holds_given(self, row: dict[str, Value], inputs: Any, value: Evaluate) -> bool:
+        """Does it hold, given the value of `first_expr`? Raises EvaluationError."""
+        if self.frame is None or inputs is None:
+            return inputs is None or bool(inputs)
         if self.prefix is not None:
-            same = self.prefix.same(row, found)
+            same = self.prefix.same(row, inputs)
             return bool(value(self.body, row)) if same is None else same
-        return self.scan is None or self._scan_holds(self.scan, row, found, value)
+        return self.scan is None or self._scan_holds(self.scan, row, inputs, value)
 
     def holds_without_frame(self, row: dict[str, Value], value: Evaluate) -> bool:
-        """Evaluates the clause without the frame, which raised a fault; the body may stop before
-        the expression that faults.
+        """Evaluates the clause directly, after its frame has raised a fault.
+
+        The body may short-circuit before the expression that faults.
         """
         if self.guard is not None and not value(self.guard, row):
             return True
@@ -178,75 +165,76 @@ class PropertyClause:
         )
 
     def _scan_holds(
-        self, scan: Scan, row: dict[str, Value], found: tuple[Any, ...], value: Evaluate
+        self, scan: Scan, row: dict[str, Value], inputs: tuple[Any, ...], value: Evaluate
     ) -> bool:
-        over = found[0]
+        over = inputs[0]
         start = 0
         n = over.n if type(over) is SharedSequence else len(over)
         before = scan.known.get(id(row))
         if before is not None:
             old, start = before
-            for x, a, b in zip(scan.inputs, old, found[1:], strict=True):
+            for x, a, b in zip(scan.inputs, old, inputs[1:], strict=True):
                 if a is not b and (until := x.unchanged_until(a, b)) < start:
                     start = until
         if start < n and not value(scan.rest, {**row, FIRST: max(0, start), END: n}):
             return False
-        scan.known[id(row)] = found[1:], n
+        scan.known[id(row)] = inputs[1:], n
         return True
 
 
-def is_cheap(c: PropertyClause) -> bool:
-    """Does the body of a clause, and its guard, only quantify over small types, so that it stays
-    cheap in long runs?
-    """
-    return not any(map(_is_expensive, (c.body, *((c.guard,) if c.guard else ()))))
+def is_cheap(clause: PropertyClause) -> bool:
+    """Does a clause only quantify over small types, so that it stays cheap in long runs?"""
+    return not any(map(_is_expensive, filter(None, (clause.body, clause.guard))))
 
 
 def common_prefix_length(a: tuple[Value, ...], b: tuple[Value, ...]) -> int:
     """The length of the common prefix of two sequences."""
-    length = (
-        shared_prefix(a, b) if type(a) is SharedSequence and type(b) is SharedSequence else None
-    )
-    return compared(a, b) if length is None else length
+    if type(a) is SharedSequence and type(b) is SharedSequence:
+        length = shared_prefix(a, b)
+        if length is not None:
+            return length
+    return compare_items(a, b)
 
 
-def split_into_clauses(instance: Instance, p: Property) -> Iterator[PropertyClause]:
+def split_into_clauses(instance: Instance, prop: Property) -> Iterator[PropertyClause]:
     """Splits a property into clauses: it holds if all of them do.
 
     A clause may fault if an earlier one is false.
     """
-    for binders, guards, body, scan in _split(p.expr, (), ()):
+    for binders, guards, body, scan in _split(prop.expr, (), ()):
         prefix = _prefix(body) if scan is None else None
         if scan is None and prefix is None:
             body = _implies(guards, body)
             guard = None
         else:
             guard = _and(guards) if guards else None
-        c = PropertyClause(p, binders, guard, body, scan, prefix, _frame(guard, scan or prefix))
-        at = frozenset(n for n, _ in binders)
-        for e in (body, *((guard,) if guard else ()), *((scan.over,) if scan else ())):
-            for var, b in reads_at(instance, e, at):
-                known = c.cells.get(var, frozenset())
-                c.cells[var] = None if b is None or known is None else known | {b}
+        clause = PropertyClause(
+            prop, binders, guard, body, scan, prefix, _frame(guard, scan or prefix)
+        )
+        binder_names = frozenset(n for n, _ in binders)
+        for e in filter(None, (body, guard, scan.over if scan else None)):
+            for var, b in reads_at(instance, e, binder_names):
+                indexed_by = clause.cells.get(var, frozenset())
+                clause.cells[var] = None if b is None or indexed_by is None else indexed_by | {b}
         names = [n for n, _ in binders]
-        c.rows = [
+        clause.rows = [
             dict(zip(names, row, strict=True))
             for row in product(*(list(values(t)) for _, t in binders))
         ]
-        for row in c.rows:
+        for row in clause.rows:
             for item in row.items():
-                c.rows_by_binder.setdefault(item, []).append(row)
-        yield c
+                clause.rows_by_binder.setdefault(item, []).append(row)
+        yield clause
 
 
-def _frame(guard: ir.Expr | None, of: Scan | Prefix | None) -> ir.Expr | None:
+def _frame(guard: ir.Expr | None, source: Scan | Prefix | None) -> ir.Expr | None:
     """The inputs of a scan or prefix as one expression, as they are evaluated often."""
-    if of is None:
+    if source is None:
         return None
-    exprs = of.exprs()
-    all_ = _as_tuple(exprs)
-    t = Option(all_.type)
-    return ir.If(t, guard, all_, ir.Const(t, None)) if guard is not None else all_
+    exprs = source.exprs()
+    inputs = _as_tuple(exprs)
+    t = Option(inputs.type)
+    return ir.If(t, guard, inputs, ir.Const(t, None)) if guard is not None else inputs
 
 
 def _as_tuple(exprs: tuple[ir.Expr, ...]) -> ir.Expr:
@@ -281,9 +269,9 @@ def _implies(guards: tuple[ir.Expr, ...], body: ir.Expr) -> ir.Expr:
 
 def _and(guards: tuple[ir.Expr, ...]) -> ir.Expr:
     first, *rest = guards
-    return (
-        ir.If(first.type, first, _and(tuple(rest)), ir.Const(first.type, False)) if rest else first
-    )
+    if not rest:
+        return first
+    return ir.If(first.type, first, _and(tuple(rest)), ir.Const(first.type, False))
 
 
 Part = tuple[tuple[tuple[str, Type], ...], tuple[ir.Expr, ...], ir.Expr, Scan | None]
@@ -358,24 +346,20 @@ def _side(e: ir.Expr) -> tuple[ir.Expr, ir.Expr | None]:
 
 def _inputs(e: ir.Expr, i: str, names: tuple[tuple[str, Value], ...] = ()) -> Iterator[ClauseInput]:
     """What an expression depends on besides the index i."""
-    mine = tuple((n, v) for n, v in names if n in free_names(e))
+    own_names = tuple((n, v) for n, v in names if n in free_names(e))
     if i not in free_names(e):
         if not isinstance(e, ir.Const):
-            yield ClauseInput("value", e, 0, mine)
+            yield ClauseInput("value", e, 0, own_names)
         return
     match e:
         case ir.Apply(op="index", args=(s, at)) if (
             isinstance(s.type, Seq) and i not in free_names(s) and _offset(at, i) is not None
         ):
-            yield ClauseInput("items", s, max(_offset(at, i) or 0, 0), mine)
-        case ir.Apply(op="lt" | "le" | "gt" | "ge", args=(a, b)) if _offset(
-            a, i
-        ) == 0 and i not in free_names(b):
-            yield ClauseInput("bound", b, 0, mine)
-        case ir.Apply(op="lt" | "le" | "gt" | "ge", args=(a, b)) if _offset(
-            b, i
-        ) == 0 and i not in free_names(a):
-            yield ClauseInput("bound", a, 0, mine)
+            yield ClauseInput("items", s, max(_offset(at, i) or 0, 0), own_names)
+        case ir.Apply(op="lt" | "le" | "gt" | "ge", args=(a, b)) if _is_bound(b, a, i):
+            yield ClauseInput("bound", b, 0, own_names)
+        case ir.Apply(op="lt" | "le" | "gt" | "ge", args=(a, b)) if _is_bound(a, b, i):
+            yield ClauseInput("bound", a, 0, own_names)
         case ir.Local():
             pass
         case ir.Quant(name=n) | ir.Fold(name=n) | ir.SetOf(name=n) if (
@@ -385,9 +369,13 @@ def _inputs(e: ir.Expr, i: str, names: tuple[tuple[str, Value], ...] = ()) -> It
                 for x in _quantified_parts(e):
                     yield from _inputs(x, i, (*names, (n, v)))
         case ir.Let(name=n, value=v, body=body) if i not in free_names(v):
-            for of in _inputs(body, i, names):
-                within = replace(e, type=of.expr.type, body=of.expr)
-                yield replace(of, expr=within, names=names) if n in free_names(of.expr) else of
+            for dependency in _inputs(body, i, names):
+                within = replace(e, type=dependency.expr.type, body=dependency.expr)
+                yield (
+                    replace(dependency, expr=within, names=names)
+                    if n in free_names(dependency.expr)
+                    else dependency
+                )
         # the index by another name
         case ir.Let(name=n, value=v, body=body) if i not in free_names(body) and _offset(v, i) == 0:
             yield from _inputs(body, n, names)
@@ -397,6 +385,11 @@ def _inputs(e: ir.Expr, i: str, names: tuple[tuple[str, Value], ...] = ()) -> It
         case _:
             for x in parts(e):
                 yield from _inputs(x, i, names)
+
+
+def _is_bound(limit: ir.Expr, other: ir.Expr, i: str) -> bool:
+    """In a comparison of two expressions, is `other` the index i and `limit` independent of it?"""
+    return _offset(other, i) == 0 and i not in free_names(limit)
 
 
 def _small_domain(e: ir.Expr) -> Type | None:
@@ -454,8 +447,9 @@ def _is_expensive(e: ir.Expr) -> bool:
 def reads_at(
     instance: Instance, e: ir.Expr, binders: frozenset[str], names: dict[str, str] | None = None
 ) -> Iterator[tuple[str, str | None]]:
-    """The variables that an expression reads, each with the binder that indexes it (None: any other
-    way). `names`: local names for binders.
+    """The variables that an expression reads, each with the binder that indexes it, or None.
+
+    `names`: local aliases of binders.
     """
     names = names or {}
     match e:

@@ -1,8 +1,7 @@
-"""Tracks which messages have left a set network because their receivers discard them; properties
-see only the rest.
+"""Tracks which messages have left a set network because their receivers discard them.
 
-Exploration removes such messages in the step that makes them useless
-(`core/instantiate/discard.py`), and they stay useless.
+Properties see only the other messages. Exploration removes a message in the step that makes it
+useless (`core/instantiate/discard.py`), and it stays useless.
 
 Invariant: `alive` holds the messages that a receiver may still use, of the kinds that properties
 read and receivers can discard.
@@ -48,20 +47,18 @@ class DiscardedMessages:
         return other
 
     def after(self, state: State, written: Iterable[str], sent: Iterable[Rec]) -> list[Rec]:
-        """The messages that became useless by a step that wrote these variables and sent these
-        messages.
-        """
+        """The messages that a step made useless, given what it wrote and sent."""
         written = set(written)
         new = dict.fromkeys(m for m in sent if m.name in self.tests)
         old = [m for m in self.alive if not written.isdisjoint(self.reads[m.name])]
         self.alive |= new
-        world = EvaluationScope(self.instance, state)
-        gone = [
-            m for m in dict.fromkeys((*old, *new)) if evaluate(self.tests[m.name], {"m": m}, world)
+        scope = EvaluationScope(self.instance, state)
+        useless = [
+            m for m in dict.fromkeys((*old, *new)) if evaluate(self.tests[m.name], {"m": m}, scope)
         ]
-        for m in gone:
+        for m in useless:
             del self.alive[m]
-        return gone
+        return useless
 
 
 __all__ = ["DiscardedMessages"]

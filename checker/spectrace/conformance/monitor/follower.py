@@ -1,11 +1,12 @@
-"""Follows one run of an unbounded spec step by step: `Follower` holds the global state and checks
-the properties.
+"""Follows one run of an unbounded spec step by step, and checks its properties.
+
+The caller (a simulation or a recorded run) provides the steps and compares the results.
 
 The network is not part of the state. A separate log keeps the kinds of messages that properties
-read: with a set network all that were sent and can still be used, otherwise those in flight. An
-invariant is checked after each step that can affect it. If it cannot be split into cheap
-`split_into_clauses`, it is checked less and less often as the run grows, and once more at the end.
-The caller (a simulation or a recorded run) provides the steps and compares the results.
+read: with a set network all that were sent and can still be used, otherwise those in flight.
+
+An invariant is checked after each step that can affect it. If it cannot be split into cheap
+clauses, it is checked less and less often as the run grows, and once more at the end.
 """
 
 from __future__ import annotations
@@ -42,65 +43,68 @@ STEPS_PER_RATE = 200
 
 
 class MessageLog:
-    """Messages that were sent, indexed by any of their fields:
-    `values in log.seen(name, positions)`. `after`: for step properties, the log after the step.
-    """
+    """The messages that were sent, with indexes that are built on first use."""
 
     def __init__(self) -> None:
-        self.after: MessageLog | None = None
+        self.after: MessageLog | None = None  # for step properties: the log after the step
         self.all: Counter[Rec] = Counter()
         self.total = 0
-        self.found: dict[tuple[str, tuple[int, ...]], Counter[Any]] = {}
+        self.counts: dict[tuple[str, tuple[int, ...]], Counter[Any]] = {}
         self.values: dict[tuple[str, int, tuple[int, ...]], dict[Any, Counter[Value]]] = {}
 
-    def seen(self, name: str, at: tuple[int, ...]) -> Counter[Any]:
-        """The number of messages for each combination of values at these positions; absent
-        combinations are left out.
-        """
-        if (name, at) not in self.found:
-            self.found[name, at] = Counter()
-            for m, n in self.all.items():
-                if m.name == name:
-                    self._count(self.found[name, at], at, m, n)
-        return self.found[name, at]
+    def seen(self, name: str, positions: tuple[int, ...]) -> Counter[Any]:
+        """Counts the messages by their values at these positions. No count is zero."""
+        if (name, positions) not in self.counts:
+            self.counts[name, positions] = Counter()
+            for message, n in self.all.items():
+                if message.name == name:
+                    self._count(self.counts[name, positions], positions, message, n)
+        return self.counts[name, positions]
 
-    def having(self, name: str, i: int, at: tuple[int, ...]) -> dict[Any, Counter[Value]]:
+    def having(self, name: str, i: int, positions: tuple[int, ...]) -> dict[Any, Counter[Value]]:
         """The values of field `i`, for each combination of values at other positions."""
-        if (name, i, at) not in self.values:
-            index = self.values[name, i, at] = {}
-            for m, n in self.all.items():
-                if m.name == name:
-                    self._group(index, i, at, m, n)
-        return self.values[name, i, at]
+        if (name, i, positions) not in self.values:
+            index = self.values[name, i, positions] = {}
+            for message, n in self.all.items():
+                if message.name == name:
+                    self._group(index, i, positions, message, n)
+        return self.values[name, i, positions]
 
-    def add(self, m: Rec, n: int = 1) -> None:
+    def add(self, message: Rec, n: int = 1) -> None:
         self.total += n
-        self._count(self.all, None, m, n)
-        for (name, at), counts in self.found.items():
-            if name == m.name:
-                self._count(counts, at, m, n)
-        for (name, i, at), groups in self.values.items():
-            if name == m.name:
-                self._group(groups, i, at, m, n)
+        self._count(self.all, None, message, n)
+        for (name, positions), counts in self.counts.items():
+            if name == message.name:
+                self._count(counts, positions, message, n)
+        for (name, i, positions), groups in self.values.items():
+            if name == message.name:
+                self._group(groups, i, positions, message, n)
 
     def copy(self) -> MessageLog:
         """A copy with the same messages."""
         other = MessageLog()
         other.all = self.all.copy()
         other.total = self.total
-        other.found = {k: v.copy() for k, v in self.found.items()}
+        other.counts = {k: v.copy() for k, v in self.counts.items()}
         return other
 
     def _group(
-        self, groups: dict[Any, Counter[Value]], i: int, at: tuple[int, ...], m: Rec, n: int
+        self,
+        groups: dict[Any, Counter[Value]],
+        i: int,
+        positions: tuple[int, ...],
+        message: Rec,
+        n: int,
     ) -> None:
-        group = groups.setdefault(tuple(m.values[j] for j in at), Counter())
-        group[m.values[i]] += n
-        if group[m.values[i]] <= 0:
-            del group[m.values[i]]
+        group = groups.setdefault(tuple(message.values[j] for j in positions), Counter())
+        group[message.values[i]] += n
+        if group[message.values[i]] <= 0:
+            del group[message.values[i]]
 
-    def _count(self, counts: Counter[Any], at: tuple[int, ...] | None, m: Rec, n: int) -> None:
-        key = m if at is None else tuple(m.values[i] for i in at)
+    def _count(
+        self, counts: Counter[Any], positions: tuple[int, ...] | None, message: Rec, n: int
+    ) -> None:
+        key = message if positions is None else tuple(message.values[i] for i in positions)
         counts[key] += n
         if counts[key] <= 0:
             del counts[key]
@@ -108,15 +112,11 @@ class MessageLog:
 
 @dataclass(frozen=True)
 class PropertyFinding:
-    """A violated property.
+    """A violated property."""
 
-    kind: "invariant" | "step" | "fault".
-    `fault`: set for the last kind.
-    """
-
-    kind: str
+    kind: str  # "invariant", "step" or "fault"
     name: str
-    text: str = ""
+    text: str = ""  # describes the fault
     fault: EvaluationError | None = None
 
 
@@ -137,7 +137,7 @@ class Follower:
     def __init__(self, instance: Instance, processes: int) -> None:
         self.instance = instance
         self.processes = processes
-        self.compiled, values, costly = _functions(Same(instance))
+        self.compiled, values, costly = _compile(Same(instance))
         self.empty = new_root()
         cells = {
             n: v.type.val if v.keyed and isinstance(v.type, MapOf) else v.type
@@ -147,31 +147,36 @@ class Follower:
         self.state: State = self._share_sequences(next(start_states(instance)), self.sequences)
         self.log = MessageLog()
         # messages that a property asks about
-        self.logged = {name for p in self.compiled.predicates for name in p.asks}
+        self.logged = {name for prop in self.compiled.predicates for name in prop.asks}
         read = [
-            m
-            for m in instance.messages.values()
-            if any(p.depends({m.var}) for p in self.compiled.predicates)
+            message
+            for message in instance.messages.values()
+            if any(prop.depends({message.var}) for prop in self.compiled.predicates)
         ]
         # kept in the state, as `enabled` of a handler reads them there
-        self.networks = {m.name: m.var for m in read}
+        self.networks = {message.name: message.var for message in read}
         self.logged |= self.networks.keys()
         # the log before the last step, of the messages that step properties ask about
         self.previous_log = MessageLog()
         self.read_by_step_properties = {
-            name for p in self.compiled.predicates if p.property.kind == "step" for name in p.asks
+            name
+            for prop in self.compiled.predicates
+            if prop.property.kind == "step"
+            for name in prop.asks
         }
         self.changes: tuple[tuple[Rec, int], ...] = ()  # from `previous_log` to `log`
         self.counts_in_flight = IN_FLIGHT in instance.vars
         if self.counts_in_flight:
             self.logged = set(instance.messages)
         self.discarded = DiscardedMessages(instance, self.logged)
-        self.unreached = [p for p in self.compiled.predicates if p.property.kind == "reachable"]
+        self.unreached = [
+            prop for prop in self.compiled.predicates if prop.property.kind == "reachable"
+        ]
         self.cheap_properties = PropertyChecker(values, costly)
         names = {c.property.name for c in self.cheap_properties.clauses}
-        rest = [p for p in self.compiled.predicates if p.property.name not in names]
-        self.invariants = [p for p in rest if p.property.kind in ("invariant", "lemma")]
-        self.step_properties = [p for p in rest if p.property.kind == "step"]
+        rest = [prop for prop in self.compiled.predicates if prop.property.name not in names]
+        self.invariants = [prop for prop in rest if prop.property.kind in ("invariant", "lemma")]
+        self.step_properties = [prop for prop in rest if prop.property.kind == "step"]
         # invariant → steps that could have affected it
         self.relevant_steps: Counter[str] = Counter()
         self.started: set[Value] = set()
@@ -201,19 +206,21 @@ class Follower:
         other.previous_log = self.previous_log.copy()
         return other
 
-    def own(self, process: str, me: Value) -> State:
+    def own(self, process: str, identity: Value) -> State:
         """The variables of one process, by name."""
         state = self.state
-        mine = self.owned.get(process)
-        if mine is None:
-            of = [v for v in self.instance.vars.values() if v.process == process and not v.ghost]
-            mine = self.owned[process] = [(v.name, v.keyed) for v in of]
-        return {n: state[n][me] if keyed else state[n] for n, keyed in mine}
+        variables = self.owned.get(process)
+        if variables is None:
+            declared = [
+                v for v in self.instance.vars.values() if v.process == process and not v.ghost
+            ]
+            variables = self.owned[process] = [(v.name, v.keyed) for v in declared]
+        return {n: state[n][identity] if keyed else state[n] for n, keyed in variables}
 
     def take(
         self,
         step: CompiledAction,
-        me: Value,
+        identity: Value,
         params: tuple[Value, ...],
         received: Rec | None,
         choose: Callable[[int], Value],
@@ -222,19 +229,19 @@ class Follower:
 
         `choose(site)`: the choice made there. Raises NotEnabled, EvaluationError.
         """
-        a = step.action
-        given = (me, *params) if a.params and a.params[0][0] == "self" else params
+        action = step.action
+        given = (identity, *params) if action.params and action.params[0][0] == "self" else params
         fields: tuple[Value, ...] = ()
-        if received is not None and a.receive:
-            fields = received.values[: len(a.receive.fields)]
-        sender = (
-            received.values[-1] if received is not None and a.receive and a.receive.sender else None
-        )
+        sender = None
+        if received is not None and action.receive:
+            fields = received.values[: len(action.receive.fields)]
+            if action.receive.sender:
+                sender = received.values[-1]
 
-        def pick(site: int, every: Iterable[Value], options: Any) -> Value:
-            x = choose(site)
-            if x in every:
-                choices = (x,) if options is None else options((x,))
+        def pick(site: int, domain: Iterable[Value], options: Any) -> Value:
+            choice = choose(site)
+            if choice in domain:
+                choices = (choice,) if options is None else options((choice,))
                 for y in choices:
                     return unwrap_choice(y)
             raise Disabled(site)
@@ -247,46 +254,45 @@ class Follower:
             raise NotEnabled(self.compiled.place(result))
         state, sent = result
         self.state = self._share_sequences(state, step.writes & self.sequences)
-        for m, n in self.changes:
-            self.previous_log.add(m, n)
+        for message, n in self.changes:
+            self.previous_log.add(message, n)
         self.changes = ()
         if received is not None and self.instance.network != "set" and received.name in self.logged:
             self._count(received, -1)
-        for m in sent:
-            if m.name in self.logged and (self.instance.network != "set" or m not in self.log.all):
-                self._count(m, 1)
-        if self.discarded:
-            for m in self.discarded.after(
-                self.state, step.writes, [m for m in sent if m in self.log.all]
+        for message in sent:
+            if message.name in self.logged and (
+                self.instance.network != "set" or message not in self.log.all
             ):
-                self._count(m, -1)
+                self._count(message, 1)
+        if self.discarded:
+            logged = [message for message in sent if message in self.log.all]
+            for message in self.discarded.after(self.state, step.writes, logged):
+                self._count(message, -1)
         if self.counts_in_flight:
             self.state = {**self.state, IN_FLIGHT: self.log.total}
         return list(sent)
 
-    def _count(self, m: Rec, n: int) -> None:
+    def _count(self, message: Rec, n: int) -> None:
         """A message enters the network (1), or leaves it (-1)."""
-        self.log.add(m, n)
-        if m.name in self.read_by_step_properties:
-            self.changes += ((m, n),)
-        if var := self.networks.get(m.name):
-            self.state = {**self.state, var: _change_count(self.state[var], m, n)}
+        self.log.add(message, n)
+        if message.name in self.read_by_step_properties:
+            self.changes += ((message, n),)
+        if var := self.networks.get(message.name):
+            self.state = {**self.state, var: _change_count(self.state[var], message, n)}
 
-    def start(self, who: Value, me: Value, own: State) -> PropertyFinding | None:
+    def start(self, node: Value, identity: Value, own: State) -> PropertyFinding | None:
         """A process has started with the initial values `own`.
 
         `who`: the name of its node.
         `me`: its identity.
         """
         before = self.state
-        for v, x in own.items():
-            old = self.state[v]
-            self.state = {
-                **self.state,
-                v: old.set(me, x) if isinstance(old, Map) and self.instance.vars[v].keyed else x,
-            }
+        for name, value in own.items():
+            old = self.state[name]
+            is_keyed = isinstance(old, Map) and self.instance.vars[name].keyed
+            self.state = {**self.state, name: old.set(identity, value) if is_keyed else value}
         self.state = self._share_sequences(self.state, own.keys() & self.sequences)
-        return self.check_start(who, before)
+        return self.check_start(node, before)
 
     def _share_sequences(self, state: State, names: Iterable[str]) -> State:
         """Replaces plain tuples in these variables by `Shared` sequences."""
@@ -295,15 +301,16 @@ class Follower:
             if self.instance.vars[n].keyed and isinstance(x, Map):
                 for k, v in x.items():
                     if type(v) is tuple:
-                        state = {**state, n: (x := x.set(k, self.empty + v))}
+                        x = x.set(k, self.empty + v)
+                        state = {**state, n: x}
             elif type(x) is tuple:
                 state = {**state, n: self.empty + x}
         return state
 
-    def check_start(self, who: Value, before: State) -> PropertyFinding | None:
+    def check_start(self, node: Value, before: State) -> PropertyFinding | None:
         """Counts a process as started, and checks the properties once all have."""
         self.taken += 1
-        self.started.add(who)
+        self.started.add(node)
         return self._check(before, None) if len(self.started) == self.processes else None
 
     def check(
@@ -312,7 +319,7 @@ class Follower:
         """Checks the properties after a step."""
         self.taken += 1
         messages = {
-            *(m.name for m in sent),
+            *(message.name for message in sent),
             *([received.name] if received else []),
             *self.networks.values(),
             IN_FLIGHT,
@@ -321,50 +328,55 @@ class Follower:
         return self._check(before, {*step.writes, *messages})
 
     def _check(self, before: State, written: set[str] | None) -> PropertyFinding | None:
-        for p in self.invariants:
-            if self._is_due(p, written) and (finding := self._evaluate(p, self.state, self.log)):
+        for prop in self.invariants:
+            if self._is_due(prop, written) and (
+                finding := self._evaluate(prop, self.state, self.log)
+            ):
                 return finding
-        for p in self.step_properties if written is not None else ():
-            if finding := self._evaluate(p, before, self.previous_log):
+        for prop in self.step_properties if written is not None else ():
+            if finding := self._evaluate(prop, before, self.previous_log):
                 return finding
         if breach := self.cheap_properties.breach(None if written is None else before, self.state):
             return _finding(breach.property, breach.fault)
-        for p in self.unreached:
-            if self._is_due(p, written) and (finding := self._evaluate(p, self.state, self.log)):
+        for prop in self.unreached:
+            if self._is_due(prop, written) and (
+                finding := self._evaluate(prop, self.state, self.log)
+            ):
                 return finding
         return None
 
     def _evaluate(
-        self, p: CompiledProperty, before: State, log: MessageLog
+        self, prop: CompiledProperty, before: State, log: MessageLog
     ) -> PropertyFinding | None:
         """The violation or fault of a property, if any.
 
         A `reachable` property that is true is noted in `witnesses`.
         """
         try:
-            holds = p.holds(before, self.state, log)
+            holds = prop.holds(before, self.state, log)
         except EvaluationError as fault:
-            return (
-                _finding(p.property, fault)
-                if self.cheap_properties.is_spec_fault(p.property, fault)
-                else None
-            )
-        if p.property.kind != "reachable":
-            return None if holds else _finding(p.property, None)
+            is_spec_fault = self.cheap_properties.is_spec_fault(prop.property, fault)
+            return _finding(prop.property, fault) if is_spec_fault else None
+        if prop.property.kind != "reachable":
+            return None if holds else _finding(prop.property, None)
         if holds:
-            self.witnesses[p.property.name] = self.taken
-            self.unreached = [q for q in self.unreached if q is not p]
+            self.witnesses[prop.property.name] = self.taken
+            self.unreached = [q for q in self.unreached if q is not prop]
         return None
 
     def unchecked(self) -> list[str]:
-        """The properties that go through too many values, or that overflowed in some state."""
-        return [*(p.name for p, _ in self.compiled.skipped), *self.cheap_properties.overflowed]
+        """The properties that quantify over too many values, or that overflowed in some state."""
+        return [
+            *(prop.name for prop, _ in self.compiled.skipped),
+            *self.cheap_properties.overflowed,
+        ]
 
-    def _is_due(self, p: CompiledProperty, written: set[str] | None) -> bool:
+    def _is_due(self, prop: CompiledProperty, written: set[str] | None) -> bool:
         """Is a state property to be checked after a step that wrote these variables?"""
-        if written is not None and not p.depends(written) and p.asks.isdisjoint(written):
+        if written is not None and not prop.depends(written) and prop.asks.isdisjoint(written):
             return False
-        n = self.relevant_steps[p.property.name] = self.relevant_steps[p.property.name] + 1
+        self.relevant_steps[prop.property.name] += 1
+        n = self.relevant_steps[prop.property.name]
         return n % (1 + n // STEPS_PER_RATE) == 0
 
     def end(self) -> PropertyFinding | None:
@@ -373,50 +385,57 @@ class Follower:
         return self._check(self.state, None) if len(self.started) == self.processes else None
 
 
-def _finding(p: Property, fault: EvaluationError | None) -> PropertyFinding:
+def _finding(prop: Property, fault: EvaluationError | None) -> PropertyFinding:
     if fault:
-        return PropertyFinding("fault", p.name, fault.text, fault)
-    return PropertyFinding("step" if p.kind == "step" else "invariant", p.name)
+        return PropertyFinding("fault", prop.name, fault.text, fault)
+    return PropertyFinding("step" if prop.kind == "step" else "invariant", prop.name)
 
 
-def _change_count(network: Value, m: Rec, n: int) -> Value:
+def _change_count(network: Value, message: Rec, n: int) -> Value:
     """A network with one more message (1), or without the first copy of it (-1)."""
     if isinstance(network, frozenset):
-        return network | {m} if n > 0 else network - {m}
+        return network | {message} if n > 0 else network - {message}
     if isinstance(network, Bag):
-        return network.add(m, n) if network[m] + n >= 0 else network
-    *_, to, sender = m.values
+        return network.add(message, n) if network[message] + n >= 0 else network
+    *_, to, sender = message.values
     queue = network[sender][to]
-    at = queue.index(m) if m in queue else len(queue)
-    return network.set(
-        sender, network[sender].set(to, (*queue, m) if n > 0 else (*queue[:at], *queue[at + 1 :]))
-    )
+    if n > 0:
+        queue = (*queue, message)
+    elif message in queue:
+        at = queue.index(message)
+        queue = (*queue[:at], *queue[at + 1 :])
+    return network.set(sender, network[sender].set(to, queue))
 
 
 @lru_cache(maxsize=16)
-def _functions(of: Same[Instance]) -> tuple[CompiledInstance, Valuations, frozenset[str]]:
-    """The compiled functions of an instance (cached, as many runs share it), and the properties
-    that are too costly to check after each step: they read messages, or have a clause that is not
-    cheap.
+def _compile(of: Same[Instance]) -> tuple[CompiledInstance, Valuations, frozenset[str]]:
+    """Compiles an instance. Cached, as many runs share it.
+
+    Also returns the properties that are too costly to check after each step: those that read
+    messages, or have a clause that is not cheap.
     """
-    instance = of.it
+    instance = of.value
     compiled = CompiledInstance(instance, log=True)
     values = Valuations(instance)
-    known = {p.property.name: p for p in compiled.predicates}
+    by_name = {prop.property.name: prop for prop in compiled.predicates}
     cheap = {
-        p.name
-        for p in instance.properties
-        if p.name in known and not known[p.name].asks and _is_cheap(values, p)
+        prop.name
+        for prop in instance.properties
+        if prop.name in by_name and not by_name[prop.name].asks and _is_cheap(values, prop)
     }
-    return compiled, values, frozenset(p.name for p in instance.properties if p.name not in cheap)
+    return (
+        compiled,
+        values,
+        frozenset(prop.name for prop in instance.properties if prop.name not in cheap),
+    )
 
 
-def _is_cheap(values: Valuations, p: Property) -> bool:
+def _is_cheap(values: Valuations, prop: Property) -> bool:
     try:
-        for c in split_into_clauses(values.instance, p):
-            for e in (c.body, *((c.guard,) if c.guard else ()), *((c.frame,) if c.frame else ())):
+        for clause in split_into_clauses(values.instance, prop):
+            for e in filter(None, (clause.body, clause.guard, clause.frame)):
                 values.valuation(e)
-            if not is_cheap(c):
+            if not is_cheap(clause):
                 return False
     except DomainTooLarge:
         return False

@@ -1,6 +1,6 @@
 """Maps with thousands of keys, for logs with thousands of nodes.
 
-A plain `Map` is copied on every update. A `LayeredMap` map shares a large base with its
+A plain `Map` is copied on every update. A `LayeredMap` shares a large base with its
 predecessors and copies only a small overlay of recent changes. When the overlay grows to about the
 square root of the base's size, the two are merged. It equals the plain map with the same pairs.
 """
@@ -21,46 +21,46 @@ MAX_PREDECESSORS = 7  # how many a map remembers, besides the direct one
 class LayeredMap(Map):
     """A total map with many keys.
 
-    Invariant: the keys of `_upper` are also in `_lower`; `_sum` is the sum of the hashes of all
+    Invariant: the keys of `_overlay` are also in `_base`; `_sum` is the sum of the hashes of all
     pairs.
     """
 
-    __slots__ = ("_lower", "_sum", "_upper")
+    __slots__ = ("_base", "_overlay", "_sum")
 
     def __init__(
         self,
-        lower: dict[Value, Value],
-        upper: dict[Value, Value] | None = None,
+        base: dict[Value, Value],
+        overlay: dict[Value, Value] | None = None,
         total: int | None = None,
     ) -> None:
-        self._lower = lower
-        self._upper = upper or {}
+        self._base = base
+        self._overlay = overlay or {}
         self._sum = total
 
     def __missing__(self, key: Value) -> Value:
-        return self._upper[key] if key in self._upper else self._lower[key]
+        return self._overlay[key] if key in self._overlay else self._base[key]
 
     def get(self, key: Value, default: Any = None) -> Value:
-        return self._upper[key] if key in self._upper else self._lower.get(key, default)
+        return self._overlay[key] if key in self._overlay else self._base.get(key, default)
 
     def __iter__(self) -> Iterator[Value]:
-        return iter(self._lower)
+        return iter(self._base)
 
     def __len__(self) -> int:
-        return len(self._lower)
+        return len(self._base)
 
     def __contains__(self, key: object) -> bool:
-        return key in self._lower
+        return key in self._base
 
     def __bool__(self) -> bool:
         return True
 
     def whole(self) -> dict[Value, Value]:
         """All pairs in one dict."""
-        return {**self._lower, **self._upper} if self._upper else self._lower
+        return {**self._base, **self._overlay} if self._overlay else self._base
 
     def keys(self) -> Any:
-        return self._lower.keys()
+        return self._base.keys()
 
     def values(self) -> Any:
         return self.whole().values()
@@ -74,8 +74,8 @@ class LayeredMap(Map):
         if self is other:
             return True
         if isinstance(other, LayeredMap):
-            if self._lower is other._lower:
-                return all(self[k] == other[k] for k in {**self._upper, **other._upper})
+            if self._base is other._base:
+                return all(self[k] == other[k] for k in {**self._overlay, **other._overlay})
             return hash(self) == hash(other) and self.whole() == other.whole()
         return self.whole() == dict(other)
 
@@ -105,8 +105,10 @@ class LayeredMap(Map):
     def new(self, old: Map) -> list[tuple[Value, Value]]:
         if (keys := self._since(old)) is not None:
             return [(k, x) for k in keys if (x := self[k]) is not old[k]]
-        if isinstance(old, LayeredMap) and self._lower is old._lower:
-            return [(k, x) for k in {**old._upper, **self._upper} if (x := self[k]) is not old[k]]
+        if isinstance(old, LayeredMap) and self._base is old._base:
+            return [
+                (k, x) for k in {**old._overlay, **self._overlay} if (x := self[k]) is not old[k]
+            ]
         return [(k, x) for k, x in self.items() if x is not old[k]]
 
     def among(self, new: Mapping[Value, Value]) -> Map:
@@ -120,11 +122,11 @@ class LayeredMap(Map):
         if old is value:
             return self
         total = None if self._sum is None else self._sum - hash((key, old)) + hash((key, value))
-        upper = {**self._upper, key: value}
-        if len(upper) ** 2 > len(self._lower):
-            recent = LayeredMap({**self._lower, **upper}, None, total)
+        overlay = {**self._overlay, key: value}
+        if len(overlay) ** 2 > len(self._base):
+            recent = LayeredMap({**self._base, **overlay}, None, total)
         else:
-            recent = LayeredMap(self._lower, upper, total)
+            recent = LayeredMap(self._base, overlay, total)
         recent._made = ((ref(self), key), *getattr(self, "_made", ())[:MAX_PREDECESSORS])
         return recent
 

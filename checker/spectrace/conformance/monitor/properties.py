@@ -1,8 +1,8 @@
-"""Checks the properties of a spec after each step, and only those cases of `forall p, q: P` that
-the step can have changed.
+"""Checks the properties of a spec after each step.
 
-A property does not hold where it has a spec fault. `split_into_clauses` limits the cost of each
-case.
+Of `forall p, q: P`, only the cases that the step can have changed are evaluated. Such a case, an
+assignment of values to the binders, is a *row*. `split_into_clauses` limits the cost of each.
+A property whose evaluation fails does not hold.
 """
 
 from __future__ import annotations
@@ -47,28 +47,29 @@ class PropertyChecker:
         self.values = values
         skipped = set(skip)
         kept = [
-            p for p in values.instance.properties if p.kind != "reachable" and p.name not in skipped
+            prop
+            for prop in values.instance.properties
+            if prop.kind != "reachable" and prop.name not in skipped
         ]
-        self.clauses = [c for p in kept for c in split_into_clauses(values.instance, p)]
+        self.clauses = [
+            clause for prop in kept for clause in split_into_clauses(values.instance, prop)
+        ]
         self.last: State | None = None  # the last state that was checked and found correct
         self.plans: dict[Changed | None, Plan] = {}
         # clause of a step property → rows to check again, even if unchanged
         self.pending: dict[int, Rows] = {}
-        self.overflowed: dict[
-            str, EvaluationError
-        ] = {}  # properties that could not be evaluated in some state, as a capacity overflowed
+        # properties that could not be evaluated in some state, as a capacity overflowed
+        self.overflowed: dict[str, EvaluationError] = {}
 
     def breach(self, before: State | None, after: State) -> PropertyViolation | None:
-        """The first property that does not hold after a step; `before` is None for an initial
-        state.
-        """
+        """The first property that a step violates. `before` is None for an initial state."""
         if before is None or before is not self.last:
             self.pending.clear()
         self.last = None
         changed = None if before is None else _changes(before, after)
         plan = self.plans.get(changed)
         if plan is None:
-            plan = self._plan(changed)
+            plan = self._make_plan(changed)
 
         def state_value(e: Expr, row: dict[str, Value]) -> Value:
             return self.values.value(e, row, after)
@@ -76,22 +77,25 @@ class PropertyChecker:
         def step_value(e: Expr, row: dict[str, Value]) -> Value:
             return self.values.value(e, row, before or after, after)
 
-        for c, first_value, rows in plan:
-            if c.property.kind == "step":
-                if before is not None and (rows := self._step_rows(c, rows)):
-                    bad = self._first_breach(c, first_value, rows, before, after, step_value)
-                else:
-                    continue
+        for clause, first_value, rows in plan:
+            if clause.property.kind != "step":
+                violation = self._find_violation(
+                    clause, first_value, rows, after, None, state_value
+                )
+            elif before is not None and (rows := self._step_rows(clause, rows)):
+                violation = self._find_violation(
+                    clause, first_value, rows, before, after, step_value
+                )
             else:
-                bad = self._first_breach(c, first_value, rows, after, None, state_value)
-            if bad is not None:
-                return bad
+                continue
+            if violation is not None:
+                return violation
         self.last = after
         return None
 
-    def _first_breach(
+    def _find_violation(
         self,
-        c: PropertyClause,
+        clause: PropertyClause,
         first_value: Valuation,
         rows: Rows,
         state: State,
@@ -101,103 +105,118 @@ class PropertyChecker:
         """The first of `rows` in which a clause does not hold."""
         for row in rows:
             try:
-                counterexample = first_value(state, after, row)
+                first = first_value(state, after, row)
                 if (
-                    counterexample is not True
-                    and counterexample is not None
-                    and not c.holds_given(row, counterexample, value)
+                    first is not True
+                    and first is not None
+                    and not clause.holds_given(row, first, value)
                 ):
-                    return _breach(c, row)
+                    return _make_violation(clause, row)
             except EvaluationError:
-                if breach := self._breach_without_frame(c, row, value):
+                if breach := self._check_without_frame(clause, row, value):
                     return breach
         return None
 
-    def _breach_without_frame(
-        self, c: PropertyClause, row: dict[str, Value], value: Evaluate
+    def _check_without_frame(
+        self, clause: PropertyClause, row: dict[str, Value], value: Evaluate
     ) -> PropertyViolation | None:
         try:
-            return None if c.holds_without_frame(row, value) else _breach(c, row)
+            return None if clause.holds_without_frame(row, value) else _make_violation(clause, row)
         except EvaluationError as fault:
-            return _breach(c, row, fault) if self.is_spec_fault(c.property, fault) else None
+            return (
+                _make_violation(clause, row, fault)
+                if self.is_spec_fault(clause.property, fault)
+                else None
+            )
 
-    def is_spec_fault(self, p: Property, fault: EvaluationError) -> bool:
-        """False if the property overflows, now or earlier: a clause that was not evaluated may be
-        the guard of later ones.
+    def is_spec_fault(self, prop: Property, fault: EvaluationError) -> bool:
+        """Is this an error in the spec, and not an overflow of a capacity?
+
+        After one overflow, no fault of the property counts: the clause that could not be evaluated
+        may be the guard of later ones.
         """
         if is_overflow(fault):
-            self.overflowed.setdefault(p.name, fault)
-        return p.name not in self.overflowed
+            self.overflowed.setdefault(prop.name, fault)
+        return prop.name not in self.overflowed
 
-    def _step_rows(self, c: PropertyClause, rows: Rows) -> Rows:
-        """The rows of a step property to check: those that this step changed, and those that the
-        previous step changed, where even a step that changes nothing may now be a violation.
+    def _step_rows(self, clause: PropertyClause, rows: Rows) -> Rows:
+        """The rows of a step property to check: those changed by this step or the previous one.
+
+        In the latter, even a stuttering step may now be a violation.
         """
-        before = self.pending.get(id(c), c.rows)
-        self.pending[id(c)] = rows
-        if not before or before is rows or rows is c.rows:
+        before = self.pending.get(id(clause), clause.rows)
+        self.pending[id(clause)] = rows
+        if not before or before is rows or rows is clause.rows:
             return rows
-        return before if not rows or before is c.rows else _merge_rows([before, rows])
+        return before if not rows or before is clause.rows else _merge_rows([before, rows])
 
     # ── which rows to check ──
 
-    def _plan(self, changed: Changed | None) -> Plan:
+    def _make_plan(self, changed: Changed | None) -> Plan:
         """The clauses to check after these variables changed, with their rows; None: all."""
-        plan_rows = [
-            (
-                c,
-                self.values.function(c.first_expr()),
-                c.rows if changed is None else self._rows(c, dict(changed)),
-            )
-            for c in self.clauses
-        ]
+        plan: Plan = []
+        for clause in self.clauses:
+            first_value = self.values.function(clause.first_expr())
+            rows = clause.rows if changed is None else self._rows(clause, dict(changed))
+            if rows or clause.property.kind == "step":
+                plan.append((clause, first_value, rows))
         if len(self.plans) >= MAX_PLANS:
             self.plans.clear()
-        plan = self.plans[changed] = [x for x in plan_rows if x[2] or x[0].property.kind == "step"]
+        self.plans[changed] = plan
         return plan
 
-    def _rows(self, c: PropertyClause, changed: dict[str, tuple[Value, ...] | None]) -> Rows:
+    def _rows(self, clause: PropertyClause, changed: dict[str, tuple[Value, ...] | None]) -> Rows:
         """The rows whose binders include a process with a changed cell, or all rows."""
         touched: dict[str, set[Value]] = {}
-        for var in changed.keys() & c.cells.keys():
-            binders = c.cells[var]
+        for var in changed.keys() & clause.cells.keys():
+            binders = clause.cells[var]
             keys = changed[var]
-            if binders is None or keys is None or not c.binders:
-                return c.rows
+            if binders is None or keys is None or not clause.binders:
+                return clause.rows
             for b in binders:
                 touched.setdefault(b, set()).update(keys)
-        return _merge_rows([c.rows_by_binder[n, k] for n, keys in touched.items() for k in keys])
+        return _merge_rows(
+            [clause.rows_by_binder[n, k] for n, keys in touched.items() for k in keys]
+        )
 
 
-def _breach(
-    c: PropertyClause, row: dict[str, Value], fault: EvaluationError | None = None
+def _make_violation(
+    clause: PropertyClause, row: dict[str, Value], fault: EvaluationError | None = None
 ) -> PropertyViolation:
-    return PropertyViolation(c.property, tuple((base_name(n), v) for n, v in row.items()), fault)
+    return PropertyViolation(
+        clause.property, tuple((base_name(n), v) for n, v in row.items()), fault
+    )
 
 
 def _changes(before: State, after: State) -> Changed:
-    """What changed between two states: each variable with the keys that changed, None if it has no
-    keys. A plain tuple counts as changed if it is another object, as comparing long ones is
-    slow.
+    """The variables that differ between two states, each with its changed keys, if it is a map.
+
+    A plain tuple counts as changed if it is another object, as comparing long ones is slow.
     """
-    out: list[tuple[str, tuple[Value, ...] | None]] = []
-    for v, x in after.items():
-        if x is not (old := before[v]):
-            if not isinstance(x, Map):
-                out.append((v, None))
-            elif keys := tuple(k for k, y in x.new(old) if type(y) is tuple or y != old[k]):
-                out.append((v, keys))
-    return tuple(out)
+    changes: list[tuple[str, tuple[Value, ...] | None]] = []
+    for name, new in after.items():
+        if new is not (old := before[name]):
+            if not isinstance(new, Map):
+                changes.append((name, None))
+            elif keys := tuple(k for k, y in new.new(old) if type(y) is tuple or y != old[k]):
+                changes.append((name, keys))
+    return tuple(changes)
 
 
 def _merge_rows(rows: list[Rows]) -> Rows:
-    return rows[0] if len(rows) == 1 else list({id(r): r for some in rows for r in some}.values())
+    if len(rows) == 1:
+        return rows[0]
+    return list({id(row): row for group in rows for row in group}.values())
 
 
 def reads_network(instance: Instance, skip: list[str]) -> bool:
     """Does an action or a property (except those in `skip`) ask which messages were sent?"""
     networks = {v.name for v in instance.vars.values() if v.hidden == "network"}
-    exprs = [p.expr for p in instance.properties if p.kind != "reachable" and p.name not in skip]
+    exprs = [
+        prop.expr
+        for prop in instance.properties
+        if prop.kind != "reachable" and prop.name not in skip
+    ]
     exprs += [
         e
         for a in instance.actions

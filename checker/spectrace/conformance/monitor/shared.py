@@ -1,14 +1,15 @@
-"""Sequences of a run: `SharedSequence` is a tuple that shares its items with all sequences that
-begin the same way.
+"""`SharedSequence`: a tuple that shares its items with all sequences that have the same prefix.
 
 The long logs of nodes in a run differ only at their ends. All sequences that grow from one
 `new_root` are paths in one tree. A `Chain` is a run of items; where a sequence continues
 differently, another chain branches off. Appending, taking a prefix and comparing two sequences
 take constant time, however long they are.
+
+A SharedSequence equals, and hashes like, the tuple of its items. The underlying tuple is empty, so
+C code that reads tuples directly must not be given one.
+
 Invariant: a sequence ends in the chain that has its last item, so two sequences of one root are
-equal if and only if they end at the same place of the same chain. A Shared equals, and hashes
-like, the tuple of its items. Read it only through its methods, never through those of `tuple` in
-C.
+equal if and only if they end at the same position of the same chain.
 """
 
 from __future__ import annotations
@@ -42,11 +43,11 @@ class Chain:
 
     def fork(self, n: int, x: Any) -> Chain:
         """The chain that continues with item x at position n."""
-        known = [c for r in self.forks.get(n, ()) if (c := r()) is not None]
-        branch = next((c for c in known if c.items[0] == x), None)
+        alive = [c for r in self.forks.get(n, ()) if (c := r()) is not None]
+        branch = next((c for c in alive if c.items[0] == x), None)
         if branch is None:
             branch = Chain(self, n, [x])
-            self.forks[n] = [*map(ref, known), ref(branch)]
+            self.forks[n] = [*map(ref, alive), ref(branch)]
         return branch
 
 
@@ -74,14 +75,13 @@ class SharedSequence(tuple[Any, ...]):
         return c.items[i - c.start]
 
     def prefix(self, n: int) -> SharedSequence:
-        """The first n items.  n is at most the length."""
+        """The first n items. `n` is at most the length."""
         if n == self.n:
             return self
-        return (
-            _make_sequence(self.chain.at(n - 1), n)
-            if n > 0
-            else _make_sequence((*self.chain.before, self.chain)[0], 0)
-        )
+        if n > 0:
+            return _make_sequence(self.chain.at(n - 1), n)
+        root = self.chain.before[0] if self.chain.before else self.chain
+        return _make_sequence(root, 0)
 
     def push(self, x: Any) -> SharedSequence:
         """The sequence with one more item."""
@@ -95,7 +95,7 @@ class SharedSequence(tuple[Any, ...]):
         return _make_sequence(c, n + 1)
 
     def _between(self, start: int, stop: int) -> list[Any]:
-        out: list[Any] = []
+        items: list[Any] = []
         while start < stop:
             c = self.chain.at(start)
             j = len(c.before) + 1
@@ -105,9 +105,9 @@ class SharedSequence(tuple[Any, ...]):
                 end = min(stop, self.chain.starts[j])
             else:
                 end = min(stop, self.chain.start)
-            out += c.items[start - c.start : end - c.start]
+            items += c.items[start - c.start : end - c.start]
             start = end
-        return out
+        return items
 
     def __iter__(self) -> Iterator[Any]:
         return iter(self._between(0, self.n))
@@ -171,14 +171,16 @@ def common_prefix(a: SharedSequence, b: SharedSequence) -> int | None:
         return min(a.n, b.n)
     if c.root is not d.root:
         return None
-    way = (*c.before, c)
-    other = (*d.before, d)
-    j = next(
-        (i for i, (x, y) in enumerate(zip(way, other, strict=False)) if x is not y),
-        min(len(way), len(other)),
-    )
-    ends = (w[j].start if j < len(w) else s.n for w, s in ((way, a), (other, b)))
-    return min(ends)
+    path_a = (*c.before, c)
+    path_b = (*d.before, d)
+    shared = 0  # chains on both paths
+    for x, y in zip(path_a, path_b, strict=False):
+        if x is not y:
+            break
+        shared += 1
+    end_a = path_a[shared].start if shared < len(path_a) else a.n
+    end_b = path_b[shared].start if shared < len(path_b) else b.n
+    return min(end_a, end_b)
 
 
 __all__ = ["SharedSequence", "common_prefix", "new_root"]

@@ -1,5 +1,4 @@
-"""Runs the actions of an instance with the parameters, choices and received message that an event
-gives.
+"""Runs actions with the parameters, choices and received message that an event gives.
 
 The search accesses the spec only through `StepRunner`, which compiles the instance (engines/python)
 and the expressions of the binding. Parameters that an event does not give are enumerated if they
@@ -13,7 +12,6 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from functools import lru_cache
 from math import prod
-from typing import Any
 
 from spectrace.base.errors import UsageError
 from spectrace.base.fast_dataclass import Same
@@ -24,6 +22,7 @@ from spectrace.core.typed.capacities import with_capacities_of
 from spectrace.core.typed.instance import Instance, MessageType, Transition
 from spectrace.core.typed.ir import Expr, Fit, Require, base_name
 from spectrace.core.typed.subtyping import is_subtype
+from spectrace.core.typed.traversal import free_names
 from spectrace.core.typed.types import card, values
 from spectrace.core.typed.values import Rec, Value
 from spectrace.engines.python.compiled import CompiledInstance
@@ -36,9 +35,7 @@ Valuation = Callable[[State, State | None, Env], Value]
 
 
 class TooManyOpenValues(Exception):
-    """An event leaves a parameter open, and there are too many ways (`n`) to choose the open
-    parameters.
-    """
+    """The parameters that an event does not give have too many combinations of values."""
 
     def __init__(self, action: Transition, name: str, n: int) -> None:
         super().__init__(
@@ -49,10 +46,9 @@ class TooManyOpenValues(Exception):
 
 
 def is_overflow(fault: EvaluationError) -> bool:
-    """Is the fault only that a value outgrew a size that the spec leaves out?
+    """Is the fault an overflow of a capacity, and not an error in the spec?
 
-    That is a limit of this program. Compiled code does not set `fault.needs`, so for its faults the
-    types of the `Fit` are compared.
+    Compiled code does not set `fault.needs`, so for its faults the types of the `Fit` are compared.
     """
     e = fault.node
     return bool(fault.needs) or (
@@ -61,7 +57,7 @@ def is_overflow(fault: EvaluationError) -> bool:
 
 
 def fault_text(instance: Instance, fault: EvaluationError) -> str:
-    """A fault with its place, for a diagnosis."""
+    """A fault with its location, for a diagnosis."""
     what = (
         "a value is too large for this program"
         if is_overflow(fault)
@@ -83,37 +79,34 @@ class Valuations:
 
     def function(self, e: Expr) -> Valuation:
         """The compiled expression."""
-        known = self.valuations.get(id(e))
-        if known is None:
-            known = self.valuations[id(e)] = e, self.valuation(e)
-        return known[1]
+        cached = self.valuations.get(id(e))
+        if cached is None:
+            cached = self.valuations[id(e)] = e, self.valuation(e)
+        return cached[1]
 
     def valuation(self, e: Expr) -> Valuation:
-        """Compiles an expression to a function of a state, the next state and the values of
-        names.
-        """
+        """Compiles an expression to a function of the state, the next state and the locals."""
         module = GeneratedModule(self.instance)
-        w = StatementWriter(module)
-        names = sorted(_free(e))
+        writer = StatementWriter(module)
+        names = sorted(free_names(e) - {""})
         for n in names:
-            w.env[n] = w.name(n)
-        text = w.expr(e)
+            writer.env[n] = writer.name(n)
+        text = writer.expr(e)
         lines = ["def value(S, AFTER, ENV):"]
-        lines += [f"{INDENT}{w.env[n]} = ENV[{n!r}]" for n in names]
-        for key, local in w.vars.items():
-            lines.append(
-                f"{INDENT}{local} = "
-                f"{'AFTER' if key.endswith(chr(39)) else 'S'}[{key.rstrip(chr(39))!r}]"
-            )
-        module.add([*lines, *(INDENT + line for line in w.out), f"{INDENT}return {text}"])
-        made: Any = module.execute()["value"]
-        return made  # type: ignore[no-any-return]
+        lines += [f"{INDENT}{writer.env[n]} = ENV[{n!r}]" for n in names]
+        for key, local in writer.vars.items():
+            state = "AFTER" if key.endswith("'") else "S"
+            variable = key.rstrip("'")
+            lines.append(f"{INDENT}{local} = {state}[{variable!r}]")
+        module.add([*lines, *(INDENT + line for line in writer.out), f"{INDENT}return {text}"])
+        function: Valuation = module.execute()["value"]
+        return function
 
 
 @lru_cache(maxsize=16)
-def _actions(instance: Same[Instance], network_outside: bool) -> CompiledInstance:
+def _compile_actions(instance: Same[Instance], network_outside: bool) -> CompiledInstance:
     """The compiled actions, for all searches in an instance."""
-    return CompiledInstance(replace(instance.it, properties=(), bound=None), log=network_outside)
+    return CompiledInstance(replace(instance.value, properties=(), bound=None), log=network_outside)
 
 
 class StepRunner(Valuations):
@@ -126,27 +119,28 @@ class StepRunner(Valuations):
         super().__init__(instance)
         self.network_outside = network_outside
         try:
-            self.compiled = _actions(Same(instance), network_outside)
+            self.compiled = _compile_actions(Same(instance), network_outside)
         except DomainTooLarge as why:
             place = instance.model.place(why.node)
             raise UsageError(
                 f"{place}: {why}",
-                "make it smaller in [sizes]: `{ max = FIELD }` is the least that a log needs",
+                "make it smaller in [sizes]: `{ max = FIELD }` gives the smallest size for a log",
             ) from None
         self.steps = {id(s.action): s for s in self.compiled.steps}
-        open_ = {id(a): [(n, card(t)) for n, t in a.params] for a in instance.actions}
-        self.large_params = {
-            a: ways if prod(n for _, n in ways) > MAX_VALUES else [] for a, ways in open_.items()
-        }
+        # action → its parameters with their numbers of values, if there are too many in all
+        self.large_params: dict[int, list[tuple[str, int]]] = {}
+        for action in instance.actions:
+            sizes = [(name, card(t)) for name, t in action.params]
+            self.large_params[id(action)] = sizes if prod(n for _, n in sizes) > MAX_VALUES else []
         self.discard_guards = {
-            id(a): _guard(a)
-            for a in instance.actions
-            if a.receive and a.receive.discard is not None
+            id(action): _guard(action)
+            for action in instance.actions
+            if action.receive and action.receive.discard is not None
         }
         nets = {
-            instance.messages[a.receive.message].var
-            for a in instance.actions
-            if a.receive and id(a) in self.discard_guards
+            instance.messages[action.receive.message].var
+            for action in instance.actions
+            if action.receive and id(action) in self.discard_guards
         }
         # the network variables from which messages are discarded
         self.discarding = () if network_outside else tuple(nets)
@@ -159,24 +153,22 @@ class StepRunner(Valuations):
     def outcomes(
         self, action: Transition, given: Env, message: Rec | None, state: State
     ) -> Iterator[ActionOutcome]:
-        """All outcomes of an action in a state, with these parameters and choices (by their names
-        in the spec) and this message. An outcome that faults has no state.
+        """All outcomes of an action in a state. An outcome that faults has no state.
+
+        `given`: parameters and choices, by their names in the spec.
         """
         self.check_open_parameters(action, given)
-        for choices, _, result in self.compiled.run_all(
-            self.steps[id(action)], state, given, message
-        ):
+        step = self.steps[id(action)]
+        for choices, _, result in self.compiled.run_all(step, state, given, message):
             if isinstance(result, EvaluationError):
                 yield ActionOutcome(None, choices, message, (), result)
             elif isinstance(result, int):
                 self.refusals[result] += 1
             else:
-                yield ActionOutcome(
-                    layer_large_maps(result[0]) if self.has_large_maps else result[0],
-                    choices,
-                    message,
-                    tuple(result[1]),
-                )
+                successor, sent = result
+                if self.has_large_maps:
+                    successor = layer_large_maps(successor)
+                yield ActionOutcome(successor, choices, message, tuple(sent))
 
     def deliverable(self, state: State, m: MessageType, receiver: Value) -> Iterable[Rec]:
         """The messages of a kind that a receiver (None: any) can take now, in any order."""
@@ -191,41 +183,37 @@ class StepRunner(Valuations):
         for var in self.discarding:
             if after[var] is not before[var]:
                 yield from before[var] - after[var]
-        yield from (
-            m
-            for m in sent
-            if (var := self.instance.messages[m.name].var) in self.discarding
-            and m not in after[var]
-        )
+        for message in sent:
+            var = self.instance.messages[message.name].var
+            if var in self.discarding and message not in after[var]:
+                yield message
 
-    def discards(self, action: Transition, given: Env, m: Rec, state: State) -> bool:
+    def discards(self, action: Transition, given: Env, message: Rec, state: State) -> bool:
         """Does a handler discard this message?"""
-        net = self.instance.messages[m.name].var
+        net = self.instance.messages[message.name].var
         guard = self.discard_guards[id(action)]
-        if not self.network_outside and m not in state[net]:
-            state = {**state, net: state[net] | {m}}
-        ways = self.compiled.run_all(self.steps[id(action)], state, given, m)
+        if not self.network_outside and message not in state[net]:
+            state = {**state, net: state[net] | {message}}
+        outcomes = self.compiled.run_all(self.steps[id(action)], state, given, message)
         return any(
             isinstance(result, int) and self.compiled.place(result) == guard
-            for _, _, result in ways
+            for _, _, result in outcomes
         )
 
-    def with_message(self, state: State, m: Rec) -> State:
+    def with_message(self, state: State, message: Rec) -> State:
         """The state with one more message in the network."""
         if self.network_outside:
             return state
-        var = self.instance.messages[m.name].var
-        content = state[self.instance.messages[m.name].var]
+        var = self.instance.messages[message.name].var
+        content = state[var]
         if self.instance.network == "set":
-            return {**state, var: content | {m}}
+            return {**state, var: content | {message}}
         if self.instance.network == "bag":
-            return {**state, var: content.add(m)}
-        sender = m.values[-1]
-        to = m.values[-2]
-        return {
-            **state,
-            var: content.set(sender, content[sender].set(to, (m, *content[sender][to]))),
-        }
+            return {**state, var: content.add(message)}
+        sender = message.values[-1]
+        to = message.values[-2]
+        channel = (message, *content[sender][to])
+        return {**state, var: content.set(sender, content[sender].set(to, channel))}
 
     def text(self, node: Require) -> str:
         """The place of a guard, and its source line."""
@@ -234,24 +222,16 @@ class StepRunner(Valuations):
         return f"line {line_name(span.line)}: {source.line(span.line).strip()}" if span else ""
 
     def check_open_parameters(self, action: Transition, given: Env) -> None:
-        """Raises TooManyOpenValues if the parameters that are not given have too many values
-        together.
-        """
-        left = [
+        """Raises TooManyOpenValues if the parameters that are not given cannot be enumerated."""
+        open_parameters = [
             (n, name) for name, n in self.large_params[id(action)] if base_name(name) not in given
         ]
-        if left and prod(n for n, _ in left) > MAX_VALUES:
-            raise TooManyOpenValues(action, max(left)[1], prod(n for n, _ in left))
+        if open_parameters and prod(n for n, _ in open_parameters) > MAX_VALUES:
+            raise TooManyOpenValues(
+                action, max(open_parameters)[1], prod(n for n, _ in open_parameters)
+            )
 
 
-def _guard(a: Transition) -> Require:
-    """The guard of a handler that may discard its message: the first `require` after the implicit
-    guards of its process.
-    """
-    return next(s for s in a.body if isinstance(s, Require) and s.span is not None)
-
-
-def _free(e: Expr) -> frozenset[str]:
-    from spectrace.core.typed.traversal import free_names
-
-    return free_names(e) - {""}
+def _guard(action: Transition) -> Require:
+    """The guard of a discarding handler: its first `require` that is not implicit."""
+    return next(s for s in action.body if isinstance(s, Require) and s.span is not None)

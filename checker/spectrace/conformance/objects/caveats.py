@@ -1,4 +1,4 @@
-"""Reasons why a verdict on a history says less than it seems to."""
+"""Warnings for verdicts on histories that prove less than they seem to."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ GROUPED_DIGITS = re.compile(r"-?[1-9]\d{0,2}(?:[, ']\d{3})+(?:\.\d+)?", re.ASCII
 
 
 def why_vacuous(history: History) -> str | None:
-    """Why it means nothing that this history is linearizable; None if it means something."""
+    """Why this history is trivially linearizable; None if it is not."""
     operations = history.operations
     if not operations:
         return "every operation failed, so there is nothing to check"
@@ -31,10 +31,10 @@ def why_vacuous(history: History) -> str | None:
 
 
 def warnings(history: History, verdict: str) -> Iterator[str]:
-    """What a reader of this verdict should know about the history."""
+    """The warnings to print with a verdict."""
     yield from history.warnings
     operations = history.operations
-    if pair := _look_alikes(operation.key for operation in operations):
+    if pair := _find_look_alikes(operation.key for operation in operations):
         yield f"{pair} are different keys"
     if verdict == "accept":
         if _all_overlap(operations):
@@ -43,23 +43,19 @@ def warnings(history: History, verdict: str) -> Iterator[str]:
         if reads and not any(operation.known for operation in reads):
             yield "no read has a known outcome, so no value was checked"
     if verdict == "reject":
-        if pair := _look_alikes(
-            x for operation in operations for x in (operation.given, operation.answer)
-        ):
+        values = (x for operation in operations for x in (operation.given, operation.answer))
+        if pair := _find_look_alikes(values):
             yield f"{pair} are different values"
-        returned = next(
-            (operation for operation in operations if _returns_unopened_object(operation)), None
-        )
-        if returned and not any(
-            True for operation in operations for _ in objects_in(operation.given)
-        ):
+        returned = next(filter(_reads_object, operations), None)
+        written = [x for operation in operations for x in objects_in(operation.given)]
+        if returned and not written:
             yield (
                 f"`{returned.f}` returns objects, but none is written; "
-                "if a field of them holds the result, name it `value`"
+                "if one of their fields holds the result, name it `value`"
             )
 
 
-def _returns_unopened_object(operation: ClientOperation) -> bool:
+def _reads_object(operation: ClientOperation) -> bool:
     return (
         operation.known
         and isinstance(operation.answer, dict)
@@ -69,12 +65,12 @@ def _returns_unopened_object(operation: ClientOperation) -> bool:
 
 def _all_overlap(operations: list[ClientOperation]) -> bool:
     """Are there several operations, of which none returns before another is called?"""
-    return (
-        len(operations) > 1 and min(operation.ret for operation in operations) > operations[-1].call
-    )
+    if len(operations) < 2:
+        return False
+    return min(operation.ret for operation in operations) > operations[-1].call
 
 
-def _look_alikes(values: Iterable[Any]) -> str | None:
+def _find_look_alikes(values: Iterable[Any]) -> str | None:
     """Two values that differ only in spaces, in the encoding of accents, or in their notation."""
     spellings: dict[Any, Any] = {}
     for value in dict.fromkeys(x for x in values if type(x) in (str, int, float)):

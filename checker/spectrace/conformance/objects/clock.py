@@ -1,6 +1,6 @@
-"""The times in a history, as whole ticks, with all their digits.
+"""Converts the times in a history to integer ticks, without losing digits.
 
-They may be numbers of any unit, or dates.
+A time may be a number in any unit, or a date.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ DURATION = re.compile(r"([0-9]+(?:\.[0-9]+)?) ?([a-zµ]+)")
 # a larger time without a unit is taken as milliseconds, microseconds or nanoseconds
 MAX_SECONDS = 10**11
 UNIX_SECONDS = range(10**9, 10**10)  # seconds in this range are taken as Unix time: 2001 to 2286
-UNIT_HINT = "a name can have a unit, as `start_ms` or `duration_us`"
+UNIT_HINT = "put the unit in the field's name, as in `start_ms` or `duration_us`"
 TICK_PLACES = 18  # decimal places of a tick, in seconds
 EXACT = Context(prec=100)
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
@@ -66,7 +66,7 @@ class HistoryClock:
             self._check_notation(line, name, "absolute")
             places = self.units[line.file].get(name)
             return _scale(number, self._unit(int(number)) if places is None else places)
-        if is_blank(x) or isinstance(x, float):  # an infinite time is none
+        if is_blank(x) or isinstance(x, float):  # NaN and infinity mean no time
             return None
         if isinstance(x, str) and (parsed := _parse_date(x.strip())):
             moment, notation = parsed
@@ -90,7 +90,8 @@ class HistoryClock:
             why = "the day or the month may come first"
         what = f"`{name}` is {line.data[name]!r:.60}, and {why}"
         raise UsageError(
-            f"{line.place}: {what}", "write all times alike, as in 2026-03-04T10:00:01Z"
+            f"{line.place}: {what}",
+            "write all times in the same format, as in 2026-03-04T10:00:01Z",
         )
 
     def _unit(self, x: int) -> int:
@@ -105,18 +106,18 @@ class HistoryClock:
         return places if self.dated and is_unix_time else self.places
 
     def length(self, line: LogLine, name: str) -> int | None:
-        """The duration in a field, which is a number or a text such as `1.5ms`; None if there is
-        none. Raises UsageError.
+        """The duration in a field: a number, or a string such as `1.5ms`. Raises UsageError.
+
+        None if the field is empty.
         """
         x = line.data.get(name)
         if is_blank(x):
             return None
         units = self.units[line.file]
         if (number := _number(x)) is not None:
-            if name not in units and (
-                not self.dated or (self.places == 9 and number != int(number))
-            ):
-                raise UsageError(f"{line.place}: what is the unit of `{name}`?", UNIT_HINT)
+            is_below_nanoseconds = self.places == 9 and number != int(number)
+            if name not in units and (not self.dated or is_below_nanoseconds):
+                raise UsageError(f"{line.place}: the unit of `{name}` is unknown", UNIT_HINT)
             return _scale(number, units.get(name, self.places or 0))
         if (seconds := length_of(x)) is None:
             raise UsageError(
@@ -125,13 +126,10 @@ class HistoryClock:
         return _scale(round(seconds * 1e9), 9)
 
     def check_unit(self, line: LogLine, name: str) -> None:
-        """For an uncertainty in seconds, the unit of the times must be known.
-
-        Raises UsageError.
-        """
+        """Raises UsageError if an uncertainty is given, but the unit of the times is unknown."""
         if self.uncertainty and name not in self.units[line.file] and not self.dated:
             raise UsageError(
-                f"{line.place}: what is the unit of `{name}`? The clocks may differ by "
+                f"{line.place}: the unit of `{name}` is unknown, but the clocks may differ by "
                 f"{self.uncertainty:g} s",
                 UNIT_HINT,
             )
@@ -152,7 +150,8 @@ def check_not_rounded(line: LogLine, name: str) -> None:
 def _parse_date(text: str) -> tuple[datetime, str] | None:
     """A date and its notation: only those of one notation can be compared.
 
-    That is "absolute", "local" without a time zone, or the day itself if it is ambiguous."""
+    That is "absolute", "local" without a time zone, or the day itself if it is ambiguous.
+    """
     if moment := parse_date(text):
         return (moment, "absolute") if moment.tzinfo else (moment.replace(tzinfo=UTC), "local")
     parts = DAY_AND_TIME.fullmatch(text)
@@ -210,7 +209,7 @@ def _number(x: Any) -> int | Decimal | None:
 
 
 def _scale(x: int | Decimal, places: int) -> int:
-    """A number of a unit with so many decimal places, in ticks."""
+    """Converts to ticks from a unit of 10**-places seconds."""
     scale: int = 10 ** (TICK_PLACES - places)
     return x * scale if isinstance(x, int) else round(EXACT.multiply(x, scale))
 
@@ -222,8 +221,9 @@ def is_time(x: Any) -> bool:
 
 
 def find_interval_fields(lines: list[LogLine]) -> tuple[str, str, str] | None:
-    """The names of the start, end and duration fields (one of them empty), if each operation is one
-    line. None if calls and answers have separate lines. Raises UsageError.
+    """The names of the start, end and duration fields, one of which is empty.
+
+    None if calls and responses have separate lines. Raises UsageError.
     """
     for names in (TIMES, [(a, b) for a in (*FIRST, *LAST, *STAMPS) for b in LENGTHS]):
         for a, b in names:

@@ -1,7 +1,7 @@
-"""Tells objects that are values from objects that only carry one.
+"""Distinguishes objects that are values from envelopes that only carry one.
 
-`{"Value": 1, "Revision": 7}` may be a stored value, or an envelope around the value 1.  The
-objects that the history writes decide it, once for all results of one kind of operation.
+`{"Value": 1, "Revision": 7}` may be a stored value, or an envelope around the value 1. That is
+decided from the objects that the history writes, once for all results of one kind of operation.
 """
 
 from __future__ import annotations
@@ -48,7 +48,7 @@ class WrittenObjects:
         return not any(frozenset(x) in self.shapes for x in objects)
 
     def says_unknown(self, result: Any) -> bool:
-        """Is a result no value, but a report that the outcome is unknown?"""
+        """Is this result a report that the outcome is unknown, and not a value?"""
         if not isinstance(result, dict) or frozenset(result) in self.shapes:
             return False
         report = normalize_fields(result)
@@ -59,7 +59,7 @@ class WrittenObjects:
 
 
 def content(envelope: dict[str, Any]) -> Any:
-    """What an envelope carries; the object itself if no field of it says so."""
+    """The content of an envelope; the object itself if it has no content field."""
     parts = normalize_fields(envelope)
     if first(parts, PRESENCE) is False:
         return None

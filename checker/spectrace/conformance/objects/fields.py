@@ -30,8 +30,14 @@ NAMES = (
     "cmd",
 )
 CLIENTS = ("process", "client", "clientid", "client_id", "thread", "worker", "session")
-CALL_IDS = ("id", "request_id", "req_id", "call_id", "op_id")  # the same for a call and its answer
-KINDS = ("type", "kind", "event", "phase")  # is it a call or an answer?
+CALL_IDS = (
+    "id",
+    "request_id",
+    "req_id",
+    "call_id",
+    "op_id",
+)  # the same for a call and its response
+KINDS = ("type", "kind", "event", "phase")  # is it a call or a response?
 KEYS = ("key", "k", "register", "resource", "object", "path")
 ARGUMENTS = (
     "input",
@@ -170,10 +176,10 @@ def is_operation(f: Any) -> bool:
     )
 
 
-def normalize_fields(d: dict[str, Any]) -> dict[str, Any]:
+def normalize_fields(data: dict[str, Any]) -> dict[str, Any]:
     """A line or an envelope with the usual names of its fields. Keywords lose EDN's colon."""
     result = {}
-    for key, value in d.items():
+    for key, value in data.items():
         name = field_name(key)
         is_keyword = type(value) is str and name in KEYWORDS
         result[name] = value.strip().removeprefix(":") if is_keyword else value
@@ -201,22 +207,20 @@ def field_name(key: str) -> str:
 
 
 def unit_of(key: str) -> dict[str, int]:
-    """{known name of the key: decimal places of its unit}, as {"start": 3} for `start_ms`; empty if
-    the key has no unit.
-    """
+    """The unit in the name of a field, in decimal places: {"start": 3} for `start_ms`."""
     match = UNIT.search(_snake_case(key))
     return {field_name(key): UNITS[match[0]]} if match else {}
 
 
-def first(d: dict[str, Any], names: tuple[str, ...], default: Any = None) -> Any:
+def first(data: dict[str, Any], names: tuple[str, ...], default: Any = None) -> Any:
     for name in names:
-        if name in d:
-            return d[name]
+        if name in data:
+            return data[name]
     return default
 
 
-def first_name(d: dict[str, Any], names: tuple[str, ...]) -> str | None:
-    return next((n for n in names if n in d), None)
+def first_name(data: dict[str, Any], names: tuple[str, ...]) -> str | None:
+    return next((n for n in names if n in data), None)
 
 
 def is_placeholder(x: Any) -> bool:
@@ -263,45 +267,38 @@ def parse_outcome(reported: Any) -> str | None:
         if not 200 <= reported < 600:
             return None
         return "ok" if reported < 300 else "info"
-    return (
-        END.get(reported.lower().replace("-", "_").replace(" ", "_"))
-        if isinstance(reported, str)
-        else None
-    )
+    if isinstance(reported, str):
+        return END.get(reported.lower().replace("-", "_").replace(" ", "_"))
+    return None
 
 
-def arguments(d: dict[str, Any], is_cas: bool) -> Any:
+def arguments(data: dict[str, Any], is_cas: bool) -> Any:
     """The arguments of an operation, from the fields of a line; MISSING if no field gives them."""
-    if is_cas and not isinstance(first(d, ARGUMENTS), list):
-        pair = first(d, OLD, MISSING), first(d, NEW, MISSING)
+    if is_cas and not isinstance(first(data, ARGUMENTS), list):
+        pair = first(data, OLD, MISSING), first(data, NEW, MISSING)
         if MISSING not in pair:
             return list(pair)
-    given = [d[n] for n in (*ARGUMENTS, *NEW[:1]) if n in d]
+    given = [data[n] for n in (*ARGUMENTS, *NEW[:1]) if n in data]
     return next((x for x in given if x is not None), None) if given else MISSING
 
 
 def find_unread_keys(rows: list[dict[str, Any]]) -> list[str]:
-    """Unrecognized fields that could be keys: a few distinct strings or numbers recur in many
-    lines.
-    """
+    """Unrecognized fields that could be keys, because a few values recur in many lines."""
     known = KNOWN.union(
         KEYS, CALL_IDS, ARGUMENTS, ANSWERS, CHANGED, OLD, NEW, OUTCOMES, ERRORS, KINDS, ("index",)
     )
-    out = []
-    for name in dict.fromkeys(k for d in rows for k in d if k not in known):
-        values = [d[name] for d in rows if isinstance(d.get(name), str | int)]
+    candidates = []
+    for name in dict.fromkeys(k for data in rows for k in data if k not in known):
+        values = [data[name] for data in rows if isinstance(data.get(name), str | int)]
         if 1 < len({*values}) <= len(values) / 2:
-            out.append(name)
-    return out
+            candidates.append(name)
+    return candidates
 
 
-def outcome_of(d: dict[str, Any], line: LogLine) -> str:
-    """ok, fail, or info if it is unknown whether an answered operation took effect.
-
-    Raises UsageError.
-    """
+def outcome_of(data: dict[str, Any], line: LogLine) -> str:
+    """The outcome in a response: "ok", "fail" or "info" (unknown). Raises UsageError."""
     for name in OUTCOMES:
-        if name not in d or is_blank(reported := d[name]):
+        if name not in data or is_blank(reported := data[name]):
             continue
         outcome = parse_outcome(reported)
         if outcome in ("fail", "info") or reported == "ok":
@@ -311,13 +308,13 @@ def outcome_of(d: dict[str, Any], line: LogLine) -> str:
             raise UsageError(
                 f"{line.place}: `{name}` is {reported!r:.60}, "
                 "which is not an outcome of an operation",
-                f"there are {known}",
+                f"the outcomes are {known}",
             )
-    if not is_blank(reported := d.get("ok")):
+    if not is_blank(reported := data.get("ok")):
         if parse_bool(reported) is None and parse_outcome(reported) is None:
             raise UsageError(
                 f"{line.place}: `ok` is {reported!r:.60}, which is neither true nor false"
             )
         if not parse_bool(reported) and parse_outcome(reported) != "ok":
             return "info"
-    return "info" if any(is_error(d[n]) for n in ERRORS if n in d) else "ok"
+    return "info" if any(is_error(data[n]) for n in ERRORS if n in data) else "ok"

@@ -1,4 +1,4 @@
-"""Reads histories: which operations the clients of an object called, with answers and times.
+"""Reads histories: the operations that clients called on an object, with results and times.
 
 A file is NDJSON, a JSON array, a table, EDN, or has the columns of Jepsen's history.txt. `fields`
 has the names that its fields can have.
@@ -86,27 +86,20 @@ HINT = "`spectrace docs linearizable` explains histories"
 
 @dataclass
 class ClientOperation:
-    """One operation.
+    """One operation of a client."""
 
-    `f`: its name.
-    `given`, `answer`: its argument and result as JSON, or MISSING.
-    `call`, `ret`: the positions of call and answer in real time; `ret` is NEVER if the outcome is
-        unknown.
-    `at`, `done`: the lines of both.
-    """
-
-    f: str
+    f: str  # its name
     key: Any
-    given: Any
+    given: Any  # its argument as JSON, or MISSING
     process: Any
-    call: int
-    at: LogLine
-    answer: Any = MISSING
-    # the line has a real answer field, not just Jepsen's echo of the argument
+    call: int  # the position of its call in real time
+    at: LogLine  # the line of its call
+    answer: Any = MISSING  # its result as JSON
+    # the line has a real result field, not just Jepsen's echo of the argument
     explicit: bool = False
-    ret: int = NEVER
-    done: LogLine | None = None
-    failed: bool = False
+    ret: int = NEVER  # the position of its response; NEVER if the outcome is unknown
+    done: LogLine | None = None  # the line of its response
+    failed: bool = False  # it certainly had no effect
     changed: Any = MISSING  # whether it changed anything, if a separate field says so
     envelope: dict[str, Any] | None = None  # the object from which `answer` was taken
 
@@ -117,16 +110,12 @@ class ClientOperation:
 
 @dataclass
 class History:
-    """All operations that may have taken effect, in the order of their calls.
-
-    `failed`: the number of those that certainly did not, and are left out.
-    `ignored`: the number of lines that belong to no operation.
-    """
+    """All operations that may have taken effect, in the order of their calls."""
 
     name: str
     operations: list[ClientOperation]
-    failed: int = 0
-    ignored: int = 0
+    failed: int = 0  # operations that certainly had no effect, and are left out
+    ignored: int = 0  # lines that belong to no operation
     several: bool = False  # it was read from several files
     unread: tuple[str, ...] = ()  # fields that could be keys, if no operation has one
     order_lost: bool = False  # only the uncertainty of the clocks makes all operations overlap
@@ -174,22 +163,21 @@ def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequenc
         line.data = normalize_fields(line.data)
     clock = HistoryClock(units, uncertainty)
     names = find_interval_fields(lines)
-    spans = (
-        _read_complete(history, lines, names, clock)
-        if names
-        else _read_events(history, lines, clock)
-    )
+    if names:
+        spans = _read_complete(history, lines, names, clock)
+    else:
+        spans = _read_events(history, lines, clock)
     _read_values(spans, initial)
-    _rank(history, spans, clock.margin)
+    _rank_times(history, spans, clock.margin)
     if not history.operations and not history.failed:
         fields = ", ".join(f"`{k}`" for k in lines[0].data)
         shapes = "a line has `op`, `start` and `end`; or `op` and `type`, which is `invoke` or `ok`"
         raise UsageError(
             f"{name}: the history has no operations",
-            f"{shapes}.  The first one has {fields or 'no fields'}",
+            f"{shapes}. The first one has {fields or 'no fields'}",
         )
     if not whole:
-        _split(history.operations)
+        _split_keys(history.operations)
     if all(operation.key is None for operation in history.operations):
         history.unread = tuple(find_unread_keys([x.data for x in lines]))
     return history
@@ -206,10 +194,10 @@ def _lines(log: Log) -> Iterator[LogLine]:
         yield from _array(log, data)
     elif first in (b"{", b""):
         lines = _indented_object(log, data) or list(log)
-        whole = len(lines) == 1 and not any(n in lines[0].data for n in CLIENTS)
-        inside = [v for v in lines[0].data.values() if _objects(v)] if whole else []
-        if len(inside) == 1:  # `{"history": [...]}`
-            yield from (LogLine(log.name, n, x) for n, x in enumerate(inside[0], 1))
+        may_be_wrapper = len(lines) == 1 and not any(n in lines[0].data for n in CLIENTS)
+        lists = [v for v in lines[0].data.values() if _is_object_list(v)] if may_be_wrapper else []
+        if len(lists) == 1:  # `{"history": [...]}`
+            yield from (LogLine(log.name, n, x) for n, x in enumerate(lists[0], 1))
         else:
             yield from lines
     elif not EDN_START.match(data) and (table := log.table()):
@@ -228,15 +216,15 @@ def _indented_object(log: Log, data: bytes) -> list[LogLine]:
         whole = EXACT_TIMES.decode(data)
     except msgspec.DecodeError:
         return []
-    return [LogLine(log.name, 1, whole)] if any(map(_objects, whole.values())) else []
+    return [LogLine(log.name, 1, whole)] if any(map(_is_object_list, whole.values())) else []
 
 
-def _objects(x: Any) -> bool:
+def _is_object_list(x: Any) -> bool:
     return isinstance(x, list) and bool(x) and all(isinstance(y, dict) for y in x)
 
 
 def _is_json(data: bytes) -> bool:
-    """Does it begin like JSON?  Keys of EDN maps are keywords, and have no colon after them."""
+    """Does the file begin like JSON? In an EDN map, no colon follows a key."""
     return re.match(rb"\s*\[?\s*(\{\s*(\"([^\"\\]|\\.)*\"\s*:|\})|[^:{]*\Z)", data) is not None
 
 
@@ -249,18 +237,17 @@ def _array(log: Log, data: bytes) -> Iterator[LogLine]:
         raise UsageError(f"{log.name}: nested too deeply") from None
     for n, x in enumerate(items, 1):
         if not isinstance(x, dict):
-            raise UsageError(f"{log.name}: element {n} is no object", HINT)
+            raise UsageError(f"{log.name}: element {n} is not an object", HINT)
         yield LogLine(log.name, n, x)
 
 
 def _edn(log: Log, data: bytes) -> Iterator[LogLine]:
     try:
         text = re.sub(r"\r\n?", "\n", data.decode())
-        forms = (
-            [(n, to_json(x)) for n, x in parse_forms(text)]
-            if data.lstrip()[:1] in (b"{", b"[", b"(", b"#", b";")
-            else list(parse_columns(text))
-        )
+        if data.lstrip()[:1] in (b"{", b"[", b"(", b"#", b";"):
+            forms = [(n, to_json(form)) for n, form in parse_forms(text)]
+        else:
+            forms = list(parse_columns(text))
     except UnicodeDecodeError:
         raise UsageError(f"{log.name}: this is not text", HINT) from None
     except RecursionError:
@@ -268,10 +255,9 @@ def _edn(log: Log, data: bytes) -> Iterator[LogLine]:
     except NotEdn as why:
         raise UsageError(f"{log.name}:{why.line}: not EDN: {why}", HINT) from None
     if not forms:
-        hint = "`spectrace extract` makes a history of a text log: see `spectrace docs extract`"
+        hint = "`spectrace extract` converts a text log to a history: see `spectrace docs extract`"
         raise UsageError(
-            f"{log.name}: this is neither JSON nor CSV nor EDN nor lines of `process :type :f "
-            "value`",
+            f"{log.name}: this is not JSON, CSV, EDN, or lines of `process :type :f value`",
             hint,
         )
     for n, x in forms:
@@ -283,13 +269,14 @@ def _edn(log: Log, data: bytes) -> Iterator[LogLine]:
 # ── events ──
 
 
-def _event_kind(d: dict[str, Any]) -> str | None:
-    kind = first(d, KINDS)
-    kind = ("call", "return")[kind] if kind in (0, 1) and "id" in d else kind
+def _event_kind(data: dict[str, Any]) -> str | None:
+    kind = first(data, KINDS)
+    if kind in (0, 1) and "id" in data:  # as Porcupine writes events
+        return "return" if kind else "call"
     return kind.lower() if isinstance(kind, str) else None
 
 
-def _positions(out: History, lines: list[LogLine], clock: HistoryClock) -> list[int]:
+def _real_time_positions(history: History, lines: list[LogLine], clock: HistoryClock) -> list[int]:
     """The position of each line in real time.
 
     That is its timestamp with several files, with clock skew, or if the timestamps are out of order
@@ -298,10 +285,10 @@ def _positions(out: History, lines: list[LogLine], clock: HistoryClock) -> list[
     kinds = {*BEGIN, *END}
     events = [x for x in lines if _event_kind(x.data) in kinds]
     stamp = next((s for s in STAMPS if all(is_time(x.data.get(s)) for x in events)), "")
-    if events and not stamp and (out.several or clock.uncertainty):
+    if events and not stamp and (history.several or clock.uncertainty):
         raise UsageError(
-            f"{events[0].place}: calls and answers of several clocks or files need a time each "
-            "(`time`)",
+            f"{events[0].place}: with several files or clocks, "
+            "each call and response needs a `time`",
             HINT,
         )
     if not any("index" in x.data or "number" in x.data for x in events):
@@ -309,13 +296,13 @@ def _positions(out: History, lines: list[LogLine], clock: HistoryClock) -> list[
             check_not_rounded(line, stamp)
         if not stamp and (partial := next((s for s in STAMPS for x in events if s in x.data), "")):
             line = next(x for x in events if not is_time(x.data.get(partial)))
-            out.warnings.append(
+            history.warnings.append(
                 f"{line.place}: `{partial}` is not a time, so the order of the lines was used"
             )
     times = {id(x): clock.read(x, stamp) or 0 for x in events} if stamp else {}
     if clock.uncertainty and events:
         clock.check_unit(events[0], stamp)
-    elif not out.several and _is_ordered(list(times.values()), events):
+    elif not history.several and _is_ordered(list(times.values()), events):
         return list(range(len(lines)))
     return [times.get(id(x), 0) for x in lines]
 
@@ -325,146 +312,161 @@ def _is_ordered(times: list[int], events: list[LogLine]) -> bool:
 
 
 def _call_id_field(lines: list[LogLine]) -> str:
-    """The field that says which answer belongs to which call; empty if there is no such field."""
+    """The field that says which response belongs to which call; empty if there is none."""
     events = [x.data for x in lines if _event_kind(x.data) in BEGIN or _event_kind(x.data) in END]
     for name in CALL_IDS:
-        calls = Counter(d[name] for d in events if isinstance(d.get(name), str | int))
+        calls = Counter(data[name] for data in events if isinstance(data.get(name), str | int))
         if events and calls.total() == len(events) and max(calls.values()) == 2:
             return name
     return ""
 
 
-def _read_events(out: History, lines: list[LogLine], clock: HistoryClock) -> list[TimedOperation]:
-    open_: dict[Any, TimedOperation] = {}
+def _read_events(
+    history: History, lines: list[LogLine], clock: HistoryClock
+) -> list[TimedOperation]:
+    pending: dict[Any, TimedOperation] = {}
     spans: list[TimedOperation] = []
     id_field = _call_id_field(lines)
-    called = {key_of(first(x.data, NAMES)) for x in lines if _event_kind(x.data) in BEGIN} - {
-        MISSING
-    }
-    for n, line in zip(_positions(out, lines, clock), lines, strict=True):
-        d = line.data
-        kind = _event_kind(d)
-        who = first(d, (*CLIENTS, "node"))
-        if (
-            who == "nemesis"
-            or {"action", "clock"} <= d.keys()
-            or not isinstance(kind, str)
-            or (kind not in BEGIN and kind not in END)
-        ):
-            if type(who) is int and first(d, NAMES) is not None and isinstance(kind, str):
-                known = sorted({*BEGIN, *END})
-                raise UsageError(
-                    f"{line.place}: `{kind}` is not a kind of event",
-                    suggest_name(kind, known) or f"there are {', '.join(known)}",
-                )
-            is_client = first(d, CLIENTS) not in (None, "nemesis")
-            if is_client and key_of(first(d, NAMES)) in called:
-                reported = value_text(first(d, KINDS))
-                hint = "`type` is `invoke`, `ok`, `fail` or `info`"
-                raise UsageError(f"{line.place}: {reported} is not a kind of event", hint)
-            out.ignored += 1
+    called = {key_of(first(x.data, NAMES)) for x in lines if _event_kind(x.data) in BEGIN}
+    called.discard(MISSING)
+    for position, line in zip(_real_time_positions(history, lines, clock), lines, strict=True):
+        data = line.data
+        kind = _event_kind(data)
+        process = first(data, (*CLIENTS, "node"))
+        is_step_of_node = {"action", "clock"} <= data.keys()  # in a record of `spectrace run`
+        if process == "nemesis" or is_step_of_node or (kind not in BEGIN and kind not in END):
+            _check_not_an_operation(line, process, called)
+            history.ignored += 1
             continue
-        if "id" in d and "type" not in d:
-            pair = d["id"]
-        elif "number" in d:
-            pair = (str(who), str(d["number"]))
+        assert kind is not None
+        if "id" in data and "type" not in data:
+            call_id = data["id"]
+        elif "number" in data:
+            call_id = (str(process), str(data["number"]))
         else:
-            pair = who
-        pair = key_of(d[id_field] if id_field else pair)
-        pair = (line.file, pair) if out.several else pair
+            call_id = process
+        call_id = key_of(data[id_field] if id_field else call_id)
+        call_id = (line.file, call_id) if history.several else call_id
         if kind in BEGIN:
-            open_[pair] = span = TimedOperation(_operation(d, line, who), n)
+            pending[call_id] = span = TimedOperation(_operation(data, line, process), position)
             spans.append(span)
-        elif pair in open_:
-            span = open_.pop(pair)
-            if n < span.begin:
+        elif call_id in pending:
+            span = pending.pop(call_id)
+            if position < span.begin:
                 raise UsageError(
-                    f"{line.place}: this answer comes before its call, at {span.operation.at.place}"
+                    f"{line.place}: this response comes before its call, "
+                    f"at {span.operation.at.place}"
                 )
             _check_same_operation(span.operation, line)
-            status = outcome_of(d, line) if END[kind] == "ok" else END[kind]
-            span.answered(d, line, status, n)
+            status = outcome_of(data, line) if END[kind] == "ok" else END[kind]
+            span.complete(data, line, status, position)
         elif END[kind] == "info":  # Jepsen reports other things as `info`, too
-            out.ignored += 1
+            history.ignored += 1
         else:
-            raise UsageError(f"{line.place}: process {pair} gets an answer without a call", HINT)
+            raise UsageError(
+                f"{line.place}: process {call_id} gets a response without a call", HINT
+            )
     return spans
 
 
-def _check_same_operation(operation: ClientOperation, answer: LogLine) -> None:
-    """Raises UsageError if an answer names another operation or key than its call."""
+def _check_not_an_operation(line: LogLine, process: Any, called: set[Any]) -> None:
+    """Raises UsageError if a line to be ignored looks like an event with a misspelt kind.
+
+    `called`: the names of the history's operations.
+    """
+    kind = _event_kind(line.data)
+    name = first(line.data, NAMES)
+    if type(process) is int and name is not None and kind is not None:
+        kinds = sorted({*BEGIN, *END})
+        hint = suggest_name(kind, kinds) or f"the kinds are {', '.join(kinds)}"
+        raise UsageError(f"{line.place}: `{kind}` is not a kind of event", hint)
+    is_client = first(line.data, CLIENTS) not in (None, "nemesis")
+    if is_client and key_of(name) in called:
+        reported = value_text(first(line.data, KINDS))
+        hint = "`type` is `invoke`, `ok`, `fail` or `info`"
+        raise UsageError(f"{line.place}: {reported} is not a kind of event", hint)
+
+
+def _check_same_operation(operation: ClientOperation, response: LogLine) -> None:
+    """Raises UsageError if a response names another operation or key than its call."""
     for names in (NAMES, KEYS):
         name = first_name(operation.at.data, names) or ""
-        asked = operation.at.data.get(name)
-        reported = answer.data.get(name)
-        if is_blank(asked) or is_blank(reported) or asked == reported:
+        in_call = operation.at.data.get(name)
+        in_response = response.data.get(name)
+        if is_blank(in_call) or is_blank(in_response) or in_call == in_response:
             continue
         if names is NAMES and (
-            not is_operation(reported)
-            or possible_actions(reported)[0] in possible_actions(operation.f)
+            not is_operation(in_response)
+            or possible_actions(in_response)[0] in possible_actions(operation.f)
         ):
             continue
         what = (
-            f"this answer has `{name}` {reported!r:.60}, "
-            f"but its call at {operation.at.place} has {asked!r:.60}"
+            f"this response has `{name}` {in_response!r:.60}, "
+            f"but its call at {operation.at.place} has {in_call!r:.60}"
         )
         raise UsageError(
-            f"{answer.place}: {what}", "calls of one client that overlap need an `id` each"
+            f"{response.place}: {what}", "calls of one client that overlap need an `id` each"
         )
 
 
-def _operation(d: dict[str, Any], line: LogLine, who: Any) -> ClientOperation:
-    f, key, given = _name_key_and_argument(d)
+def _operation(data: dict[str, Any], line: LogLine, process: Any) -> ClientOperation:
+    f, key, given = _name_key_and_argument(data)
     if type(f) is int and 0 <= f < len(CODES):
         f = CODES[f]
     # some histories leave it out if all operations are transactions
     if f is None and from_micro_operations(given):
         f = "txn"
     if not isinstance(f, str):
-        fields = ", ".join(f"`{k}`" for k in d)
-        if name := first_name(d, NAMES):
+        fields = ", ".join(f"`{k}`" for k in data)
+        if name := first_name(data, NAMES):
             hint = "each line is a call; a table has no rows of units, totals or notes"
             raise UsageError(
-                f"{line.place}: `{name}` is {value_text(f):.60}, which names no operation", hint
+                f"{line.place}: `{name}` is {value_text(f):.60}, which is not an operation", hint
             )
         raise UsageError(
             f"{line.place}: this call does not name its operation (`f`)",
-            f"`op`, `operation` or `method` would; there are {fields}",
+            f"name the field `op`, `operation` or `method`; the line has {fields}",
         )
-    return ClientOperation(f, key, given, who, 0, line)
+    return ClientOperation(f, key, given, process, 0, line)
 
 
-def _name_key_and_argument(d: dict[str, Any]) -> tuple[Any, Any, Any]:
+def _name_key_and_argument(data: dict[str, Any]) -> tuple[Any, Any, Any]:
     """The operation that is called, its key and its argument."""
-    f = first(d, NAMES)
-    key = first(d, KEYS)
+    f = first(data, NAMES)
+    key = first(data, KEYS)
     is_named = f is not None
     if (
         f is None
-        and isinstance(reported := d.get("type"), str)
+        and isinstance(reported := data.get("type"), str)
         and parse_outcome(reported) is None
         and reported.lower() not in BEGIN
     ):
         f = reported
         is_named = is_operation(f)
-    given = d.get("input", MISSING)
-    if given is MISSING and isinstance(value := d.get("value"), dict):
+    given = data.get("input", MISSING)
+    if given is MISSING and isinstance(value := data.get("value"), dict):
         inner = first(normalize_fields(value), NAMES)
         if inner is not None and (not is_named or (is_operation(inner) and not is_operation(f))):
             given = value
     if isinstance(given, dict):
-        return _open_input(given, f, key, is_named)
+        return _unpack_input(given, f, key, is_named)
     # `spectrace run`
-    if "number" in d and isinstance(d.get("args"), list) and d["args"] and kind(f) != "txn":
-        key, *more = d["args"]
+    if (
+        "number" in data
+        and isinstance(data.get("args"), list)
+        and data["args"]
+        and kind(f) != "txn"
+    ):
+        key, *more = data["args"]
         return f, key, more[0] if len(more) == 1 else more or None
-    return f, key, arguments(d, kind(f) == "cas")
+    return f, key, arguments(data, kind(f) == "cas")
 
 
-def _open_input(given: dict[str, Any], f: Any, key: Any, is_named: bool) -> tuple[Any, Any, Any]:
+def _unpack_input(given: dict[str, Any], f: Any, key: Any, is_named: bool) -> tuple[Any, Any, Any]:
     """The operation, key and argument of an input object. `f`, `key`: what the line itself says.
 
-    A field such as `name` or `path` belongs to the argument if the line has that information."""
+    A field such as `name` or `path` belongs to the argument if the line has that information.
+    """
     parts = normalize_fields(given)
     taken = set[str]()
     name = first_name(parts, (*NAMES, "type", "kind"))
@@ -488,29 +490,33 @@ def _open_input(given: dict[str, Any], f: Any, key: Any, is_named: bool) -> tupl
 
 
 def _read_complete(
-    out: History, lines: list[LogLine], names: tuple[str, str, str], clock: HistoryClock
+    history: History, lines: list[LogLine], names: tuple[str, str, str], clock: HistoryClock
 ) -> list[TimedOperation]:
-    call, back, length = names
+    start_field, end_field, duration_field = names
     spans: list[TimedOperation] = []
     for line in lines:
-        is_call = (call or back) in line.data or _looks_like_a_call(line.data, names)
+        is_call = (start_field or end_field) in line.data or _looks_like_a_call(line.data, names)
         if not is_call or first(line.data, CLIENTS) == "nemesis":
-            out.ignored += 1
+            history.ignored += 1
             continue
-        check_not_rounded(line, call or back)
-        begin, end = (clock.read(line, t) if t else None for t in (call, back))
-        clock.check_unit(line, call or back)
-        took = clock.length(line, length) if length else None
-        if took is not None and (begin is None) != (end is None):
-            begin, end = (
-                (end - took, end) if end is not None else ((begin or 0), (begin or 0) + took)
-            )
-        d = {k: v for k, v in line.data.items() if k not in names}
-        span = TimedOperation(_operation(d, line, first(d, CLIENTS)), begin or 0)
-        span.answered(d, line, outcome_of(d, line), end)
+        check_not_rounded(line, start_field or end_field)
+        begin = clock.read(line, start_field) if start_field else None
+        end = clock.read(line, end_field) if end_field else None
+        clock.check_unit(line, start_field or end_field)
+        duration = clock.length(line, duration_field) if duration_field else None
+        if duration is not None:
+            if begin is None and end is not None:
+                begin = end - duration
+            elif begin is not None and end is None:
+                end = begin + duration
+        data = {k: v for k, v in line.data.items() if k not in names}
+        span = TimedOperation(_operation(data, line, first(data, CLIENTS)), begin or 0)
+        span.complete(data, line, outcome_of(data, line), end)
         if begin is None and not span.operation.failed:
             raise UsageError(
-                f"{line.place}: the time of the call (`{call or length}`) is missing", HINT
+                f"{line.place}: the time of the call "
+                f"(`{start_field or duration_field}`) is missing",
+                HINT,
             )
         if end is not None and end < span.begin:
             raise UsageError(f"{line.place}: it returns before it is called")
@@ -518,10 +524,10 @@ def _read_complete(
     return spans
 
 
-def _looks_like_a_call(d: dict[str, Any], times: tuple[str, ...]) -> bool:
+def _looks_like_a_call(data: dict[str, Any], times: tuple[str, ...]) -> bool:
     """Is a line an operation, though it lacks the time of its call?"""
-    f, _, _ = _name_key_and_argument(d)
-    return is_operation(f) or (f is not None and any(name in d for name in times))
+    f, _, _ = _name_key_and_argument(data)
+    return is_operation(f) or (f is not None and any(name in data for name in times))
 
 
 @dataclass
@@ -533,13 +539,13 @@ class TimedOperation:
     end: int | None = None
     status: str = "info"  # "ok", "fail", or "info" for an unknown outcome
 
-    def answered(self, d: dict[str, Any], line: LogLine, status: str, end: int | None) -> None:
+    def complete(self, data: dict[str, Any], line: LogLine, status: str, end: int | None) -> None:
         operation = self.operation
         operation.done = line
-        operation.answer = first(d, (*ANSWERS, "value"), None if "number" in d else MISSING)
-        operation.explicit = any(x in d for x in ANSWERS)
+        operation.answer = first(data, (*ANSWERS, "value"), None if "number" in data else MISSING)
+        operation.explicit = any(x in data for x in ANSWERS)
         operation.changed = next(
-            (d[name] for name in CHANGED if name in d and not is_blank(d[name])), MISSING
+            (data[name] for name in CHANGED if name in data and not is_blank(data[name])), MISSING
         )
         self.end = end
         self.set_status(status)
@@ -551,21 +557,25 @@ class TimedOperation:
             self.end = None
 
 
-def _rank(out: History, spans: list[TimedOperation], margin: int) -> None:
+def _rank_times(history: History, spans: list[TimedOperation], margin: int) -> None:
     """Fills the history with the operations that did not fail, their times replaced by ranks.
 
     `margin`: the ticks by which the interval of each operation is widened at both ends.
     """
-    out.failed = sum(s.operation.failed for s in spans)
-    spans = [s for s in spans if not s.operation.failed]
-    ends = [s.end for s in spans if s.end is not None]
-    out.order_lost = bool(ends) and 0 < max(s.begin for s in spans) - min(ends) <= 2 * margin
-    times = sorted({s.begin - margin for s in spans} | {end + margin for end in ends})
+    history.failed = sum(span.operation.failed for span in spans)
+    spans = [span for span in spans if not span.operation.failed]
+    ends = [span.end for span in spans if span.end is not None]
+    history.order_lost = (
+        bool(ends) and 0 < max(span.begin for span in spans) - min(ends) <= 2 * margin
+    )
+    times = sorted({span.begin - margin for span in spans} | {end + margin for end in ends})
     rank = {t: 2 * i for i, t in enumerate(times)}
-    for s in spans:
-        s.operation.call = rank[s.begin - margin]
-        s.operation.ret = NEVER if s.end is None else rank[s.end + margin] + 1
-    out.operations = sorted((s.operation for s in spans), key=lambda operation: operation.call)
+    for span in spans:
+        span.operation.call = rank[span.begin - margin]
+        span.operation.ret = NEVER if span.end is None else rank[span.end + margin] + 1
+    history.operations = sorted(
+        (span.operation for span in spans), key=lambda operation: operation.call
+    )
 
 
 # ── arguments and results ──
@@ -574,8 +584,9 @@ def _rank(out: History, spans: list[TimedOperation], margin: int) -> None:
 def _read_values(spans: list[TimedOperation], initial: Sequence[Any]) -> None:
     """Decides what arguments and results stand for, which depends on what the history writes.
 
-    Raises UsageError."""
-    operations = [s.operation for s in spans]
+    Raises UsageError.
+    """
+    operations = [span.operation for span in spans]
     given = resolve_sole_fields(
         [operation.given for operation in operations],
         [operation.answer for operation in operations],
@@ -584,15 +595,9 @@ def _read_values(spans: list[TimedOperation], initial: Sequence[Any]) -> None:
         operation.key = canonical(operation.key)
         operation.given = canonical(argument)
         operation.answer = canonical(operation.answer)
-    written = [
-        *(
-            operation.given
-            for operation in operations
-            if "read" not in possible_actions(operation.f)
-        ),
-        *initial,
-    ]
-    answered = [s for s in spans if s.status == "ok"]
+    written = [op.given for op in operations if "read" not in possible_actions(op.f)]
+    written += initial
+    answered = [span for span in spans if span.status == "ok"]
     _read_outcome_words(answered, written)
     _read_success_flags(answered)
     objects = WrittenObjects(written)
@@ -630,7 +635,7 @@ def _read_values(spans: list[TimedOperation], initial: Sequence[Any]) -> None:
 
 
 def _read_outcome_words(spans: list[TimedOperation], written: list[Any]) -> None:
-    """Takes results such as `timeout` for outcomes, where they cannot be values."""
+    """Treats results such as `timeout` as outcomes, where they cannot be values."""
     parts = (x for value in written for x in (value if isinstance(value, list) else [value]))
     texts = {x for x in parts if isinstance(x, str)}
 
@@ -672,35 +677,27 @@ def _read_success_flags(spans: list[TimedOperation]) -> None:
 # ── keys ──
 
 
-def _split(operations: list[ClientOperation]) -> None:
+def _split_keys(operations: list[ClientOperation]) -> None:
     """Splits [key, value] if all arguments are such pairs (Jepsen's independent keys)."""
-    if any(
-        kind(operation.f) == "txn"
-        and (from_micro_operations(operation.given) or transaction("txn", operation.given))
-        for operation in operations
-    ):
+    if any(map(_is_transaction, operations)) or are_transactions(operations):
         return
-    if are_transactions(operations):
+    if not all(op.key is None and _is_pair(op.given) for op in operations):
         return
-    if any(
-        operation.key is not None
-        or not isinstance(operation.given, list)
-        or len(operation.given) != 2
-        for operation in operations
-    ):
-        return
-    if all(kind(operation.f) == "cas" for operation in operations) and not all(
-        _is_key(operation.given[0]) and _is_pair(operation.given[1]) for operation in operations
+    has_only_cas = all(kind(op.f) == "cas" for op in operations)
+    if has_only_cas and not all(
+        _is_key(op.given[0]) and _is_pair(op.given[1]) for op in operations
     ):
         return  # [old, new], and not [key, [old, new]]
     for operation in operations:
         operation.key, operation.given = operation.given
-        if (
-            isinstance(operation.answer, list)
-            and len(operation.answer) == 2
-            and operation.answer[0] == operation.key
-        ):
+        if _is_pair(operation.answer) and operation.answer[0] == operation.key:
             operation.answer = operation.answer[1]
+
+
+def _is_transaction(operation: ClientOperation) -> bool:
+    if kind(operation.f) != "txn":
+        return False
+    return bool(from_micro_operations(operation.given) or transaction("txn", operation.given))
 
 
 def are_transactions(operations: list[ClientOperation]) -> bool:

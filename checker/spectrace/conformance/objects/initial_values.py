@@ -14,24 +14,22 @@ Json = bool | int | float | str | Sequence[object] | Mapping[object, object]
 
 @dataclass(frozen=True)
 class InitialValues:
-    """The initial values: `everywhere` is the default, and `keys` has values for single keys."""
+    """The initial values of the keys."""
 
-    everywhere: Any = MISSING
-    keys: tuple[tuple[Any, Any], ...] = ()
-
+    everywhere: Any = MISSING  # the default
+    keys: tuple[tuple[Any, Any], ...] = ()  # (key, value) for single keys
     anything: bool = False  # other keys may hold anything
 
     @staticmethod
     def of_json(x: Json | None, anything: bool = False) -> InitialValues:
-        """Reads the argument `initial`: one value for every key, or a dict of values by key, in
-        which None stands for all other keys.
+        """Reads the argument `initial`: one value for every key, or a dict of values by key.
+
+        The key None stands for all other keys.
         """
+        if x is None:
+            return InitialValues(anything=anything)
         if not isinstance(x, Mapping):
-            return (
-                InitialValues(anything=anything)
-                if x is None
-                else InitialValues(canonical(x), (), anything)
-            )
+            return InitialValues(canonical(x), (), anything)
         return InitialValues(
             canonical(x[None]) if None in x else MISSING,
             tuple((k, canonical(v)) for k, v in x.items() if k is not None),
@@ -44,9 +42,8 @@ class InitialValues:
 
     @property
     def values(self) -> tuple[Any, ...]:
-        return tuple(v for _, v in self.keys) + (
-            () if self.everywhere is MISSING else (self.everywhere,)
-        )
+        values = tuple(value for _, value in self.keys)
+        return values if self.everywhere is MISSING else (*values, self.everywhere)
 
     def of(self, key: Any) -> Any:
         """The value under a key. The key 1 is also found as "1", and the other way round."""

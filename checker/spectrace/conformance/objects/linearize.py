@@ -1,18 +1,18 @@
-"""Checks linearizability: is there an order of the operations that respects real time and that a
-sequential object explains?
+"""Checks linearizability: does a sequential object allow an order that respects real time?
 
 The algorithm is the search of Wing and Gong (Testing and verifying concurrent objects, 1993) with
 just-in-time linearization (Lowe, Testing for linearizability, 2017): an operation takes effect only
-when the next answer needs it.
+when the next response needs it.
 
-A configuration is (answers so far, pending operations that took effect, unanswered operations that
-took effect, state). It is skipped if a known one has the same answers and state, used no other
+A *level* is the number of responses processed so far. An *unanswered* operation never gets a
+response. A configuration is (level, pending operations that took effect, unanswered operations
+that took effect, state). It is skipped if a visited one has the same level and state, used no other
 unanswered operations, and leaves at least as many choices.
 
-An operation is *unobservable* at a place where it fits and changes nothing, or right before an
-operation that overwrites everything. Such operations are marked as free: they count as done when
-they are answered, and can still take effect before that. Unanswered operations take effect only
-right before an operation that needs them.
+An operation is *unobservable* at a point where it is allowed and changes nothing, or right before
+an operation that overwrites everything. Such operations are marked as *free*: they count as done at
+their response, and can still take effect before that. Unanswered operations take effect only right
+before an operation that needs them.
 """
 
 from __future__ import annotations
@@ -26,20 +26,14 @@ from spectrace.conformance.objects.histories import ClientOperation
 
 @dataclass(slots=True)
 class Level:
-    """The moment of one answer.
+    """The moment of one response."""
 
-    `number`, `bit`: the index of the answered operation, and its bit in the bit sets.
-    `pending`: (bit, class, index, is read-only) of each open operation that gets an answer, now or
-        later.
-    `unanswered`: how many operations that never get an answer have been called so far, without the
-        read-only ones.
-    """
-
-    number: int
-    bit: int
+    number: int  # the index of the operation that returns
+    bit: int  # its bit in the bit sets
+    # (bit, class, index, is read-only) of each open operation that returns now or later
     pending: list[tuple[int, int, int, bool]]
-    unanswered: int
-    # state → bits of the operations that fit there and change nothing
+    unanswered: int  # unanswered operations called so far, without read-only ones
+    # state → bits of the operations that are allowed there and change nothing
     unchanging: dict[int, int] = field(default_factory=dict)
     # class → bits of the operations that it hides
     unobservable: dict[int, int] = field(default_factory=dict)
@@ -47,33 +41,26 @@ class Level:
 
 @dataclass(slots=True)
 class OrderLink:
-    """A node of a linked list: the operation with the index `number` took effect at the level
-    `open` and led to `state`. `early`: its linearization point is earlier, at a place where it was
-    unobservable.
-    """
+    """A node in the linked list of the operations that took effect."""
 
     before: OrderLink | None
-    number: int
-    state: int
-    length: int
-    open: int
-    early: bool = False
+    number: int  # the index of the operation
+    state: int  # the state after it
+    length: int  # of the list up to here
+    open: int  # the level at which it took effect
+    early: bool = False  # its linearization point is earlier, where it was unobservable
 
 
 @dataclass(slots=True)
 class LinearizationResult:
-    """The result of a search.
+    """The result of a search."""
 
-    `verdict`: accept, reject or inconclusive.
-    `level`: the furthest that was reached.
-    `ends`: (state, operations that took effect) of the configurations there. `seen[level]`: the
-        visited configurations.
-    """
-
-    verdict: str
-    configurations: int
-    level: int = 0
+    verdict: str  # "accept", "reject" or "inconclusive"
+    configurations: int  # how many were visited
+    level: int = 0  # the furthest that was reached
+    # (state, operations that took effect) of the configurations at that level
     ends: list[tuple[int, OrderLink | None]] = field(default_factory=list)
+    # the visited configurations, by level
     seen: list[dict[tuple[int, int], list[Taken]]] = field(default_factory=list)
 
 
@@ -99,8 +86,9 @@ class SequentialObject(Protocol):
     def after(self, s: int, c: int) -> Sequence[int]: ...
 
     def hides(self, c: int, before: int) -> bool:
-        """Is `before` unobservable right before `c`: does it always fit, and does `c` lead to the
-        same states without it?
+        """Is `before` unobservable right before `c`?
+
+        It is if it is always allowed, and `c` leads to the same states without it.
         """
 
 
@@ -115,10 +103,11 @@ class LookAhead(Protocol):
         answered: Sequence[int | None],
         first: Sequence[int],
     ) -> Callable[[int, int], int] | None:
-        """A function that gives the first level at which one state may follow another: a state must
-        last until all operations that read it have been called. None if there is no such
-        restriction. `since`, `answered`: the levels at which the operations in `classes` were
-        called and answered. `first`: the initial states.
+        """A function that gives the first level at which one state may follow another, if any.
+
+        A state must last until all operations that read it have been called. `since`, `answered`:
+        the levels of the calls and responses of the operations in `classes`. `first`: the initial
+        states.
         """
 
 
@@ -151,79 +140,80 @@ class Subhistory:
         self.classes = [obj.operation(operation) for operation in operations]
         self.unanswered: list[int] = []
         self.since: dict[int, int] = {}  # operation → the first level at which it is open
-        self.levels = self._levels()
+        self.levels = self._make_levels()
         self.unanswered_of_class: dict[int, int] = {}  # class → bits of its unanswered operations
         for n, i in enumerate(self.unanswered):
-            self.unanswered_of_class[self.classes[i]] = (
-                self.unanswered_of_class.get(self.classes[i], 0) | 1 << n
-            )
-        # by some unanswered operation
+            c = self.classes[i]
+            self.unanswered_of_class[c] = self.unanswered_of_class.get(c, 0) | 1 << n
+        # Does some unanswered operation read the state?
         self.state_is_read = any(not obj.hides(c, c) for c in self.unanswered_of_class)
         self.answered = {at.number: level for level, at in enumerate(self.levels)}
         self.effects: dict[tuple[int, int], list[tuple[int, list[int]]]] = {}
 
-    def _levels(self) -> list[Level]:
-        """One level for each answer, in order."""
+    def _make_levels(self) -> list[Level]:
+        """One level for each response, in order."""
         events = [(operation.call, i, True) for i, operation in enumerate(self.operations)]
         events += [
             (operation.ret, i, False)
             for i, operation in enumerate(self.operations)
             if operation.known
         ]
-        open_: dict[int, tuple[int, int, int, bool]] = {}
-        bits = list[int]()
-        out = list[Level]()
+        pending_by_index: dict[int, tuple[int, int, int, bool]] = {}
+        free_bits = list[int]()
+        levels = list[Level]()
         for _, i, begins in sorted(events):
             read_only = self.object.reads_only(self.classes[i])
-            self.since.setdefault(i, len(out))
+            self.since.setdefault(i, len(levels))
             if begins and not self.operations[i].known:
-                self.unanswered += [] if read_only else [i]
+                if not read_only:
+                    self.unanswered.append(i)
             elif begins:
-                bit = bits.pop() if bits else 1 << len(open_)
-                open_[i] = bit, self.classes[i], i, read_only
+                bit = free_bits.pop() if free_bits else 1 << len(pending_by_index)
+                pending_by_index[i] = bit, self.classes[i], i, read_only
             else:
-                pending = sorted(open_.values(), key=lambda x: self.operations[x[2]].ret)
-                bit = open_.pop(i)[0]
-                bits.append(bit)
-                out.append(Level(i, bit, pending, len(self.unanswered)))
-        return out
+                pending = sorted(pending_by_index.values(), key=lambda x: self.operations[x[2]].ret)
+                bit = pending_by_index.pop(i)[0]
+                free_bits.append(bit)
+                levels.append(Level(i, bit, pending, len(self.unanswered)))
+        return levels
 
     def search(self, limit: int) -> LinearizationResult:
         """Searches at most `limit` configurations.
 
-        For a rejection, `level` is that of the first answer that cannot be explained.
+        For a rejection, `level` is that of the first response that cannot be explained.
         """
         end = len(self.levels)
-        rule = self._rule(end)
-        result = self._from_start(limit, end, rule)
+        rule = self._make_rule(end)
+        result = self._search_from_start(limit, end, rule)
         if result.verdict != "reject" or rule is None:
             return result
-        # a rule uses answers of later levels
-        plain = self._from_start(min(limit, MAX_RETRY), end, None)
-        return (
-            plain
-            if plain.verdict == "reject"
-            else self._first_rejected(limit, result.configurations)
-        )
+        # a rule uses responses of later levels
+        plain = self._search_from_start(min(limit, MAX_RETRY), end, None)
+        if plain.verdict == "reject":
+            return plain
+        return self._bisect(limit, result.configurations)
 
-    def _first_rejected(self, limit: int, configurations: int) -> LinearizationResult:
-        """Finds the first answer that cannot be explained, by bisection."""
+    def _bisect(self, limit: int, configurations: int) -> LinearizationResult:
+        """Finds the first response that cannot be explained, by bisection."""
         # everything up to `low` can be explained, not everything up to `high`
         low = 0
         high = len(self.levels)
         while high - low > 1:
             middle = (low + high) // 2
-            verdict = self._from_start(limit, middle, self._rule(middle)).verdict
-            low, high = (low, middle) if verdict == "reject" else (middle, high)
-        result = self._from_start(limit, high, self._rule(low))
+            verdict = self._search_from_start(limit, middle, self._make_rule(middle)).verdict
+            if verdict == "reject":
+                high = middle
+            else:
+                low = middle
+        result = self._search_from_start(limit, high, self._make_rule(low))
         if result.level < low or not result.ends:
-            result = self._from_start(limit, low, self._rule(low))
+            result = self._search_from_start(limit, low, self._make_rule(low))
         result.verdict = "reject"
         result.level = low
         result.configurations = configurations
         return result
 
-    def _from_start(
+    def _search_from_start(
         self, limit: int, until: int, rule: SuccessorRule | None
     ) -> LinearizationResult:
         rows: list[Row] = [
@@ -231,40 +221,40 @@ class Subhistory:
         ]
         return self._search(rows, limit, until, rule=rule)
 
-    def _rule(self, until: int, without: int = -1) -> SuccessorRule | None:
-        """The rule that follows from the answers before the level `until`.
+    def _make_rule(self, until: int, without: int = -1) -> SuccessorRule | None:
+        """The rule that follows from the responses before the level `until`.
 
         `without`: the index of an operation to leave out.
         """
         if not isinstance(self.object, LookAhead):
             return None
-        every = [i for i in range(len(self.operations)) if i != without]
+        indices = [i for i in range(len(self.operations)) if i != without]
         answered = [
-            level if (level := self.answered.get(i, until)) < until else None for i in every
+            level if (level := self.answered.get(i, until)) < until else None for i in indices
         ]
         since = [
-            0 if level is None else self.since[i] for i, level in zip(every, answered, strict=True)
+            0 if level is None else self.since[i]
+            for i, level in zip(indices, answered, strict=True)
         ]
         earliest = self.object.successor_levels(
-            [self.classes[i] for i in every], since, answered, self.initial
+            [self.classes[i] for i in indices], since, answered, self.initial
         )
         return SuccessorRule(earliest) if earliest else None
 
-    def without(self, found: LinearizationResult, number: int, start: int, until: int) -> bool:
-        """Can the search get from the configurations that `found` has at level `start` to level
-        `until`, if the operation `number` is left out?
+    def without(self, earlier: LinearizationResult, number: int, start: int, until: int) -> bool:
+        """Can the search reach the level `until` if the operation `number` is left out?
+
+        It resumes from the configurations that `earlier` has at the level `start`.
         """
-        out = _bit(self.levels[start], number)
-        seen = ((s, p, *t) for (s, p), every in found.seen[start].items() for t in every)
+        omitted = _bit(self.levels[start], number)
+        seen = ((s, p, *t) for (s, p), visited in earlier.seen[start].items() for t in visited)
         rows: list[Row] = [
-            (start, (live, free & ~out, u), s, None, p, False)
+            (start, (live, free & ~omitted, u), s, None, p, False)
             for s, p, live, free, u in seen
-            if not live & out
+            if not live & omitted
         ]
-        return (
-            self._search(rows, MAX_RETRY, until, number, self._rule(until, number)).verdict
-            == "accept"
-        )
+        result = self._search(rows, MAX_RETRY, until, number, self._make_rule(until, number))
+        return result.verdict == "accept"
 
     def _search(
         self,
@@ -278,22 +268,31 @@ class Subhistory:
         result = LinearizationResult("reject", 0, seen=[{} for _ in range(until)])
         while stack:
             row = stack.pop()
-            level, (live, free, used), state, link, before, unanswered = row
+            level, (applied, free, used), state, link, before, unanswered = row
             if level == until:
                 return LinearizationResult("accept", result.configurations, level, [(state, link)])
             if unanswered:
                 stack += self._after_unanswered(row, rule)
                 continue
-            at = self.levels[level]
-            if at.number == without:
+            current = self.levels[level]
+            if current.number == without:
                 stack.append(
-                    (level + 1, (live & ~at.bit, free & ~at.bit, used), state, link, before, False)
+                    (
+                        level + 1,
+                        (applied & ~current.bit, free & ~current.bit, used),
+                        state,
+                        link,
+                        before,
+                        False,
+                    )
                 )
                 continue
-            if unchanging := self._unchanging(at, state) & ~(live | free | _bit(at, without)):
+            if unchanging := self._unchanging(current, state) & ~(
+                applied | free | _bit(current, without)
+            ):
                 free = free | unchanging
                 before = NO_UNANSWERED
-            taken = live, free, used
+            taken = applied, free, used
             if not _add_new(result.seen[level], taken, state, before):
                 continue
             result.configurations += 1
@@ -305,150 +304,128 @@ class Subhistory:
                 result.ends = []
             if level == result.level:
                 result.ends.append((state, link))
-            stack += self._next((level, taken, state, link, before, False), without, rule)
+            stack += self._successors((level, taken, state, link, before, False), without, rule)
         return result
 
-    def _unchanging(self, at: Level, state: int) -> int:
-        """The pending operations that fit in a state and change nothing."""
-        bits = at.unchanging.get(state)
+    def _unchanging(self, level: Level, state: int) -> int:
+        """The pending operations that are allowed in a state and change nothing."""
+        bits = level.unchanging.get(state)
         if bits is None:
-            bits = at.unchanging[state] = sum(
-                bit for bit, c, _, _ in at.pending if state in self.object.after(state, c)
+            bits = level.unchanging[state] = sum(
+                bit for bit, c, _, _ in level.pending if state in self.object.after(state, c)
             )
         return bits
 
-    def _unobservable(self, at: Level, c: int) -> int:
+    def _unobservable(self, level: Level, c: int) -> int:
         """The pending operations that are unobservable right before one of this class."""
-        bits = at.unobservable.get(c)
+        bits = level.unobservable.get(c)
         if bits is None:
-            bits = at.unobservable[c] = sum(
-                bit for bit, b, _, _ in at.pending if self.object.hides(c, b)
+            bits = level.unobservable[c] = sum(
+                bit for bit, b, _, _ in level.pending if self.object.hides(c, b)
             )
         return bits
 
-    def _next(self, row: Row, without: int, rule: SuccessorRule | None) -> list[Row]:
+    def _successors(self, row: Row, without: int, rule: SuccessorRule | None) -> list[Row]:
         """The configurations after one more operation, the most promising last."""
-        level, (live, free, used), state, link, before, _ = row
-        at = self.levels[level]
+        level, (applied, free, used), state, link, before, _ = row
+        current = self.levels[level]
         length = link.length + 1 if link else 1
         answered: list[Row] = []
-        if (live | free) & at.bit and before == NO_UNANSWERED:
-            how = link if live & at.bit else OrderLink(link, at.number, state, length, level, True)
-            answered = [
-                (
-                    level + 1,
-                    (live & ~at.bit, free & ~at.bit, used),
-                    state,
-                    how,
-                    NO_UNANSWERED,
-                    False,
-                )
-            ]
-        if live & at.bit or (free & at.bit and self.object.reads_only(self.classes[at.number])):
+        if (applied | free) & current.bit and before == NO_UNANSWERED:
+            order = (
+                link
+                if applied & current.bit
+                else OrderLink(link, current.number, state, length, level, True)
+            )
+            taken = applied & ~current.bit, free & ~current.bit, used
+            answered = [(level + 1, taken, state, order, NO_UNANSWERED, False)]
+        if applied & current.bit or (
+            free & current.bit and self.object.reads_only(self.classes[current.number])
+        ):
             return answered
-        free &= ~at.bit  # from here on it needs an explicit linearization point
-        out: list[Row] = (
-            [(level, (live, free, used), state, link, before, True)] if at.unanswered else []
-        )
-        for bit, c, i, read_only in reversed(at.pending):
-            if not read_only and not live & bit and i != without:
-                taken = live | bit, (free | self._unobservable(at, c)) & ~(live | bit), used
+        free &= ~current.bit  # from here on it needs an explicit linearization point
+        rows: list[Row] = []
+        if current.unanswered:
+            rows.append((level, (applied, free, used), state, link, before, True))
+        for bit, c, i, read_only in reversed(current.pending):
+            if not read_only and not applied & bit and i != without:
+                taken = (
+                    applied | bit,
+                    (free | self._unobservable(current, c)) & ~(applied | bit),
+                    used,
+                )
                 for s in self._after(state, c, before):
                     if s != state and (rule is None or rule.allows(level, state, s)):
-                        out.append(
-                            (
-                                level,
-                                taken,
-                                s,
-                                OrderLink(link, i, s, length, level),
-                                NO_UNANSWERED,
-                                False,
-                            )
-                        )
-        return out + answered
+                        longer = OrderLink(link, i, s, length, level)
+                        rows.append((level, taken, s, longer, NO_UNANSWERED, False))
+        return rows + answered
 
     def _after_unanswered(self, row: Row, rule: SuccessorRule | None) -> list[Row]:
-        """The configurations after one more unanswered operation, if an operation can need it
-        because it reads the state.
-        """
-        level, (live, free, used), state, link, before, _ = row
-        at = self.levels[level]
+        """The configurations after an unanswered operation whose effect another one can read."""
+        level, (applied, free, used), state, link, before, _ = row
+        current = self.levels[level]
         length = link.length + 1 if link else 1
-        out: list[Row] = []
-        unused = (1 << at.unanswered) - 1 & ~used
+        rows: list[Row] = []
+        unused = (1 << current.unanswered) - 1 & ~used
         state_is_read = self.state_is_read or any(
-            not read_only and not live & bit and not self.object.hides(c, c)
-            for bit, c, _, read_only in at.pending
+            not read_only and not applied & bit and not self.object.hides(c, c)
+            for bit, c, _, read_only in current.pending
         )
-        for equal, leads in self._unanswered_effects(state, before):
-            if mine := equal & unused:
-                first = mine & -mine  # the first of equal operations
+        for class_bits, successors in self._unanswered_effects(state, before):
+            if available := class_bits & unused:
+                first = available & -available  # the first of equal operations
                 i = self.unanswered[first.bit_length() - 1]
-                done = free | self._unobservable(at, self.classes[i]) & ~live
-                needed = [
-                    s for s in leads if state_is_read or self._unchanging(at, s) & ~(live | done)
-                ]
-                needed = [s for s in needed if rule is None or rule.allows(level, state, s)]
-                out += [
-                    (
-                        level,
-                        (live, done, used | first),
-                        s,
-                        OrderLink(link, i, s, length, level),
-                        state,
-                        False,
-                    )
-                    for s in needed
-                ]
-        return out
+                done = free | self._unobservable(current, self.classes[i]) & ~applied
+                for s in successors:
+                    is_needed = state_is_read or self._unchanging(current, s) & ~(applied | done)
+                    if is_needed and (rule is None or rule.allows(level, state, s)):
+                        longer = OrderLink(link, i, s, length, level)
+                        rows.append((level, (applied, done, used | first), s, longer, state, False))
+        return rows
 
     def order(self, links: list[OrderLink]) -> list[OrderLink]:
-        """The operations from `steps`, with those that took effect unobserved moved to a place
-        where they fit.
-        """
-        out: list[OrderLink] = []
-        for x in links:
-            if x.early:
-                out.insert(*self._earlier(out, x))
+        """The operations from `steps`, with unobservable ones moved to a valid position."""
+        ordered: list[OrderLink] = []
+        for link in links:
+            if link.early:
+                ordered.insert(*self._find_position(ordered, link))
             else:
-                out.append(x)
-        return out
+                ordered.append(link)
+        return ordered
 
-    def _earlier(self, out: list[OrderLink], x: OrderLink) -> tuple[int, OrderLink]:
-        """The last index in `out` at which the unobserved operation x fits, and x with the state
-        after it there.
-        """
-        c = self.classes[x.number]
-        for j in range(len(out), -1, -1):
-            if self.since[x.number] > (out[j].open if j < len(out) else x.open):
+    def _find_position(self, ordered: list[OrderLink], link: OrderLink) -> tuple[int, OrderLink]:
+        """The last valid index for an unobservable operation, and its link with the state there."""
+        c = self.classes[link.number]
+        for j in range(len(ordered), -1, -1):
+            if self.since[link.number] > (ordered[j].open if j < len(ordered) else link.open):
                 break
-            for state in [out[j - 1].state] if j else self.initial:
+            for state in [ordered[j - 1].state] if j else self.initial:
                 after = self.object.after(state, c)
                 if state in after:
-                    return j, replace(x, state=state)
-                if j < len(out) and after and self.object.hides(self.classes[out[j].number], c):
-                    return j, replace(x, state=after[0])
-        raise AssertionError("it took effect nowhere")
+                    return j, replace(link, state=state)
+                if (
+                    j < len(ordered)
+                    and after
+                    and self.object.hides(self.classes[ordered[j].number], c)
+                ):
+                    return j, replace(link, state=after[0])
+        raise AssertionError("the operation has no linearization point")
 
     def _unanswered_effects(self, state: int, before: int) -> list[tuple[int, list[int]]]:
-        """The effects of unanswered operations in a state: the bits of each class, and the states
-        it leads to.
-        """
+        """For each class of unanswered operations: their bits, and the states they lead to."""
         effects = self.effects.get((state, before))
         if effects is None:
-            every = (
-                (equal, [s for s in self._after(state, c, before) if s != state])
-                for c, equal in self.unanswered_of_class.items()
+            by_class = (
+                (class_bits, [s for s in self._after(state, c, before) if s != state])
+                for c, class_bits in self.unanswered_of_class.items()
             )
             effects = self.effects[state, before] = [
-                (equal, states) for equal, states in every if states
+                (class_bits, states) for class_bits, states in by_class if states
             ]
         return effects
 
     def _after(self, state: int, c: int, before: int) -> Sequence[int]:
-        """The states after an operation; none if the last unanswered operation was not needed for
-        them.
-        """
+        """The states after an operation; none if they do not need the last unanswered one."""
         successors = self.object.after(state, c)
         if before == NO_UNANSWERED or not successors:
             return successors
@@ -456,36 +433,40 @@ class Subhistory:
         return () if other and set(successors) <= set(other) else successors
 
 
-def _bit(at: Level, number: int) -> int:
+def _bit(level: Level, number: int) -> int:
     """The bit of an open operation, 0 if it is not open."""
-    return next((bit for bit, _, i, _ in at.pending if i == number), 0) if number >= 0 else 0
+    return next((bit for bit, _, i, _ in level.pending if i == number), 0) if number >= 0 else 0
 
 
 def _add_new(
     seen: dict[tuple[int, int], list[Taken]], taken: Taken, state: int, before: int
 ) -> bool:
     """Adds a configuration, unless a known one leaves at least the same choices."""
-    live, free, used = taken
-    done = live | free
+    applied, free, used = taken
+    done = applied | free
     settled = seen.get((state, NO_UNANSWERED), ())
-    known = seen.setdefault((state, before), [])
-    for every in (settled, known) if settled is not known else (known,):
-        for a, f, u in every:
-            if a & live == a and (a | f) & done == done and u & used == u:
+    visited = seen.setdefault((state, before), [])
+    for group in (settled, visited) if settled is not visited else (visited,):
+        for a, f, u in group:
+            if a & applied == a and (a | f) & done == done and u & used == u:
                 return False
-    known[:] = [
+    visited[:] = [
         t
-        for t in known
-        if not (live & t[0] == live and done & (t[0] | t[1]) == t[0] | t[1] and used & t[2] == used)
+        for t in visited
+        if not (
+            applied & t[0] == applied
+            and done & (t[0] | t[1]) == t[0] | t[1]
+            and used & t[2] == used
+        )
     ]
-    known.append(taken)
+    visited.append(taken)
     return True
 
 
 def steps(link: OrderLink | None) -> list[OrderLink]:
     """The operations that took effect, in order."""
-    out: list[OrderLink] = []
+    links: list[OrderLink] = []
     while link:
-        out.append(link)
+        links.append(link)
         link = link.before
-    return out[::-1]
+    return links[::-1]

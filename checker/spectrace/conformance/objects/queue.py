@@ -1,6 +1,7 @@
-"""Prunes the search for a FIFO queue by looking ahead at the answers: of two items, the one
-dequeued first was enqueued first, and an item stays until the operation that dequeues it is called.
-Without this, the search tries all orders of concurrent enqueues.
+"""Prunes the search for a FIFO queue by looking ahead at the results.
+
+Of two items, the one dequeued first was enqueued first, and an item stays until the operation that
+dequeues it is called. Without this, the search tries all orders of concurrent enqueues.
 """
 
 from __future__ import annotations
@@ -29,10 +30,10 @@ class Queue:
         self, puts: Iterable[Value], taken: Sequence[tuple[Value, int, int]], first: Iterable[Value]
     ) -> None:
         added = Counter(puts)
-        got = Counter(x for x, _, _ in taken)
+        dequeued = Counter(x for x, _, _ in taken)
         added.update(first)
         self.taken = {
-            x: (called, answered) for x, called, answered in taken if added[x] == got[x] == 1
+            x: (called, answered) for x, called, answered in taken if added[x] == dequeued[x] == 1
         }
 
     def earliest(self, items: Items, after: Items) -> int:
@@ -42,32 +43,26 @@ class Queue:
             return called
         if len(after) > len(items) and (new := self.taken.get(after[-1])):
             _, answered = new
-            return (
-                NEVER if any(answered < self.taken[x][0] for x in items if x in self.taken) else 0
-            )
+            if any(answered < self.taken[x][0] for x in items if x in self.taken):
+                return NEVER  # it is dequeued before an item that is ahead of it
         return 0
 
 
 def without_unobserved(
     operations: list[ClientOperation], puts: set[str], key: Any
 ) -> list[ClientOperation]:
-    """Drops unanswered operations that nobody can have observed: enqueues whose item was never
-    dequeued, and all dequeues if the answered ones account for every item. `puts`: the names of
-    enqueue operations. `key`: makes items comparable.
+    """Drops the operations with an unknown outcome that nobody can have observed.
+
+    These are enqueues whose item was never dequeued, and all dequeues if the completed ones account
+    for every item. `puts`: the names of enqueue operations. `key`: makes items comparable.
     """
-    out = Counter(
-        key(operation.answer)
-        for operation in operations
-        if operation.f not in puts and operation.known and operation.answer is not MISSING
+    dequeued = Counter(
+        key(op.answer)
+        for op in operations
+        if op.f not in puts and op.known and op.answer is not MISSING
     )
-    added = Counter(
-        key(operation.given) for operation in operations if operation.f in puts and operation.known
-    )
-    left = [
-        operation
-        for operation in operations
-        if operation.known or operation.f not in puts or key(operation.given) in out
-    ]
-    return [
-        operation for operation in left if operation.known or operation.f in puts or added - out
-    ]
+    kept = [op for op in operations if op.known or op.f not in puts or key(op.given) in dequeued]
+    enqueued = Counter(key(op.given) for op in kept if op.f in puts)
+    if enqueued <= dequeued:
+        return [op for op in kept if op.known or op.f in puts]
+    return kept

@@ -1,4 +1,4 @@
-"""What the result of an operation says. One that is not understood is an error."""
+"""Interprets the results of operations. A result that is not understood is an error."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ FAILURE = re.compile(
     r"err(or)?\b|fail|denied|refus|reject|timeout|timed.out|abort|conflict|exception|unavailable",
     re.IGNORECASE,
 )
-OUTCOME_HINT = "`status` says `fail` if it had no effect, and `unknown` if it may have had one"
+OUTCOME_HINT = "set `status` to `fail` if it had no effect, or to `unknown` if it may have had one"
 
 
 def is_acknowledgement(result: Any) -> bool:
@@ -31,9 +31,10 @@ def is_echo(operation: ClientOperation) -> bool:
 
 
 def succeeded(operation: ClientOperation) -> bool:
-    """The result of an operation that answers true or false. Raises UsageError.
+    """The result of an operation that returns true or false. Raises UsageError.
 
-    Without a result it is true, since false would have been logged as a failure."""
+    Without a result it is true, since false would have been logged as a failure.
+    """
     envelope = operation.answer if operation.envelope is None else operation.envelope
     reported = operation.answer
     if isinstance(envelope, dict) and not is_echo(operation):
@@ -58,7 +59,8 @@ def succeeded(operation: ClientOperation) -> bool:
 def check_acknowledged(operation: ClientOperation, written: set[str]) -> None:
     """Raises UsageError if an operation that has no result reports a failure in its place.
 
-    `written`: the texts of the history's values, which a write may return."""
+    `written`: the history's values as JSON, which a write may return.
+    """
     if operation.done is None or operation.envelope is not None:
         return
     is_failure = operation.answer is False or (
@@ -75,10 +77,8 @@ def check_acknowledged(operation: ClientOperation, written: set[str]) -> None:
 def missing_result(operation: ClientOperation) -> UsageError:
     """The error for an operation whose result is needed, and is not in its line."""
     names = ", ".join(f"`{k}`" for k in (operation.done or operation.at).data)
-    hint = f"`result` or `output` would; there are {names}"
-    return UsageError(
-        f"{place_of(operation)}: no field says what `{operation.f}` was answered", hint
-    )
+    hint = f"name it `result` or `output`; the line has {names}"
+    return UsageError(f"{place_of(operation)}: the result of `{operation.f}` is missing", hint)
 
 
 def place_of(operation: ClientOperation) -> str:

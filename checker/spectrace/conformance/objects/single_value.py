@@ -29,19 +29,15 @@ Call = tuple[Transition, dict[str, Value]]  # the action of an operation, and th
 
 @dataclass
 class SingleValue:
-    """The variable that holds the value.
-
-    `text`: it is a sequence that can grow.
-    `constants`: the values that the spec itself assigns to it or compares it with.
-    `sets`: action → its parameters that become the value or a part of it.
-    `reads`: the actions that only return the value.
-    """
+    """The variable that holds the value."""
 
     name: str
-    text: bool
+    text: bool  # it is a sequence that can grow
+    # the values that the spec itself assigns to it or compares it with
     constants: set[Value] = field(default_factory=set)
+    # action → its parameters that become the value or a part of it
     sets: dict[str, set[str]] = field(default_factory=dict)
-    reads: set[str] = field(default_factory=set)
+    reads: set[str] = field(default_factory=set)  # the actions that only return the value
 
     @staticmethod
     def of(instance: Instance, shown: list[str], longest: int) -> SingleValue | None:
@@ -56,21 +52,14 @@ class SingleValue:
         text = isinstance(t, Seq) and isinstance(t.elem, Sort)
         if isinstance(t, Seq) and not (text and isinstance(t.cap, int) and t.cap >= longest):
             return None
-        held = SingleValue(shown[0], text)
-        for a in instance.actions:
-            held.sets[a.name] = set()
-            if not all(held._only_compares(s, a.name, longest) for s in a.body):
+        variable = SingleValue(shown[0], text)
+        for action in instance.actions:
+            variable.sets[action.name] = set()
+            if not all(variable._only_compares(s, action.name, longest) for s in action.body):
                 return None
-            match a.body:
-                case (
-                    ir.Require(
-                        cond=ir.Apply(
-                            op="eq", args=(ir.Local(), ir.Read()) | (ir.Read(), ir.Local())
-                        )
-                    ),
-                ) if len(a.params) == 1:
-                    held.reads.add(a.name)
-        return held
+            if _only_returns_value(action):
+                variable.reads.add(action.name)
+        return variable
 
     def _only_compares(self, s: ir.Node, action: str, longest: int) -> bool:
         match s:
@@ -85,14 +74,14 @@ class SingleValue:
                     self._only_compares(x, action, longest) for x in (*then, *orelse)
                 )
             case ir.Assign(var=var, path=(), value=value) if var == self.name:
-                return self._adds_setter(
+                return self._record_assignment(
                     value.value if isinstance(value, ir.Fit) else value, action
                 )
             case ir.Assign(path=(), value=value):
                 return self._compares(value)
         return False
 
-    def _adds_setter(self, e: ir.Expr, action: str) -> bool:
+    def _record_assignment(self, e: ir.Expr, action: str) -> bool:
         match e:
             case ir.Const(value=v):
                 self.constants.add(v)
@@ -116,22 +105,31 @@ class SingleValue:
                 args=(ir.Read(var=self.name), ir.Local() | ir.Const() as x)
                 | (ir.Local() | ir.Const() as x, ir.Read(var=self.name)),
             ):
-                self.constants |= {x.value} if isinstance(x, ir.Const) else set()
+                if isinstance(x, ir.Const):
+                    self.constants.add(x.value)
                 return True
             case ir.Apply(op="eq" | "ne" | "not", args=args):
                 return all(map(self._compares, args))
-            case ir.If(cond=a, then=b, orelse=c):
-                return self._compares(a) and self._compares(b) and self._compares(c)
+            case ir.If(cond=action, then=b, orelse=c):
+                return self._compares(action) and self._compares(b) and self._compares(c)
             case ir.Read(var=var):
                 return var != self.name
         return isinstance(e, ir.Local | ir.Const)
 
 
+def _only_returns_value(action: Transition) -> bool:
+    """Is the action just `require result == value`?"""
+    match action.body:
+        case (ir.Require(cond=ir.Apply(op="eq", args=args)),) if len(action.params) == 1:
+            return {type(arg) for arg in args} == {ir.Local, ir.Read}
+    return False
+
+
 def _is_length(e: ir.Expr) -> bool:
     """Is it a sum of lengths?"""
     match e:
-        case ir.Apply(op="add", args=(a, b)):
-            return _is_length(a) and _is_length(b)
+        case ir.Apply(op="add", args=(action, b)):
+            return _is_length(action) and _is_length(b)
         case ir.Apply(op="len", args=(ir.Read() | ir.Local(),)):
             return True
     return False
@@ -143,13 +141,18 @@ class NamedValues:
     The values of the actions in `overwriting` do not count, since these compare nothing.
     """
 
-    def __init__(self, held: SingleValue, calls: Iterable[Call], overwriting: set[str]) -> None:
+    def __init__(self, variable: SingleValue, calls: Iterable[Call], overwriting: set[str]) -> None:
         named = {
-            v for a, known in calls if a.name not in overwriting for v in known.values()
-        } | held.constants
-        self.text = held.text
-        self.values: set[Value] = set() if held.text else named
-        self.texts = sorted({_bytes(v) for v in named if isinstance(v, tuple)}) if held.text else []
+            v
+            for action, parameters in calls
+            if action.name not in overwriting
+            for v in parameters.values()
+        } | variable.constants
+        self.text = variable.text
+        self.values: set[Value] = set() if variable.text else named
+        self.texts = (
+            sorted({_bytes(v) for v in named if isinstance(v, tuple)}) if variable.text else []
+        )
 
     def __contains__(self, value: Value) -> bool:
         if not self.text:
@@ -166,22 +169,31 @@ class Overwriting:
     """
 
     def __init__(
-        self, held: SingleValue, calls: Sequence[Call], since: Sequence[int], first: Iterable[Value]
+        self,
+        variable: SingleValue,
+        calls: Sequence[Call],
+        since: Sequence[int],
+        first: Iterable[Value],
     ) -> None:
-        self.single_value = held
+        self.single_value = variable
         writers = Counter(
-            _origin(held, known[n]) for a, known in calls for n in held.sets[a.name] if n in known
+            _origin(variable, parameters[n])
+            for action, parameters in calls
+            for n in variable.sets[action.name]
+            if n in parameters
         )
-        writers.update(_origin(held, v) for v in first)
-        writers.update({_origin(held, v): 2 for v in held.constants})
+        writers.update(_origin(variable, v) for v in first)
+        writers.update({_origin(variable, v): 2 for v in variable.constants})
         self.reads: dict[Any, list[tuple[Value, int]]] = {}
-        for (a, known), level in zip(calls, since, strict=True):
-            if a.name in held.reads and known:
-                (answer,) = known.values()
-                if writers[root := _origin(held, answer)] == 1:
+        for (action, parameters), level in zip(calls, since, strict=True):
+            if action.name in variable.reads and parameters:
+                (answer,) = parameters.values()
+                if writers[root := _origin(variable, answer)] == 1:
                     self.reads.setdefault(root, []).append((answer, level))
-        unknown = any(n not in known for a, known in calls for n in held.sets[a.name])
-        self.reads = {} if unknown else self.reads
+        if any(
+            n not in parameters for action, parameters in calls for n in variable.sets[action.name]
+        ):
+            self.reads = {}  # an operation may have written any value
 
     def earliest(self, value: Value, after: Any) -> int:
         """The first level at which `value` may be replaced by `after`, which may be OTHER."""
@@ -197,8 +209,8 @@ class Overwriting:
         return bool(value == answer)
 
 
-def _origin(held: SingleValue, value: Value) -> Any:
-    return value[:1] if held.text and isinstance(value, tuple) else value
+def _origin(variable: SingleValue, value: Value) -> Any:
+    return value[:1] if variable.text and isinstance(value, tuple) else value
 
 
 def _bytes(value: Any) -> bytes:

@@ -1,9 +1,9 @@
-"""A sequential object defined by a spec: its global actions are the operations, tabulated as
-(state, operation) → states.
+"""A sequential object defined by a spec, whose global actions are the operations.
 
-The parameters of an action are the arguments; a parameter or choice called `result` is the answer.
-Sorts contain the values of the history. States and classes of operations are small numbers, so the
-search only compares numbers.
+The parameters of an action are the arguments; a parameter or choice called `result` is the result.
+Sorts contain the values of the history. States are numbered, and so are classes of operations
+(those with equal arguments and results). Transitions are tabulated, so the search only compares
+numbers.
 """
 
 from __future__ import annotations
@@ -63,9 +63,9 @@ from spectrace.report.trace import JsonEncoder
 
 # in the order in which they are tried
 OBJECTS = ("register", "mutex", "append_register", "counter", "element_set", "fifo_queue")
-ARGUMENT_HINT = "`value`, `arg`, `args` or `input` would"
+ARGUMENT_HINT = "name the field `value`, `arg`, `args` or `input`"
 MAX_SHOWN = 60  # characters of a text that are shown
-MAX_ANSWERS = 4096  # values to enumerate for an unknown answer
+MAX_RESULTS = 4096  # values to enumerate for an unknown result
 
 
 class SpecObject:
@@ -110,23 +110,8 @@ class SpecObject:
             if operation.known and _has_implicit_result(operation)
         }
         self.has_sequences = any(isinstance(t, Seq) for a in model.actions for _, t in a.params)
-        self._pattern = self._splitter()
-        uses = any(base_name(n) == "process" for a in model.actions for n, _ in a.params)
-        parameters = {base_name(n) for a in model.actions for n, _ in a.params} - {
-            "process",
-            "result",
-        }
-        has_structures = model.name not in OBJECTS
-        for operation in operations:
-            for x in (operation.given, operation.answer, operation.process if uses else MISSING):
-                self._collect(x)
-            if operation.given is MISSING:
-                for name in parameters.intersection(operation.at.data):
-                    self._collect(canonical(operation.at.data[name]))
-            if operation.envelope and has_structures:
-                self._collect(operation.envelope)
-        for x in initial:
-            self._collect(x)
+        self._pattern = self._make_splitter()
+        self._collect_identities(operations, initial)
         self.instance = self._bind_instance(instance)
         self.compiled = CompiledInstance(replace(self.instance, properties=(), bound=None))
         self.actions = {action_key(a.name): a for a in self.instance.actions}
@@ -145,8 +130,8 @@ class SpecObject:
         self.other = -1  # the state for all values that no operation names
         self.is_queue = False  # first in, first out: see `Queue`
         self.initial = [self._number(s) for s in start_states(with_free_parameters(self.instance))]
-        every = [x for operation in operations for x in (operation.given, operation.answer)]
-        longest = 2 * sum(map(_length, (*every, *initial)))
+        all_values = [x for operation in operations for x in (operation.given, operation.answer)]
+        longest = 2 * sum(map(_length, (*all_values, *initial)))
         self.single_value = SingleValue.of(self.instance, self.shown, longest)
         if self.single_value:
             calls = [self.calls[self.operation(operation)] for operation in operations]
@@ -156,17 +141,37 @@ class SpecObject:
                 {a.name for a in self.instance.actions if self._overwrites(a)},
             )
 
-    def _splitter(self) -> re.Pattern[str]:
-        """The pattern that splits texts: into the pieces that operations wrote or appended, if no
-        piece is a prefix of another (so the split is unique); otherwise into characters.
+    def _collect_identities(
+        self, operations: list[ClientOperation], initial: tuple[Any, ...]
+    ) -> None:
+        """Makes an identity of every value that a parameter or variable may have to hold."""
+        parameters = {base_name(n) for action in self.model.actions for n, _ in action.params}
+        argument_names = parameters - {"process", "result"}
+        for operation in operations:
+            self._collect(operation.given)
+            self._collect(operation.answer)
+            if "process" in parameters:
+                self._collect(operation.process)
+            if operation.given is MISSING:
+                for name in argument_names.intersection(operation.at.data):
+                    self._collect(canonical(operation.at.data[name]))
+            if operation.envelope and self.model.name not in OBJECTS:
+                self._collect(operation.envelope)
+        for value in initial:
+            self._collect(value)
+
+    def _make_splitter(self) -> re.Pattern[str]:
+        """The pattern that splits strings into the pieces that operations wrote or appended.
+
+        If one piece is a prefix of another, that split is ambiguous, and it splits into characters.
         """
-        every = sorted(self.written_texts)
+        pieces = sorted(self.written_texts)
         if not self.has_sequences:
-            every = []
-        if any(b.startswith(a) for a, b in pairwise(every)):
+            pieces = []
+        if any(b.startswith(a) for a, b in pairwise(pieces)):
             self.written_texts = set()
             return re.compile(".", re.DOTALL)
-        return re.compile("|".join(map(re.escape, every)) or r"\b\B")
+        return re.compile("|".join(map(re.escape, pieces)) or r"\b\B")
 
     def _bind_instance(self, name: str | None) -> Instance:
         """The instance in which every sort contains the values of the history."""
@@ -204,33 +209,33 @@ class SpecObject:
         if _is_text(x) and self._pattern.flags & re.DOTALL:
             for c in str(x):
                 self.ids.setdefault(identity_name(c), len(self.ids))
-        for y in x if isinstance(x, list) else x.values() if isinstance(x, dict) else ():
-            self._collect(y)
+        if isinstance(x, list | dict):
+            for part in x.values() if isinstance(x, dict) else x:
+                self._collect(part)
 
     # ── operations ──
 
     def operation(self, operation: ClientOperation) -> int:
-        """The class of an operation: a number for its action, arguments and answer.
+        """The class of an operation: a number for its action, arguments and result.
 
         Raises UsageError.
         """
         action = self._action(operation)
-        wanted = [(base_name(n), t) for n, t in action.params if base_name(n) != "result"]
-        own = [(n, t) for n, t in wanted if n == "process"]
-        wanted = [x for x in wanted if x not in own]
-        known = {n: self._read(operation, t, operation.process) for n, t in own} | self._arguments(
-            operation, wanted
-        )
+        parameters = [(base_name(n), t) for n, t in action.params if base_name(n) != "result"]
+        process_parameters = [(n, t) for n, t in parameters if n == "process"]
+        parameters = [x for x in parameters if x not in process_parameters]
+        values = {n: self._read(operation, t, operation.process) for n, t in process_parameters}
+        values |= self._arguments(operation, parameters)
         result = self._result(action)
         if result is not None and operation.known:
-            answer = self._decode_result(operation, action, bool(wanted), result)
+            answer = self._decode_result(operation, action, bool(parameters), result)
             if answer is not MISSING:
-                known["result"] = self._read(operation, result, answer)
+                values["result"] = self._read(operation, result, answer)
         elif operation.known:
             results.check_acknowledged(operation, self.written)
         elif (
             isinstance(result, Type)
-            and card(result) > MAX_ANSWERS
+            and card(result) > MAX_RESULTS
             and not self.changes_nothing(action)
             and self._is_parameter(action)
         ):
@@ -238,10 +243,10 @@ class SpecObject:
                 f"{operation.at.place}: {TooManyOpenValues(action, 'result', card(result))}",
                 "let it be chosen: `choose result in {…}`",
             )
-        key = (action.name, tuple(known.items()))
+        key = (action.name, tuple(values.items()))
         if key not in self.classes:
             self.classes[key] = len(self.calls)
-            self.calls.append((action, known))
+            self.calls.append((action, values))
             self.known.append({})
         return self.classes[key]
 
@@ -260,45 +265,43 @@ class SpecObject:
             raise UsageError(
                 f"{operation.at.place}: {self.model.name} has no operation `{operation.f}`", hint
             )
-        asks = operation.given not in (None, MISSING)
-        return next(
-            (
-                a
-                for a in candidates
-                if asks == any(base_name(n) not in ("result", "process") for n, _ in a.params)
-            ),
-            candidates[0],
-        )
+        has_argument = operation.given not in (None, MISSING)
+        for action in candidates:
+            if has_argument == any(
+                base_name(n) not in ("result", "process") for n, _ in action.params
+            ):
+                return action
+        return candidates[0]
 
     def _arguments(
-        self, operation: ClientOperation, wanted: list[tuple[str, Type]]
+        self, operation: ClientOperation, parameters: list[tuple[str, Type]]
     ) -> dict[str, Value]:
-        if not wanted:
+        if not parameters:
             return {}
         given = operation.given
         if given is MISSING:  # parameters may be fields of the line
             given = {
-                n: canonical(operation.at.data[n]) for n, _ in wanted if n in operation.at.data
+                n: canonical(operation.at.data[n]) for n, _ in parameters if n in operation.at.data
             }
-            if len(given) < len(wanted):
+            if len(given) < len(parameters):
                 fields = ", ".join(f"`{k}`" for k in operation.at.data)
-                asks = ", ".join(n for n, _ in wanted)
+                names = ", ".join(n for n, _ in parameters)
                 raise UsageError(
-                    f"{operation.at.place}: no field says what `{operation.f}` asks for ({asks})",
-                    f"{ARGUMENT_HINT}; there are {fields}",
+                    f"{operation.at.place}: the argument of `{operation.f}` ({names}) is missing",
+                    f"{ARGUMENT_HINT}; the line has {fields}",
                 )
             given = list(given.values())
-        elif len(wanted) == 1:
-            given = [self._sole_argument(given, *wanted[0])]
+        elif len(parameters) == 1:
+            given = [self._sole_argument(given, *parameters[0])]
         elif isinstance(given, dict):
-            given = _by_position(operation, [n for n, _ in wanted])
-        if not isinstance(given, list) or len(given) != len(wanted):
-            asks = ", ".join(n for n, _ in wanted)
+            given = _by_position(operation, [n for n, _ in parameters])
+        if not isinstance(given, list) or len(given) != len(parameters):
+            names = ", ".join(n for n, _ in parameters)
             raise UsageError(
-                f"{operation.at.place}: `{operation.f}` asks for {len(wanted)} values ({asks}), "
-                f"not for {value_text(given)}"
+                f"{operation.at.place}: `{operation.f}` takes {len(parameters)} arguments "
+                f"({names}), not {value_text(given)}"
             )
-        return {n: self._read(operation, t, x) for (n, t), x in zip(wanted, given, strict=True)}
+        return {n: self._read(operation, t, x) for (n, t), x in zip(parameters, given, strict=True)}
 
     def _sole_argument(self, given: Any, name: str, t: Type) -> Any:
         """The argument of an action with one parameter: an object may be it, or name it."""
@@ -320,7 +323,7 @@ class SpecObject:
         return True
 
     def _result(self, action: Transition) -> Type | None:
-        """The type of an action's answer."""
+        """The type of an action's result."""
         for n, t in action.params:
             if base_name(n) == "result":
                 return t
@@ -330,15 +333,16 @@ class SpecObject:
         return any(base_name(n) == "result" for n, _ in action.params)
 
     def _decode_result(
-        self, operation: ClientOperation, action: Transition, asks: bool, t: Type
+        self, operation: ClientOperation, action: Transition, has_parameters: bool, t: Type
     ) -> Any:
         """The result of an operation that returned. Raises UsageError.
 
-        It is MISSING only for an update that could return a number, and is merely acknowledged."""
+        It is MISSING only for an update that could return a number, and is merely acknowledged.
+        """
         if operation.envelope is not None and self._is_structure(t, operation.envelope):
             return operation.envelope
         is_update = not self.changes_nothing(action)
-        is_echo = asks and results.is_echo(operation)
+        is_echo = has_parameters and results.is_echo(operation)
         is_absent = operation.answer is MISSING or (is_echo and operation.done is operation.at)
         if isinstance(t, Bool):
             if is_absent and not is_update and operation.changed is MISSING:
@@ -357,47 +361,47 @@ class SpecObject:
             raise results.missing_result(operation)
         return operation.answer
 
-    def _read(self, operation: ClientOperation, t: Type, j: Any) -> Value:
+    def _read(self, operation: ClientOperation, t: Type, encoded: Any) -> Value:
         try:
-            return self._value(t, j)
+            return self._value(t, encoded)
         except UnreadableValue as why:
             raise UsageError(
-                f"{operation.at.place}: `{operation.f}`: {why}, which {self.model.name} wants",
+                f"{operation.at.place}: `{operation.f}`: {why}, as {self.model.name} requires",
                 why.hint,
             ) from None
 
-    def _value(self, t: Type, j: Any) -> Value:
+    def _value(self, t: Type, encoded: Any) -> Value:
         match t:
             case Option(e):
-                return None if j is None else self._value(e, j)
+                return None if encoded is None else self._value(e, encoded)
             case Sort(s, _):
-                return Id(s, self.ids[identity_name(j)])
-            case Set(e, _) if isinstance(j, list):
-                return frozenset(self._value(e, x) for x in j)
-            case Bool() if j in (0, 1):
-                return bool(j)
-            case Int() if isinstance(j, bool):
-                return int(j)
+                return Id(s, self.ids[identity_name(encoded)])
+            case Set(e, _) if isinstance(encoded, list):
+                return frozenset(self._value(e, x) for x in encoded)
+            case Bool() if encoded in (0, 1):
+                return bool(encoded)
+            case Int() if isinstance(encoded, bool):
+                return int(encoded)
             # in a table, 12 and null are texts, too
-            case Seq(Sort(), _) if _is_text(j) or j is None:
+            case Seq(Sort(), _) if _is_text(encoded) or encoded is None:
                 self.texts = True
-                return self._pieces(t.elem, "" if j is None else str(j))
-            case Seq(e, _) if isinstance(j, list):
-                return tuple(self._value(e, x) for x in j)
-            case Tuple(es) if isinstance(j, list) and len(j) == len(es):
-                return tuple(self._value(e, x) for e, x in zip(es, j, strict=True))
-            case Record(name, parts) if isinstance(j, dict) and all(n in j for n, _ in parts):
-                return Rec(name, tuple(self._value(e, j[n]) for n, e in parts))
-            case MapOf(Int(), _) if isinstance(j, dict) and not all(
-                map(NUMBER.fullmatch, j.keys() - {REST})
+                return self._pieces(t.elem, "" if encoded is None else str(encoded))
+            case Seq(e, _) if isinstance(encoded, list):
+                return tuple(self._value(e, x) for x in encoded)
+            case Tuple(es) if isinstance(encoded, list) and len(encoded) == len(es):
+                return tuple(self._value(e, x) for e, x in zip(es, encoded, strict=True))
+            case Record(name, parts) if isinstance(encoded, dict) and all(
+                n in encoded for n, _ in parts
             ):
-                raise UnreadableValue(f"{value_text(j):.60} has keys that are not numbers")
-        return self.decoder.read(t, j)
+                return Rec(name, tuple(self._value(e, encoded[n]) for n, e in parts))
+            case MapOf(Int(), _) if isinstance(encoded, dict) and not all(
+                map(NUMBER.fullmatch, encoded.keys() - {REST})
+            ):
+                raise UnreadableValue(f"{value_text(encoded):.60} has keys that are not numbers")
+        return self.decoder.read(t, encoded)
 
     def _pieces(self, t: Type, text: str) -> Value:
-        """A text as a sequence of known pieces; a text that cannot be split this way is a single
-        piece.
-        """
+        """A string as a sequence of written pieces, or as a single piece if that fails."""
         if not text:
             return ()
         if text in self.written_texts:
@@ -406,7 +410,7 @@ class SpecObject:
         return tuple(self._value(t, x) for x in (pieces if "".join(pieces) == text else [text]))
 
     def changes_nothing(self, action: Transition) -> bool:
-        """Does an action change nothing, whatever it answers?"""
+        """Does an action change nothing, whatever its result?"""
         return all(not s.writes for s in self.compiled.by_name[action.name])
 
     def reads_only(self, c: int) -> bool:
@@ -421,18 +425,16 @@ class SpecObject:
 
     def _overwrites(self, action: Transition) -> bool:
         """Does an action set every variable and read none?"""
-        if (known := self.overwriting.get(action.name)) is None:
-            sets = {s.var for s in action.body if isinstance(s, Assign) and not s.path}
+        if action.name not in self.overwriting:
+            assigned = {s.var for s in action.body if isinstance(s, Assign) and not s.path}
             reads_state = any(
-                True
-                for e in expressions(action.body)
-                for _ in reads_at(self.instance, e, frozenset())
+                any(reads_at(self.instance, e, frozenset())) for e in expressions(action.body)
             )
-            plain = not any(isinstance(s, Require | Choose) for s in action.body)
-            known = self.overwriting[action.name] = (
-                plain and not reads_state and sets >= set(self.shown)
+            is_unconditional = not any(isinstance(s, Require | Choose) for s in action.body)
+            self.overwriting[action.name] = (
+                is_unconditional and not reads_state and assigned >= set(self.shown)
             )
-        return known
+        return self.overwriting[action.name]
 
     # ── states ──
 
@@ -445,7 +447,7 @@ class SpecObject:
             names = ", ".join(self.shown)
             raise UsageError(
                 f"--initial: {self.name} has {len(self.shown)} variables",
-                f"an object gives each its value: {names}",
+                f"give a JSON object with a value for each: {names}",
             )
         given = given or {self.shown[0]: value}
         values_by_variable = dict[str, Value]()
@@ -454,13 +456,10 @@ class SpecObject:
                 values_by_variable[n] = self._value(self.instance.vars[n].type, given[n])
             except UnreadableValue as why:
                 raise UsageError(
-                    f"--initial: {why}, which `{n}` of {self.name} wants", why.hint
+                    f"--initial: {why}, as `{n}` of {self.name} requires", why.hint
                 ) from None
-        return list(
-            dict.fromkeys(
-                self._number({**self.states[s], **values_by_variable}) for s in self.initial
-            )
-        )
+        states = [self._number(self.states[s] | values_by_variable) for s in self.initial]
+        return list(dict.fromkeys(states))
 
     def anything(self, operations: list[ClientOperation]) -> list[int]:
         """The initial states, plus one for each value that occurs in these operations.
@@ -472,20 +471,18 @@ class SpecObject:
                 f"--any-initial is for registers and locks, not for {self.name}",
                 "--initial gives the initial values",
             )
-        held = self.instance.vars[self.single_value.name].type
-        start_states = [
-            self.initial,
-            *(self._holding(held, x) for operation in operations for x in _values_of(operation)),
-        ]
-        return list(dict.fromkeys(s for states in start_states for s in states))
+        value_type = self.instance.vars[self.single_value.name].type
+        states = list(self.initial)
+        for operation in operations:
+            for value in _values_of(operation):
+                states += self._states_with_value(value_type, value)
+        return list(dict.fromkeys(states))
 
-    def _holding(self, t: Type, x: Any) -> list[int]:
+    def _states_with_value(self, t: Type, value: Any) -> list[int]:
+        """The state in which the only variable has this value; none if it cannot have it."""
         with suppress(UnreadableValue, LookupError):
-            return [
-                self._number_or_other(
-                    {**self.states[self.initial[0]], self.shown[0]: self._value(t, x)}
-                )
-            ]
+            state = {**self.states[self.initial[0]], self.shown[0]: self._value(t, value)}
+            return [self._number_or_other(state)]
         return []
 
     def _number(self, s: State) -> int:
@@ -518,20 +515,20 @@ class SpecObject:
         """The first level at which one state may follow another; see `LookAhead`."""
         calls = [self.calls[c] for c in classes]
         name = self.shown[0]
-        held = [self.states[s][name] for s in first]
+        initial_values = [self.states[s][name] for s in first]
         if self.is_queue:
-            puts = [known["x"] for _, known in calls if "x" in known]
+            puts = [values["x"] for _, values in calls if "x" in values]
             times = zip(calls, since, answered, strict=True)
             taken = [
-                (known["result"], a, b)
-                for (_, known), a, b in times
-                if known.get("result") is not None and b is not None
+                (values["result"], a, b)
+                for (_, values), a, b in times
+                if values.get("result") is not None and b is not None
             ]
-            queue = Queue(puts, taken, [x for items in held for x in items])
+            queue = Queue(puts, taken, [x for items in initial_values for x in items])
             return lambda s, after: queue.earliest(self.states[s][name], self.states[after][name])
         if self.single_value is None:
             return None
-        rule = Overwriting(self.single_value, calls, since, held)
+        rule = Overwriting(self.single_value, calls, since, initial_values)
 
         def earliest(s: int, after: int) -> int:
             if s == self.other:
@@ -546,33 +543,33 @@ class SpecObject:
 
         Raises UsageError for a fault of the spec.
         """
-        known = self.known[c]
-        if s not in known:
-            same = known and self._overwrites(self.calls[c][0])
-            known[s] = (
-                next(iter(known.values())) if same else tuple(dict.fromkeys(self._outcomes(s, c)))
-            )
-        return known[s]
+        table = self.known[c]
+        if s not in table:
+            if table and self._overwrites(self.calls[c][0]):  # the old state does not matter
+                table[s] = next(iter(table.values()))
+            else:
+                table[s] = tuple(dict.fromkeys(self._outcomes(s, c)))
+        return table[s]
 
     def _outcomes(self, s: int, c: int) -> Iterator[int]:
         action, given = self.calls[c]
-        for out in self.compiled.successors(action, self.states[s], given):
-            if out.state is None:
-                assert isinstance(out.fault, EvaluationError)
+        for outcome in self.compiled.successors(action, self.states[s], given):
+            if outcome.state is None:
+                assert isinstance(outcome.fault, EvaluationError)
                 what = (
                     f"{self.model.name}: `{action.name}` in {self.state(s)}: "
-                    f"{fault_text(self.instance, out.fault)}"
+                    f"{fault_text(self.instance, outcome.fault)}"
                 )
                 raise UsageError(
-                    what, None if is_overflow(out.fault) else "an object answers every call"
+                    what, None if is_overflow(outcome.fault) else "an object must handle every call"
                 )
-            yield self._number_or_other(out.state)
+            yield self._number_or_other(outcome.state)
 
     def look_at(self, c: int) -> None:
         """Does nothing, as states are shown whole."""
 
     def call(self, operation: ClientOperation, c: int) -> str:
-        """An operation with its arguments and answer, for messages."""
+        """An operation with its arguments and result, for messages."""
         _, values = self.calls[c]
         given = [self.value(v) for n, v in values.items() if n != "result"]
         answer = f" → {self.value(values['result'])}" if "result" in values else ""
@@ -580,7 +577,7 @@ class SpecObject:
 
     def state(self, s: int) -> str:
         if s == self.other:
-            return f"{self.shown[0]} = something that nobody reads"
+            return f"{self.shown[0]} = a value that is never read"
         values = self.states[s]
         return ", ".join(f"{n} = {self.value(values[n])}" for n in self.shown)
 
@@ -589,11 +586,8 @@ class SpecObject:
         shown = self.plain.value(v)
         if self.texts and isinstance(shown, list):  # pieces of a text
             shown = value_text("".join(str(msgspec.json.decode(piece)) for piece in shown))
-            return (
-                shown
-                if len(shown) <= MAX_SHOWN
-                else f"{shown[: MAX_SHOWN // 2]} … {shown[-MAX_SHOWN // 2 :]}"
-            )
+            if len(shown) > MAX_SHOWN:
+                return f"{shown[: MAX_SHOWN // 2]} … {shown[-MAX_SHOWN // 2 :]}"
         return shown if isinstance(shown, str) else value_text(shown)
 
 
@@ -612,7 +606,7 @@ def _parts(x: Any) -> Iterator[Any]:
 
 
 def _is_text(x: Any) -> bool:
-    """Can a value be a text? A table does not say whether 12 is one."""
+    """Can a value be a string? A table does not say whether 12 is one."""
     return type(x) in (str, int, float)
 
 
@@ -635,17 +629,15 @@ def _by_position(operation: ClientOperation, names: list[str]) -> list[Any]:
     keys = [action_key(name) for name in names]
     if all(key in fields for key in keys):
         return [fields[key] for key in keys]
-    if "cas" in possible_actions(operation.f) and isinstance(
-        pair := old_and_new(operation.given), list
-    ):
+    pair = old_and_new(operation.given)
+    if "cas" in possible_actions(operation.f) and isinstance(pair, list):
         return pair
     for position, key in enumerate(fields):
         if key in keys and keys.index(key) != position:
             what = (
-                f"`{operation.f}` asks for {', '.join(names)}, "
-                f"not for {value_text(operation.given):.60}"
+                f"`{operation.f}` takes {', '.join(names)}, not {value_text(operation.given):.60}"
             )
-            raise UsageError(f"{operation.at.place}: {what}", "name all fields like the parameters")
+            raise UsageError(f"{operation.at.place}: {what}", "name each field after its parameter")
     return list(operation.given.values())
 
 

@@ -1,7 +1,7 @@
 """A key-value store as a sequential object.
 
-Its operations are transactions that take effect atomically between call and answer, so this checks
-strict serializability.
+Its operations are transactions that take effect atomically between call and response, so this
+checks strict serializability.
 
 As for other objects, states and classes of operations are numbers. A value is interned by its
 JSON; a list that grows by appending is interned as (previous list, new item), so long lists are
@@ -46,15 +46,11 @@ NAME = "transactions"
 
 @dataclass(frozen=True)
 class StoreCall:
-    """An operation with interned keys and values.
-
-    `done`: did its conditions hold (None: unknown)? `found`: the value that each step read (None:
-    it does not read, or the value is unknown).
-    """
+    """An operation with interned keys and values."""
 
     txn: Txn
-    done: bool | None
-    found: tuple[int | None, ...]
+    done: bool | None  # did its conditions hold? None if unknown
+    read_values: tuple[int | None, ...]  # for each step; None for a write or an unknown value
 
 
 class StoreObject:
@@ -89,17 +85,15 @@ class StoreObject:
         self.items = set[tuple[int, int]]()
         self.keys_of_failed_conditions: set[int] = set()
         steps = [step for c in self.call_of.values() for step in c.txn.steps]
-        self.appended_keys = {k for kind_, k, _ in steps if kind_ == "append"}
-        self.written = {(k, v) for kind_, k, v in steps if kind_ == "w"}
+        self.appended_keys = {k for step_kind, k, _ in steps if step_kind == "append"}
+        self.written = {(k, v) for step_kind, k, v in steps if step_kind == "w"}
         first = {
             k: self._value(None if initial is MISSING else initial) for k in self.keys.values()
         }
-        first |= {
-            self.keys[text]: self._value(v)
-            for k, v in keys
-            for text in (_text(k), _text(str(k)))
-            if text in self.keys
-        }
+        for key, value in keys:
+            for text in (_text(key), _text(str(key))):
+                if text in self.keys:
+                    first[self.keys[text]] = self._value(value)
         self.written |= set(first.items())
         self.needed = self._find_needed(operations)
         self.required_prefixes = self._longest_lists()
@@ -112,7 +106,7 @@ class StoreObject:
         self.depth = 0
         while CHILDREN << BITS * self.depth < len(self.keys):
             empty = self._node((empty,) * CHILDREN)
-            self.depth = self.depth + 1
+            self.depth += 1
         for k, v in first.items():
             empty = self._put(empty, k, v, self.depth)
         self.initial = [empty]
@@ -127,44 +121,44 @@ class StoreObject:
         return id(operation) in self.needed
 
     def _find_needed(self, operations: list[ClientOperation]) -> set[int]:
-        """The answered operations and, transitively, those whose writes a needed operation read or
-        expected, or that may have made its condition fail.
+        """The ids of the operations that can affect the verdict.
+
+        These are the completed ones and, transitively, those whose writes a needed operation read
+        or expected, or that may have made its condition fail.
         """
         needed = set[int]()
-        left = operations
-        while more := [
+        remaining = operations
+        while added := [
             operation
-            for operation in left
+            for operation in remaining
             if operation.known or self._may_be_observed(self.call_of[id(operation)])
         ]:
-            needed |= set(map(id, more))
-            left = [operation for operation in left if id(operation) not in needed]
-            for operation in more:
+            needed |= set(map(id, added))
+            remaining = [operation for operation in remaining if id(operation) not in needed]
+            for operation in added:
                 self._observe(self.call_of[id(operation)])
         return needed
 
-    def _may_be_observed(self, c: StoreCall) -> bool:
+    def _may_be_observed(self, call: StoreCall) -> bool:
         seen = {"w": self.read, "append": self.items, "r": set[tuple[int, int]]()}
-        return self._possible(c) and any(
-            (k, v) in seen[kind_] or (kind_ != "r" and k in self.keys_of_failed_conditions)
-            for kind_, k, v in c.txn.steps
+        return self._can_succeed(call) and any(
+            (k, v) in seen[step_kind] or (step_kind != "r" and k in self.keys_of_failed_conditions)
+            for step_kind, k, v in call.txn.steps
         )
 
-    def _possible(self, c: StoreCall) -> bool:
+    def _can_succeed(self, call: StoreCall) -> bool:
         """Can the conditions of an operation hold at all?"""
         return all(
-            v == NIL or k in self.appended_keys or (k, v) in self.written for k, v in c.txn.expects
+            v == NIL or k in self.appended_keys or (k, v) in self.written
+            for k, v in call.txn.expects
         )
 
-    def _observe(self, c: StoreCall) -> None:
-        """Notes the values that an operation read or expected; for lists also their prefixes and
-        items.
-        """
-        self.keys_of_failed_conditions |= (
-            {k for k, _ in c.txn.expects} if c.done is False and self._possible(c) else set()
-        )
-        observed = zip((k for _, k, _ in c.txn.steps), c.found, strict=True)
-        for key, v in (*c.txn.expects, *((k, v) for k, v in observed if v is not None)):
+    def _observe(self, call: StoreCall) -> None:
+        """Notes the values that an operation read or expected, with their prefixes and items."""
+        if call.done is False and self._can_succeed(call):
+            self.keys_of_failed_conditions.update(key for key, _ in call.txn.expects)
+        observed = zip((k for _, k, _ in call.txn.steps), call.read_values, strict=True)
+        for key, v in (*call.txn.expects, *((k, v) for k, v in observed if v is not None)):
             while (key, v) not in self.read:
                 self.read.add((key, v))
                 if isinstance(x := self.shown[v], tuple):
@@ -172,37 +166,43 @@ class StoreObject:
                     self.items.add((key, x[1]))
 
     def _longest_lists(self) -> dict[int, tuple[set[int], int]]:
-        """For each key that is only appended to: all prefixes of the longest list that was read,
-        and that list. The value of the key must pass through these prefixes.
+        """For each append-only key, the longest list that was read and all its prefixes.
+
+        The value of the key must pass through these prefixes.
         """
-        mixed = {k for c in self.call_of.values() for kind_, k, _ in c.txn.steps if kind_ == "w"}
-        met = set[tuple[int, int]]()
+        overwritten = {
+            k for c in self.call_of.values() for step_kind, k, _ in c.txn.steps if step_kind == "w"
+        }
+        visited = set[tuple[int, int]]()
         longest = dict[int, list[int]]()
         for c in self.call_of.values():
-            for (_, key, _), v in zip(c.txn.steps, c.found, strict=True):
-                if v is not None and key not in mixed and (key, v) not in met:
+            for (_, key, _), v in zip(c.txn.steps, c.read_values, strict=True):
+                if v is not None and key not in overwritten and (key, v) not in visited:
                     prefixes = [v]
                     while isinstance(x := self.shown[prefixes[-1]], tuple):
                         prefixes.append(x[0])
-                    met |= {(key, w) for w in prefixes}
+                    visited |= {(key, w) for w in prefixes}
                     longest[key] = max(prefixes, longest.get(key, []), key=len)
         return {k: (set(prefixes), prefixes[0]) for k, prefixes in longest.items()}
 
     def _simplify(self, operation: ClientOperation) -> StoreCall:
-        """The Call for an operation.
+        """The call for an operation.
 
-        If it is unanswered, all written values that nobody observed are replaced by one value, so
-        that there are fewer distinct operations and states.
+        If its outcome is unknown, all written values that nobody observed are replaced by one
+        value, so that there are fewer distinct operations and states.
         """
         call = self.call_of[id(operation)]
         if operation.known:
             return call
         unobserved = self._number(UNOBSERVED, msgspec.Raw(b"?"))
         seen = self.read | {
-            (k, v) for kind_, k, v in call.txn.steps if kind_ != "w" or k in self.appended_keys
+            (k, v)
+            for step_kind, k, v in call.txn.steps
+            if step_kind != "w" or k in self.appended_keys
         }
         steps = tuple(
-            (kind_, k, v if (k, v) in seen else unobserved) for kind_, k, v in call.txn.steps
+            (step_kind, k, v if (k, v) in seen else unobserved)
+            for step_kind, k, v in call.txn.steps
         )
         return replace(call, txn=replace(call.txn, steps=steps))
 
@@ -237,54 +237,56 @@ class StoreObject:
         return self.classes[c]
 
     def _call(self, operation: ClientOperation) -> StoreCall:
-        t = _transaction_of(operation)
-        if t is None:
+        txn = _transaction_of(operation)
+        if txn is None:
             raise UsageError(
                 f"{operation.at.place}: `{operation.f}` of {_text(operation.given)} "
                 "is not a transaction",
                 FORMS_HINT,
             )
-        done, read_values = self._decode_result(operation, t)
+        done, read_values = self._decode_result(operation, txn)
         key = self._key
         value = self._value
-        steps = tuple((k, key(x), value(v) if k != "r" else NIL) for k, x, v in t.steps)
+        steps = tuple((k, key(x), value(v) if k != "r" else NIL) for k, x, v in txn.steps)
         return StoreCall(
-            Txn(tuple((key(x), value(v)) for x, v in t.expects), steps), done, read_values
+            Txn(tuple((key(x), value(v)) for x, v in txn.expects), steps), done, read_values
         )
 
     def _decode_result(
-        self, operation: ClientOperation, t: Txn
+        self, operation: ClientOperation, txn: Txn
     ) -> tuple[bool | None, tuple[int | None, ...]]:
         """Whether a transaction was done, and what each step read, as far as that is known."""
-        nothing = (None,) * len(t.steps)
-        a = operation.answer
+        unknown = (None,) * len(txn.steps)
+        result = operation.answer
         if not operation.known:
-            return None, nothing
-        if t.expects and a is False:
-            return False, nothing
+            return None, unknown
+        if txn.expects and result is False:
+            return False, unknown
         if kind(operation.f) == "cas":
-            return succeeded(operation), nothing
+            return succeeded(operation), unknown
         if kind(operation.f) in ("w", "append"):
             check_acknowledged(operation, self.arguments)
-            return True, nothing
+            return True, unknown
         if kind(operation.f) == "r":
-            if a is MISSING:
+            if result is MISSING:
                 raise missing_result(operation)
-            return True, (self._value(a),)
-        if a is MISSING or a is None:
-            if any(k == "r" for k, _, _ in t.steps):
+            return True, (self._value(result),)
+        if result is MISSING or result is None:
+            if any(k == "r" for k, _, _ in txn.steps):
                 raise missing_result(operation)
-            return True, nothing
-        filled = from_micro_operations(a) if from_micro_operations(operation.given) else None
-        is_other = filled is not None and _without_reads(filled) != _without_reads(t)
-        if not isinstance(a, list) or len(a) != len(t.steps) or is_other:
+            return True, unknown
+        filled = from_micro_operations(result) if from_micro_operations(operation.given) else None
+        is_other = filled is not None and _without_reads(filled) != _without_reads(txn)
+        if not isinstance(result, list) or len(result) != len(txn.steps) or is_other:
             raise UsageError(
-                f"{place_of(operation)}: {_text(a)} is not a response to {_text(operation.given)}",
+                f"{place_of(operation)}: {_text(result)} is not a response "
+                f"to {_text(operation.given)}",
                 FORMS_HINT,
             )
-        read = [v for _, _, v in filled.steps] if filled else a
+        read = [v for _, _, v in filled.steps] if filled else result
         return True, tuple(
-            self._value(v) if k == "r" else None for (k, _, _), v in zip(t.steps, read, strict=True)
+            self._value(v) if k == "r" else None
+            for (k, _, _), v in zip(txn.steps, read, strict=True)
         )
 
     def _key(self, x: Any) -> int:
@@ -325,17 +327,17 @@ class StoreObject:
 
     def after(self, s: int, c: int) -> tuple[int, ...]:
         """The state after an operation; none if it does not fit."""
-        known = self.known[c]
-        if s not in known:
-            known[s] = self._outcome(s, self.calls[c])
-        return known[s]
+        table = self.known[c]
+        if s not in table:
+            table[s] = self._outcome(s, self.calls[c])
+        return table[s]
 
-    def _outcome(self, s: int, c: StoreCall) -> tuple[int, ...]:
+    def _outcome(self, state: int, call: StoreCall) -> tuple[int, ...]:
         new: dict[int, int] = {}
         contradicts = False  # a list differs from what was read of it
 
         def read(key: int) -> int:
-            return new[key] if key in new else self.value_of(s, key)
+            return new[key] if key in new else self.value_of(state, key)
 
         def append(key: int, item: int) -> None:
             nonlocal contradicts
@@ -344,18 +346,20 @@ class StoreObject:
             prefixes, last = self.required_prefixes.get(key, ((), NIL))
             contradicts |= before in prefixes and before != last and after not in prefixes
 
-        read_values = c.txn.run(read, new.__setitem__, append)
+        read_values = call.txn.run(read, new.__setitem__, append)
         if read_values is None:
-            return () if c.done else (s,)
+            return () if call.done else (state,)
         if (
-            c.done is False
+            call.done is False
             or contradicts
-            or any(w is not None and w != x for w, x in zip(c.found, read_values, strict=True))
+            or any(
+                w is not None and w != x for w, x in zip(call.read_values, read_values, strict=True)
+            )
         ):
             return ()
         for key, v in new.items():
-            s = self._put(s, key, v, self.depth)
-        return (s,)
+            state = self._put(state, key, v, self.depth)
+        return (state,)
 
     def value_of(self, s: int, key: int) -> int:
         """The value of a key in a state."""
@@ -392,7 +396,7 @@ class StoreObject:
         call = self.call_of[id(operation)]
         names = list(self.keys)
         parts = [f"if {names[k]} = {self._value_text(v)}" for k, v in call.txn.expects]
-        for (k, key, v), x in zip(call.txn.steps, call.found, strict=True):
+        for (k, key, v), x in zip(call.txn.steps, call.read_values, strict=True):
             if k != "r":
                 value = self._value_text(v)
             else:
@@ -416,24 +420,23 @@ class StoreObject:
 def components(
     store: StoreObject, operations: list[ClientOperation]
 ) -> list[list[ClientOperation]]:
-    """Groups operations whose keys are connected by transactions, in the order in which they
-    occur.
-    """
+    """Groups the operations whose keys are connected by transactions (union-find)."""
     parent = list(range(len(store.keys)))
 
-    def top(k: int) -> int:
+    def find_root(k: int) -> int:
         while parent[k] != k:
-            parent[k] = k = parent[parent[k]]
+            parent[k] = parent[parent[k]]
+            k = parent[k]
         return k
 
     touched = [store.touched(operation) for operation in operations]
     for keys in touched:
         for k in keys[1:]:
-            parent[top(k)] = top(keys[0])
-    out: dict[int, list[ClientOperation]] = {}
+            parent[find_root(k)] = find_root(keys[0])
+    groups: dict[int, list[ClientOperation]] = {}
     for operation, keys in zip(operations, touched, strict=True):
-        out.setdefault(top(keys[0]) if keys else -1, []).append(operation)
-    return list(out.values())
+        groups.setdefault(find_root(keys[0]) if keys else -1, []).append(operation)
+    return list(groups.values())
 
 
 def _without_reads(t: Txn) -> list[tuple[str, Any, Any]]:
@@ -455,12 +458,8 @@ def _transaction_of(operation: ClientOperation) -> Txn | None:
         case "cas":
             pair = old_and_new(operation.given)
             return transaction("cas", [operation.key, *pair]) if isinstance(pair, list) else None
-        case "w" | "append":
-            return (
-                transaction(operation.f, [operation.key, operation.given])
-                if operation.given is not MISSING
-                else None
-            )
+        case "w" | "append" if operation.given is not MISSING:
+            return transaction(operation.f, [operation.key, operation.given])
     return None
 
 

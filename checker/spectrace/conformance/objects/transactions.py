@@ -38,12 +38,10 @@ MICRO_OPERATION_LENGTHS = {"r": (2, 3), "w": (3,), "append": (3,)}
 
 @dataclass(frozen=True)
 class Txn:
-    """`expects`: conditions (key, value); `steps`: (kind, key, value), kind "r" | "w" |
-    "append".
-    """
+    """A transaction."""
 
-    expects: tuple[tuple[Any, Any], ...]
-    steps: tuple[tuple[str, Any, Any], ...]
+    expects: tuple[tuple[Any, Any], ...]  # its conditions: (key, value)
+    steps: tuple[tuple[str, Any, Any], ...]  # ("r" | "w" | "append", key, value)
 
     @property
     def keys(self) -> list[Any]:
@@ -59,8 +57,9 @@ class Txn:
         write: Callable[[Any, Any], None],
         append: Callable[[Any, Any], None],
     ) -> Any:
-        """The result of each step (None if it does not read); None instead of a list if a condition
-        does not hold.
+        """Runs the steps and returns what each has read (None for a write).
+
+        Returns None instead of a list if a condition does not hold.
         """
         if not all(read(k) == v for k, v in self.expects):
             return None
@@ -74,7 +73,7 @@ class Txn:
 
 
 def kind(op: Any) -> str | None:
-    """ "r", "w", "append", "cas" or "txn", from any of its names."""
+    """The kind of an operation: "r", "w", "append", "cas", "txn", or None."""
     return KINDS.get(op.lstrip(":").lower().replace("_", "")) if isinstance(op, str) else None
 
 
@@ -100,21 +99,25 @@ def from_micro_operations(body: Any) -> Txn | None:
 
 
 def _body(expects: tuple[tuple[Any, Any], ...], body: list[Any]) -> Txn | None:
-    if not all(
-        isinstance(x, list) and x and len(x) in MICRO_OPERATION_LENGTHS.get(kind(x[0]) or "", ())
-        for x in body
-    ):
-        return None
-    return Txn(expects, tuple((kind(x[0]) or "", x[1], x[2] if len(x) > 2 else None) for x in body))
+    steps = []
+    for part in body:
+        if not isinstance(part, list) or not part:
+            return None
+        step_kind = kind(part[0]) or ""
+        if len(part) not in MICRO_OPERATION_LENGTHS.get(step_kind, ()):
+            return None
+        steps.append((step_kind, part[1], part[2] if len(part) > 2 else None))
+    return Txn(expects, tuple(steps))
 
 
 def execute(op: Any, args: Any, pairs: dict[str, Any]) -> Any:
-    """Executes an operation of the store that `spectrace run` serves, and returns its answer: True
-    for a write, for `cas` whether it was done, for `txn` the answer of each part, or False. None
-    if there is no such operation.
+    """Executes an operation of the store that `spectrace run` serves.
+
+    The result is True for a write, and for `cas` whether it succeeded. For `txn` it is the list of
+    the steps' results, or False. It is None for an unknown operation.
     """
-    t = from_store_operation(op, args)
-    if t is None:
+    txn = from_store_operation(op, args)
+    if txn is None:
         return None
 
     def write(key: str, value: Any) -> None:
@@ -122,23 +125,25 @@ def execute(op: Any, args: Any, pairs: dict[str, Any]) -> Any:
         if value is None:
             del pairs[key]
 
-    results = t.run(pairs.get, write, write)
+    results = txn.run(pairs.get, write, write)
     if results is None:
         return False
-    each = [x if step[0] == "r" else True for step, x in zip(t.steps, results, strict=True)]
-    return each if op == "txn" else each[0]
+    step_results = [
+        x if step[0] == "r" else True for step, x in zip(txn.steps, results, strict=True)
+    ]
+    return step_results if op == "txn" else step_results[0]
 
 
 def from_store_operation(op: Any, args: Any) -> Txn | None:
     """The transaction for an operation of that store; None if there is none."""
-    t = transaction(op, args) if op in ("get", "put", "cas", "txn") else None
+    txn = transaction(op, args) if op in ("get", "put", "cas", "txn") else None
     if (
-        t is None
-        or not all(isinstance(k, str) for k in t.keys)
+        txn is None
+        or not all(isinstance(k, str) for k in txn.keys)
         or (op == "txn" and not all(map(_is_store_step, args[1])))
     ):
         return None
-    return t
+    return txn
 
 
 def _is_store_step(part: list[Any]) -> bool:

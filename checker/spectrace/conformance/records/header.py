@@ -63,7 +63,7 @@ def instance_of(model: Model, header: LogLine) -> Instance:
 @lru_cache(maxsize=4)
 def _bind_cached(model: Same[Model], name: str | None, sizes: str) -> Instance:
     """Binds an instance; cached, as many records share it. `sizes`: as JSON."""
-    return bind_local(model.it, name, json.loads(sizes))
+    return bind_local(model.value, name, json.loads(sizes))
 
 
 def nodes_of(header: LogLine, reader: PlainReader) -> dict[str, RecordedNode]:

@@ -31,16 +31,11 @@ class SentMessage(NamedTuple):
 
 @dataclass(slots=True, eq=False)
 class Columns:
-    """The messages of one start of a node, in the order of their numbers.
+    """The messages of one start of a node, in the order of their numbers."""
 
-    `payloads`: None for one that is no longer in flight.
-    `kinds`: for each, a number that stands for its type and its receiver.
-    `clocks`: their vector clocks, one after another.
-    """
-
-    payloads: list[Payload | None] = field(default_factory=list)
-    kinds: array[int] = field(default_factory=lambda: array("L"))
-    clocks: array[int] = field(default_factory=lambda: array("q"))
+    payloads: list[Payload | None] = field(default_factory=list)  # None: no longer in flight
+    kinds: array[int] = field(default_factory=lambda: array("L"))  # codes for type and receiver
+    clocks: array[int] = field(default_factory=lambda: array("q"))  # vector clocks, concatenated
     before: int = 0  # number of messages sent before the record begins
 
     def copy(self) -> Columns:
@@ -82,24 +77,28 @@ class SentMessages:
 
     __hash__ = None  # type: ignore[assignment]
 
-    def _at(self, mid: str) -> tuple[str, int]:
-        """The NODE.START of an id, and the index of its message in the columns of that start; -1 if
-        there is no such message.
-        """
-        start, _, number = mid.rpartition(".")
+    def _locate(self, message_id: str) -> tuple[str, int]:
+        """The NODE.START of an id, and the index of its message there (-1 if there is none)."""
+        start, _, number = message_id.rpartition(".")
         columns = self.by_start.get(start)
-        n = int(number) if columns and number.isdecimal() and len(number) < 20 else 0
-        i = n - columns.before if columns and str(n) == number else 0
-        return start, i - 1 if columns and 0 < i <= len(columns.payloads) else -1
+        if columns is None or not number.isdecimal() or len(number) >= 20:
+            return start, -1
+        index = int(number) - columns.before - 1
+        is_valid = str(int(number)) == number and 0 <= index < len(columns.payloads)
+        return start, index if is_valid else -1
 
-    def knows(self, mid: str) -> bool:
+    def knows(self, message_id: str) -> bool:
         """Was a message with this id sent, whether it is still in flight or not?"""
-        return self._at(mid)[1] >= 0
+        return self._locate(message_id)[1] >= 0
 
-    def get(self, mid: str) -> SentMessage | None:
+    def get(self, message_id: str) -> SentMessage | None:
         """The message with this id, None if there is none."""
-        start, i = self._at(mid)
-        if i < 0 or (payload := (columns := self.by_start[start]).payloads[i]) is None:
+        start, i = self._locate(message_id)
+        if i < 0:
+            return None
+        columns = self.by_start[start]
+        payload = columns.payloads[i]
+        if payload is None:
             return None
         message, target = self.kind_names[columns.kinds[i]]
         n = len(self.nodes)
@@ -110,9 +109,11 @@ class SentMessages:
         }
         return SentMessage(start.rpartition(".")[0], target, message, payload, clock)
 
-    def add(self, mid: str, target: str, message: str, payload: Payload, clock: bytes) -> None:
+    def add(
+        self, message_id: str, target: str, message: str, payload: Payload, clock: bytes
+    ) -> None:
         """Adds a message. Its id follows the last one of its start. `clock`: from `pack`."""
-        start = mid.rpartition(".")[0]
+        start = message_id.rpartition(".")[0]
         columns = self.by_start.get(start) or self.by_start.setdefault(start, Columns())
         if len(self.recent) >= MAX_RECENT:
             self.recent.clear()
@@ -135,9 +136,9 @@ class SentMessages:
         except (AttributeError, struct.error):
             return bytes(struct.calcsize(self.clock_format))
 
-    def remove(self, mid: str) -> None:
+    def remove(self, message_id: str) -> None:
         """Removes a message that is no longer in flight."""
-        start, i = self._at(mid)
+        start, i = self._locate(message_id)
         self.by_start[start].payloads[i] = None
 
 

@@ -19,12 +19,12 @@ from spectrace.conformance.events.expressions import MISSING, FieldCompiler
 from spectrace.conformance.events.values import NUMBER, text_of
 from spectrace.conformance.logs.lines import Log
 from spectrace.core.instantiate.bind import bind
-from spectrace.core.instantiate.sizes import removed_sizes
 from spectrace.core.typed import ir
 from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import FaultDecl, InstanceDecl, Model
 from spectrace.core.typed.recent import RecentCache
+from spectrace.core.typed.removed_params import removed_sizes
 from spectrace.core.typed.types import INT
 
 UNLIMITED = 1 << 30  # larger than any capacity that is needed

@@ -64,7 +64,7 @@ def _with_other_faults(of: Same[Instance]) -> Instance:
     These are a crash of each kind of process and the loss of a message, each at most once.
     Raises BindError.
     """
-    instance = of.it
+    instance = of.value
     model = instance.model
     name = instance.name
     known = {(f.kind, f.target) for f in model.instances[name].faults}
@@ -139,7 +139,7 @@ class Reasons:
             case "foreign":
                 what = n.what.text.removeprefix(f"{s.event.place}: ")
                 hint = f" ({n.what.hint})" if n.what.hint else ""
-                yield f"{what}, though other lines have one{hint}"
+                yield f"{what}, though other lines have valid values{hint}"
             case "late":
                 yield "it gives the initial state, but steps have been taken already"
 

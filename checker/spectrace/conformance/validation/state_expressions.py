@@ -161,7 +161,7 @@ class StateExpressionReader:
                 continue
             v = out[name] = self.decoder.field(e, n.type, raw, n.text)
             if n.needs_range_check and not is_member(v, n.type):
-                raise ForeignValue(f"{e.place}: `{n.text}`: {v} is no {show(n.type)}")
+                raise ForeignValue(f"{e.place}: `{n.text}`: {v} is not of type {show(n.type)}")
         return out
 
 

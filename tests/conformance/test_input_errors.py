@@ -1,4 +1,4 @@
-"""A mistake in a log or a binding is reported with its place."""
+"""An error in a log or a binding is reported with its location."""
 
 from __future__ import annotations
 
@@ -28,9 +28,12 @@ LOGS = {
     "not json": ('{"ev": ', "log.ndjson:1: not JSON"),
     "not an object": (f"{LINE}\n[1]", "log.ndjson:2: not a JSON object"),
     "nothing": ("\n", "no lines to read"),
-    "unknown identity": (LINE.replace('"a"', '"d"'), 'log.ndjson:1: `rm`: "d" is no RM'),
+    "unknown identity": (LINE.replace('"a"', '"d"'), 'log.ndjson:1: `rm`: "d" is not of type RM'),
     "unknown member": (LINE.replace("prepared", "preparred"), "log.ndjson:1: `state`"),
-    "wrong kind": (LINE.replace('"prepared"', "[1]"), "log.ndjson:1: `state`: [1] is no RMState"),
+    "wrong kind": (
+        LINE.replace('"prepared"', "[1]"),
+        "log.ndjson:1: `state`: [1] is not of type RMState",
+    ),
     "no rule": ('{"ev": "other"}', "no [[event]]"),
     "too deep": (LINE + "\n" + "[" * 100_000, "log.ndjson:2: nested too deeply"),
     "utf-16": ("\udcff\udcfe{", "log.ndjson: it begins as UTF-16, but later bytes are not"),
@@ -74,7 +77,7 @@ BINDINGS = {
     "undeclared fault": (GOOD.replace('"Prepare"', '"crash RM"'), "has no step `crash RM`"),
     "itself": (
         "[fields]\na = 'b'\nb = 'a'\n" + GOOD.replace('"state"', '"a"'),
-        "is defined by itself",
+        "refers to itself",
     ),
 }
 
