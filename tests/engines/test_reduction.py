@@ -124,6 +124,7 @@ def test_thousands_of_small_protocols(chunk: int) -> None:
     assert merged > 20  # otherwise the test would check little
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     ("name", "instance", "most"),
     [
@@ -145,6 +146,7 @@ def test_reduced_state_counts(name: str, instance: str, most: int) -> None:
 
 
 # messages stored as a bit mask, and as a list
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("name", ["paxos", "viewstamped_replication"])
 def test_the_native_engine_forgets_what_the_definition_does(name: str) -> None:
     instance = bind(load(name), "small")
@@ -191,6 +193,7 @@ def summary(r: spectrace.Result) -> tuple:
     return r.verdict, r.property, len(r.trace.steps) if r.trace else None, r.witnesses
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     ("name", "instance"),
     [("paxos", "amnesia"), ("primary_backup", "hasty"), ("two_phase_commit", "blocking")],
@@ -264,6 +267,7 @@ def broken(found: Reduction) -> Reduction:
     return replace(found, processes=processes)
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_mistake_of_the_analysis_is_noticed() -> None:
     instance = bind(load("paxos"), "small")
     found, _ = build_reduction(instance)
