@@ -16,9 +16,9 @@ def add_refinement(properties: Properties, atoms: list[Atom]) -> None:
     rng = properties.rng
     changing = [a for a in properties.atoms if a.variable and a.variable.type.kind != "union"]
     named = [a for a in changing if a.variable.type.kind in ("enum", "record")]
-    over_sorts = [a for a in properties.atoms if a.subject and a.subject.kind == "sort"]
-    if over_sorts and properties.chance(45):
-        lines, mapping = _membership(properties, rng.choice(over_sorts))
+    goal = properties.open_goal() if properties.open_atoms else None
+    if goal and goal.subject.kind == "sort" and properties.chance(15 if named else 80):
+        lines, mapping = _membership(properties, goal)
     elif changing:
         variable = rng.choice(named or changing).variable
         values = [atom for atom in atoms if atom.variable is variable]
@@ -48,10 +48,11 @@ def _fairness(properties: Properties) -> str:
 def _membership(properties: Properties, atom: Atom) -> tuple[list[Line], str]:
     """The abstract state is the set of identities of which an atom is true."""
     sort = atom.subject.text
+    fairness = properties.rng.choice(["fair ", "fair ", "fair ", "strongly fair ", ""])
     lines = [
         Line(f"sort {sort}", keep=True),
         Line(f"var seen: set[{sort}] in subsets({sort})", keep=True),
-        Line(f"{_fairness(properties)}action Join(n0: {sort})", [Line("seen += {n0}")]),
+        Line(f"{fairness}action Join(n0: {sort})", [Line("seen += {n0}")]),
     ]
     if properties.chance(70):
         lines.append(Line(f"action Jump(s0: set[{sort}])", [Line("seen := s0")]))
@@ -65,7 +66,7 @@ def _automaton(properties: Properties, t: Type, values: dict[str, int]) -> list[
     value_of = [next(x for x in values if values[x] >> i & 1) for i in range(len(survey.states))]
     changes = [(value_of[s], value_of[t]) for s, t in survey.arcs if value_of[s] != value_of[t]]
     changes = list(dict.fromkeys(changes))
-    if properties.chance(35):
+    if properties.chance(25):
         changes = changes[:-1]
     elif changes and properties.chance(30):  # a step that the protocol may never take
         changes.append((changes[-1][1], properties.rng.choice(list(values))))

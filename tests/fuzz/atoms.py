@@ -24,6 +24,7 @@ class Atom:
     subject: Type | None = None  # the atom is `exists EACH: subject. open_text`
     open_text: str = ""
     source: str = ""  # the only variable that it reads
+    is_record: bool = False  # that variable logs the messages that a process receives
 
 
 def draw_atoms(protocol: Protocol) -> list[Atom]:
@@ -34,11 +35,23 @@ def draw_atoms(protocol: Protocol) -> list[Atom]:
         atoms += [_sent(protocol, message) for message in protocol.messages]
         if protocol.messages:
             atoms.append(Atom(f"in_flight >= {protocol.rng.randint(1, 3)}"))
-    if protocol.chance(25):
+    if protocol.often("enabled", 25):
         atoms += _enabled(protocol)
     for fault in protocol.spec.faults:
         atoms += _byzantine(protocol, fault.text)
+    for parameter in protocol.declarations.identities:
+        about_sort = [atom for atom in atoms if atom.subject == parameter.type]
+        for atom in protocol.rng.sample(about_sort, min(6, len(about_sort))):
+            atoms += _with_exception(protocol, atom, parameter)
     return atoms
+
+
+def _with_exception(protocol: Protocol, atom: Atom, parameter: Value) -> list[Atom]:
+    """A quantified atom that treats the identity of a parameter differently from the others."""
+    test = f"{EACH} {protocol.rng.choice(['==', '!='])} {parameter.text}"
+    text = f"({test} {protocol.rng.choice(['and', 'or'])} {atom.open_text})"
+    variants = _quantified(parameter.type, text)
+    return [replace(x, source=atom.source, is_record=atom.is_record) for x in variants]
 
 
 def _quantified(subject: Type, text: str) -> list[Atom]:
@@ -51,6 +64,9 @@ def _of_owner(protocol: Protocol, owner: Owner) -> Iterator[Atom]:
     variables = [Value(v.text + index, v.type) for v in (*owner.variables, *owner.observed)]
     for variable in variables:
         yield from _of_variable(protocol, variable, owner.identity)
+    for name, t in owner.recorders:
+        atoms = _of_variable(protocol, Value(name + index, t), owner.identity)
+        yield from (replace(atom, is_record=True) for atom in atoms)
     scope = Scope((*protocol.declarations.constants, *variables))
     if owner.identity:
         scope = scope.plus(Value(EACH, owner.identity))
@@ -77,7 +93,7 @@ def _on_values(protocol: Protocol, variable: Value, process: Type | None) -> Ite
         scope = scope.plus(Value(EACH, subject))
     if subject and t.kind in ("set", "seq") and t.item == subject:
         texts.append(f"({EACH} in {name})")
-    if t != BOOL:
+    if t != BOOL and not (protocol.small and literals):
         texts += [protocol.expressions.condition(scope) for _ in range(2)]
     for text in texts:
         yield from _quantified(subject, text) if subject else [Atom(text)]

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import random
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
 import spectrace
 from fuzz import laws, pairs
 from fuzz.checking import CheckTrial
+from fuzz.focus import Focus, draw_focus
 from fuzz.generator import generate
 from fuzz.product import Finding, Workspace
 from fuzz.proving import verify_proof
@@ -17,7 +19,7 @@ from fuzz.tree import REWRITES, Rendered, Spec, Switches
 from fuzz.trials import COMMANDS, MODES, PROOFS, Run, Skipped, Trial
 from fuzz.weakening import verify_weakening
 
-TRIALS = 8  # for each spec
+RANDOM_TRIALS = 2  # for each spec, besides two for its focus and two for its rewrites
 ONE_WAY = {"abstract types reordered", "step as bound"}  # the reference never gets these texts
 
 
@@ -37,9 +39,11 @@ class Case:
     def __init__(self, seed: int, folder: Path) -> None:
         self.seed = seed
         self.workspace = Workspace(folder)
-        self.spec = generate(seed, self.workspace)
+        rng = random.Random(seed)
+        self.focus = draw_focus(rng)
+        self.spec = generate(rng, self.focus, self.workspace)
         self.removals = self.spec.number_lines()
-        self.trials = _draw_trials(random.Random(f"trials {seed}"), self.spec)
+        self.trials = _draw_trials(random.Random(f"trials {seed}"), self.spec, self.focus)
 
     def run(self, trial: Trial, shrinking: Switches = frozenset()) -> Report:
         self.workspace.calls = []
@@ -96,12 +100,10 @@ def _survey(run: Run) -> Survey | None:
         return None
 
 
-def _weigh_commands(spec: Spec, text: Rendered) -> dict[str, float]:
+def _weigh_commands(text: Rendered) -> dict[str, float]:
     """A command is drawn more often where it can show more, and never where it cannot apply."""
     features = pairs.language_features(text)
     weights: dict[str, float] = dict(COMMANDS)
-    if spec.about_faults:
-        weights["induction"] *= 8
     if features & {"enabled", "fairness"}:
         weights["weaken"] *= 2
     weights["law of bounds"] *= 3 * ("bound" in features)
@@ -110,24 +112,32 @@ def _weigh_commands(spec: Spec, text: Rendered) -> dict[str, float]:
     return weights
 
 
-def _draw_trials(rng: random.Random, spec: Spec) -> list[Trial]:
+def _draw_trials(rng: random.Random, spec: Spec, focus: Focus) -> list[Trial]:
     allowed = [name for name in REWRITES if name not in spec.forbidden]
     base = frozenset(name for name in allowed if name not in ONE_WAY and rng.random() < 0.25)
     text = spec.render(base)
     effective = [name for name in allowed if spec.render(base ^ {name}) != text]
-    weights = _weigh_commands(spec, text)
-    trials = []
-    for _ in range(TRIALS):
-        (command,) = rng.choices(list(weights), list(weights.values()))
-        wanted = [name for name, mode in MODES.items() if rng.randrange(100) < mode.percent]
-        if rng.random() < 0.65:
-            wanted += [name for name in effective if rng.random() < 0.35]
-        rng.shuffle(wanted)
+    rng.shuffle(effective)
+
+    def draw(
+        command: str, required: Sequence[str], share: float, excluded: Sequence[str] = ()
+    ) -> Trial:
+        """share: scales the probability of all other modes and rewrites."""
+        others = [name for name, mode in MODES.items() if rng.random() < mode.percent / 100 * share]
+        others += [name for name in effective if rng.random() < 0.25 * share]
+        others = [name for name in others if name not in excluded]
+        rng.shuffle(others)
         chosen = [command]
-        for name in wanted:
+        for name in (*required, *others):
             if not any(pairs.reason_against(name, other) for other in chosen):
                 chosen.append(name)
         modes = frozenset(chosen).intersection(MODES)
         flips = frozenset(chosen).intersection(REWRITES)
-        trials.append(Trial(command, modes, base, flips, rng.getrandbits(32)))
-    return trials
+        return Trial(command, modes, base, flips, rng.getrandbits(32))
+
+    excluded = focus.excluded_modes
+    trials = [draw(command, focus.modes, 0.5, excluded) for command in focus.commands]
+    trials += [draw("check", half, 0.7, excluded) for half in (effective[::2], effective[1::2])]
+    weights = _weigh_commands(text)
+    commands = rng.choices(list(weights), list(weights.values()), k=RANDOM_TRIALS)
+    return trials + [draw(command, (), 1.2) for command in commands]

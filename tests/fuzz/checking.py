@@ -15,7 +15,8 @@ from fuzz.tree import MAIN, SAFETY_ONLY, Rendered
 from fuzz.trials import Run, Skipped, describe, mismatch
 
 PROPERTY = r"(?:invariant|lemma|step|reachable|liveness|recoverable) \w+:"
-SCENARIO = "Story"
+SCENARIOS = [f"Story{i}" for i in range(6)]
+WRONG_SCENARIO = SCENARIOS[-1]  # in some trials, the spec claims the opposite of the truth for it
 
 
 def probe(run: Run, text: Rendered, conditions: list[str]) -> tuple[Survey, list[int]]:
@@ -98,15 +99,17 @@ class CheckTrial:
             self.modes.remove("scenario")
             return
         survey, truth = probe(self.run, unchanged, conditions)
-        lines = scenarios.draw_lines(rng, survey, conditions[0] if conditions else None)
-        if not lines:
+        if not survey.arcs:
             self.modes.remove("scenario")
             return
-        possible = scenarios.is_possible(lines, survey, truth[0] if truth else 0)
-        self.wrong_scenario = rng.random() < 0.3
-        word = "scenario" if possible != self.wrong_scenario else "impossible scenario"
-        head = f"{word} {SCENARIO}" + rng.choice(["", " in main"])
-        self.text = self.text.with_declarations(head, *(f"    {line}" for line in lines))
+        self.wrong_scenario = rng.random() < 0.2
+        for name in SCENARIOS:
+            lines = scenarios.draw_lines(rng, survey, conditions[0] if conditions else None)
+            possible = scenarios.is_possible(lines, survey, truth[0] if truth else 0)
+            is_wrong = self.wrong_scenario and name == WRONG_SCENARIO
+            word = "scenario" if possible != is_wrong else "impossible scenario"
+            head = f"{word} {name}" + rng.choice(["", " in main"])
+            self.text = self.text.with_declarations(head, *(f"    {line}" for line in lines))
         if self.hidden and re.search(rf"\b{self.hidden}\b", "".join(conditions)):
             self.wrong_scenario = False  # it is not checked
 
@@ -176,7 +179,7 @@ class CheckTrial:
             for name, text in self.text.files.items()
         }
         files[MAIN] = self.text.text
-        if self.run.rng("files").random() < 0.5:
+        if self.run.rng("files").random() < 0.7:
             files.pop("queue.spec", None)  # the shipped module takes its place
         earlier = Rendered(files, self.text.faults, self.text.sizes)
         path = self.workspace.write(earlier)
@@ -195,7 +198,7 @@ class CheckTrial:
                 raise mismatch("verdict under a limit", expected, actual)
             return
         if self.wrong_scenario:
-            if describe(actual) != f"violated {SCENARIO}":
+            if describe(actual) != f"violated {WRONG_SCENARIO}":
                 raise mismatch("a scenario that is not as the spec says", expected, actual)
             return
         missing_witness = expected.verdict == "violated" and expected.result.trace is None

@@ -21,17 +21,21 @@ class Declarations:
         self.expressions = expressions
         self.rng = expressions.rng
         self.chance = expressions.chance
+        self.extra = expressions.extra
+        self.often = expressions.often
         self.spec = expressions.spec
         self.keys = [BOOL, self._number()]  # the types that can be enumerated
         self.structures: list[Type] = []
         self.constants: list[Value] = []
         self.identities: list[Value] = []  # the parameters of a sort
-        self.sorts = [self._sort() for _ in range(self.rng.choice([0, 1, 1, 1, 1, 2]))]
+        self.stresses_identities = "identity parameter" in expressions.stressed
+        count = 1 if self.stresses_identities else self.rng.choice([0, 1, 1, 1, 1, 2])
+        self.sorts = [self._sort() for _ in range(count)]
         self.keys += self.sorts * 2
         self._named_types()
-        if self.sorts and self.chance(15):
+        if self.sorts and self.extra(15):
             self._quorum(self.sorts[0])
-        if self.chance(15):
+        if self.extra(15):
             self._switch()
         self.statements = Statements(expressions, self.keys)
 
@@ -58,6 +62,10 @@ class Declarations:
     def _sort(self) -> Type:
         name = self.spec.declare("Sort")
         size = self.rng.choice([1, 2, 2, 2, 2, 2, 3, 3])
+        if self.stresses_identities:
+            size = max(size, 2)
+        if self.expressions.small:
+            size = min(size, 2)
         given_names = ", ".join(self.spec.fresh("id") for _ in range(size))
         self.spec.add(Line(f"sort {name}"))
         self._size(name, size, f"{{{given_names}}}" if self.chance(15) else "")
@@ -90,18 +98,18 @@ class Declarations:
         self.expressions.quorums.append((name, sort))
 
     def _named_types(self) -> None:
-        if self.chance(45):
+        if self.often("named types", 45):
             self.keys.append(self.enum())
-        if self.chance(20):
+        if self.often("ranges", 20):
             self.keys.append(self.rank(self.rng.randint(2, 3)))
-        if self.chance(35):
+        if self.often("named types", 35):
             self.structures.append(self._record(2))
-        if self.chance(10):
+        if self.extra(10):
             name = self.spec.declare("Union")
             union = dt.union(name, self._record(1), self._record(self.rng.randint(0, 1)))
             self.spec.add(Line(f"type {name} = {union.parts[0].name} or {union.parts[1].name}"))
             self.structures.append(union)
-        if self.chance(10):
+        if self.extra(10):
             self.structures.append(dt.pair(BOOL, NUMBER))
 
     def enum(self) -> Type:
@@ -133,6 +141,9 @@ class Declarations:
         return self.rng.choice(self.keys)
 
     def variable_type(self) -> Type:
+        named = [t for t in (*self.keys, *self.structures) if t.kind in ("enum", "record")]
+        if named and self.often("named types", 0):
+            return self.rng.choice(named)
         element = self.element_type()
         key = self.rng.choice(self.keys)
         kinds = {"element": 10, "wide": 2, "option": 2, "set": 4, "seq": 2, "bag": 0.7, "map": 2}
@@ -167,6 +178,8 @@ class Declarations:
                 condition = self.expressions.condition(scope.plus(Value(name, t)))
                 return f"{domain} where {condition}"
             return domain
+        if t == BOOL and self.identities and self.chance(50):
+            return f"= {self.expressions.condition(scope)}"
         if t.literals and self.chance(60) and not scope.risky:
             return f"= {t.literals[0]}"
         with suppress(Impossible):
@@ -178,6 +191,8 @@ class Declarations:
     def definition(self, owner: Owner) -> Line:
         scope = owner.scope.safe()
         parameter = Value(self.spec.fresh("p"), self.element_type())
+        if parameter.type.kind == "union":  # an inlined argument has the type of one alternative
+            self.spec.forbidden.add("definition inlined")
         result = self.rng.choice([BOOL, BOOL, NUMBER])
         body = self.expressions.draw(result, scope.plus(parameter, parameter), 2)
         name = self.spec.declare("d")
@@ -218,7 +233,7 @@ class Declarations:
 
     def _module_contents(self, outer_name: str) -> list[Line]:
         written = either(INLINED, "Item", outer_name)
-        room = either(INLINED, "room", "1") + self.rng.choice(["", " + 1"])
+        room = either(INLINED, "room", "1") + self.rng.choice(["", " + 1", " + 1"])
         added = self.rng.choice(["items + [entry]", "[entry] + items"])
         put = [Line(f"require len(items) < {room}", keep=True), Line(f"items := {added}")]
         take = [Line("require items != [] and items[0] == entry"), Line("items := items[1:]")]

@@ -9,6 +9,7 @@ from __future__ import annotations
 import random
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
@@ -68,22 +69,33 @@ class Rule:
         self.forbids = forbids  # a rewrite that changes the value
 
 
+@dataclass(frozen=True)
+class Style:
+    """How a spec is drawn."""
+
+    stressed: frozenset[str] = frozenset()  # the features of which it has much
+    small: bool = False  # few declarations and short expressions, so that its parts interact
+
+
 class Expressions:
-    def __init__(self, rng: random.Random, spec: Spec) -> None:
+    def __init__(self, rng: random.Random, spec: Spec, style: Style) -> None:
         self.rng = rng
         self.spec = spec
+        self.stressed = style.stressed
+        self.small = style.small
         self.quorums: list[tuple[str, Type]] = []  # each with its sort
-        self.stressed: dict[str, bool] = {}
         self.plain = False  # keep to what a proof for any size can encode
 
     def chance(self, percent: int) -> bool:
         return self.rng.randrange(100) < percent
 
+    def extra(self, percent: int) -> bool:
+        """Like `chance`, for something that small specs mostly do without."""
+        return self.chance(percent // 4 if self.small else percent)
+
     def often(self, feature: str, percent: int) -> bool:
-        """Like `chance`, but some specs have very much of a feature (swarm testing)."""
-        if feature not in self.stressed:
-            self.stressed[feature] = self.chance(15)
-        return self.chance(85 if self.stressed[feature] else percent)
+        """Like `extra`, but nearly always true if the spec stresses this feature."""
+        return self.chance(95) if feature in self.stressed else self.extra(percent)
 
     def stored(self, t: Type, scope: Scope, depth: int = 1) -> str:
         """An expression for a place whose type is known, so that it may be an empty literal."""
@@ -103,6 +115,9 @@ class Expressions:
         """An expression of this type.  Raises Impossible."""
         if depth <= 0 or (t != BOOL and self.chance(25)):
             return self.leaf(t, scope)
+        if t == BOOL and not scope.risky and self.chance(70 if self.small else 20):
+            with suppress(Impossible):
+                return self.comparison(scope)
         rules = self._rules(t, scope)
         for rule in self.rng.sample(rules, min(len(rules), 4)):
             try:
@@ -111,6 +126,22 @@ class Expressions:
             except Impossible:
                 continue
         return self.leaf(t, scope)
+
+    def comparison(self, scope: Scope) -> str:
+        """A test of one name.  Unlike a large condition, it is seldom constant.
+
+        Raises Impossible.
+        """
+        tests = []
+        for name, t in scope.values:
+            others = [v.text for v in scope.values if v.type == t and v.text != name]
+            operands = t.literals or others or [t.empty]
+            if t.kind != "bag" and operands != [None]:
+                operator = self.rng.choice(["==", "!="])
+                tests.append(f"({name} {operator} {self.rng.choice(operands)})")
+        if not tests:
+            raise Impossible
+        return self.rng.choice(tests)
 
     def leaf(self, t: Type, scope: Scope) -> str:
         """A name or a literal.  Raises Impossible."""
@@ -152,6 +183,8 @@ class Expressions:
                 filled = self.draw(argument.result, inner, max(depth - 1, argument.result == BOOL))
             else:
                 filled = self.draw(argument, scope, depth - 1)
+                if filled in rule.template.split():  # `v == v` would be constant
+                    filled = self.draw(argument, scope.without(Value(filled, argument)), 0)
             text = text.replace(f"${i}", filled)
         if rule.forbids:
             self.spec.forbidden.add(rule.forbids)

@@ -4,29 +4,46 @@ from __future__ import annotations
 
 import random
 
+import spectrace
 from fuzz.abstractions import add_refinement
-from fuzz.atoms import NETWORK_IS_FULL, draw_atoms
+from fuzz.atoms import NETWORK_IS_FULL, Atom, draw_atoms
+from fuzz.expressions import Style
+from fuzz.focus import FEATURES, Focus
 from fuzz.product import Workspace
 from fuzz.properties import Properties
 from fuzz.protocols import Protocol
-from fuzz.survey import TooLarge
+from fuzz.survey import Survey, TooLarge
 from fuzz.tree import Line, Spec
 
 MIN_STATES = 6  # smaller protocols are mostly drawn again
-FOCUS = {"safety": 9, "spec faults": 3, "liveness": 5, "refinement": 3}
+MIN_LIVE_SHARE = 0.7  # and so are those in which a smaller share of the actions can happen
+SMALL_PERCENT = 65
+MAX_TOO_LARGE = 6  # drafts, after which no feature is stressed
 
 
-def generate(seed: int, workspace: Workspace) -> Spec:
-    rng = random.Random(seed)
-    (focus,) = rng.choices(list(FOCUS), list(FOCUS.values()))
+def generate(rng: random.Random, focus: Focus, workspace: Workspace) -> Spec:
+    own_features = focus.draw_features(rng)
+    small = rng.randrange(100) < SMALL_PERCENT
+    others = rng.sample(FEATURES, rng.randint(0, 1) if small else 2)
+    too_large = 0
     while True:
-        fair = focus in ("liveness", "refinement") and rng.random() < 0.85
-        protocol = Protocol(rng, fair, risky=focus == "spec faults")
+        protocol = Protocol(rng, focus.name, Style(own_features.union(others), small))
         try:
-            if _complete(protocol, focus, workspace):
+            if _complete(protocol, focus.name, workspace):
                 return protocol.spec
-        except TooLarge:
-            continue
+        except TooLarge:  # drawing in the same style again would favour protocols that do little
+            too_large += 1
+            if small:
+                others = []
+            if too_large >= MAX_TOO_LARGE:
+                own_features = frozenset()
+            small = True
+
+
+def _is_trivial(survey: Survey) -> bool:
+    actions = {action.name for action in survey.instance.actions}
+    live = {edge.action.name for edge in survey.edges}
+    return len(survey.states) < MIN_STATES or len(live) < MIN_LIVE_SHARE * len(actions)
 
 
 def _complete(protocol: Protocol, focus: str, workspace: Workspace) -> bool:
@@ -40,52 +57,75 @@ def _complete(protocol: Protocol, focus: str, workspace: Workspace) -> bool:
         survey = workspace.survey(spec.render(frozenset()))
     except TooLarge:
         raise
-    except Exception:  # a refusal must be the same for every text; the trials report a crash
-        spec.about_faults = bool(protocol.risk)
+    except (spectrace.SpecErrors, spectrace.BindError):  # every text must be refused, then
+        return protocol.risk == "initial value" or protocol.chance(10 if protocol.risk else 30)
+    except Exception:  # the trials report the crash
         return True
     spec.properties = []
     if protocol.messages and survey.where("Full"):
-        return False
+        raise TooLarge
     if not survey.states:
         return False
     if protocol.risk in ("", "property"):
-        if len(survey.states) < MIN_STATES and protocol.chance(85):
+        if _is_trivial(survey) and protocol.chance(75):
             return False
-    elif not survey.has_fault and protocol.chance(85):
+    elif not survey.has_fault and protocol.chance(95):
         return False
     for i, atom in enumerate(atoms):
         atom.states = survey.where(f"Atom{i}")
     properties = Properties(protocol, survey, atoms)
     spec.conditions = [atom.text for atom in properties.atoms]
-    if focus == "spec faults":  # with nothing else to prove, a proof must find the fault
-        spec.about_faults = True
-        if protocol.risk == "property":
-            properties.risky()
-        properties.terminal()
-        return True
-    if focus == "safety" and protocol.chance(60):
-        properties.narrow()
-        properties.witnesses()
-    _add_safety(properties, focus == "safety")
-    if focus == "liveness" or (focus == "refinement" and protocol.chance(35)):
-        for _ in range(protocol.rng.choice([1, 1, 2])):
-            protocol.rng.choice([properties.liveness] * 3 + [properties.recoverable])()
-    if focus == "refinement":
-        add_refinement(properties, atoms)
+    _add_properties(properties, focus, atoms)
+    properties.terminal()
     return True
+
+
+def _add_properties(properties: Properties, focus: str, atoms: list[Atom]) -> None:
+    chance = properties.chance
+    match focus:
+        case "spec faults":  # with nothing else to prove, a proof must find the fault
+            if properties.protocol.risk == "property":
+                properties.risky()
+        case "reduction":
+            properties.narrow()
+            properties.witnesses()
+            properties.exact_invariant()
+        case "proof":  # the worst answer is a proof of something false
+            properties.rare_violation()
+        case "weakening":
+            properties.exact_invariant()
+            if properties.protocol.fair:
+                properties.liveness()
+        case "liveness":
+            _add_safety(properties, may_be_violated=False)
+            _add_liveness(properties)
+        case "refinement":
+            _add_safety(properties, may_be_violated=chance(25))
+            if chance(35):
+                _add_liveness(properties)
+            add_refinement(properties, atoms)
+        case _:
+            if chance(30):
+                properties.narrow()
+                properties.witnesses()
+            _add_safety(properties, may_be_violated=focus == "safety")
+
+
+def _add_liveness(properties: Properties) -> None:
+    for _ in range(properties.rng.choice([1, 1, 2])):
+        properties.rng.choice([properties.liveness] * 3 + [properties.recoverable])()
 
 
 def _add_safety(properties: Properties, may_be_violated: bool) -> None:
     chance = properties.chance
     percents = {
-        properties.rare_violation: 35 if may_be_violated else 12,
-        properties.rare_step: 12 if may_be_violated else 3,
+        properties.rare_violation: 35 if may_be_violated else 4,
+        properties.rare_step: 12 if may_be_violated else 2,
         properties.progress: 25 if properties.spec.bounds else 2,
         properties.tight_invariant: 40,
         properties.true_step: 30,
         properties.witness: 35,
         properties.bound: 10 if may_be_violated else 20,
-        properties.terminal: 100,
     }
     for add, percent in percents.items():
         if chance(percent):

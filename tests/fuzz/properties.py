@@ -2,12 +2,17 @@
 
 from __future__ import annotations
 
+from functools import reduce
+from itertools import product
+from operator import and_
+
 from fuzz.atoms import EACH, Atom
 from fuzz.expressions import Scope
 from fuzz.protocols import Protocol
 from fuzz.survey import Survey
 from fuzz.tree import SAFETY_ONLY, Line, only, together
 
+WITNESSES = 10
 CANDIDATES = 30  # random conjunctions, of which the rarest is taken
 
 
@@ -19,9 +24,13 @@ class Properties:
         self.chance = protocol.chance
         self.survey = survey
         self.atoms = [a for a in atoms if a.states not in (0, survey.everything)] or atoms
+        self.open_atoms = [atom for atom in atoms if atom.subject and atom.states]
 
     def narrow(self) -> None:
         """From now on, properties read one or two variables, which leaves much for --reduce."""
+        if (records := [atom for atom in self.atoms if atom.is_record]) and self.chance(80):
+            self.atoms = records
+            return
         sources = sorted({atom.source for atom in self.atoms if atom.source})
         kept = self.rng.sample(sources, min(len(sources), self.rng.choice([1, 1, 2])))
         self.atoms = [atom for atom in self.atoms if atom.source in kept] or self.atoms
@@ -70,14 +79,26 @@ class Properties:
             word = self.rng.choice(["invariant", "invariant", "lemma"])
             self._add(word, " and ".join(f"not {c.text}" for c in unreached))
 
+    def exact_invariant(self) -> None:
+        """Lists the reachable valuations of a few atoms, so that any other one is a violation."""
+        atoms = self.rng.sample(self.atoms, min(2, len(self.atoms)))
+        guards = [atom for atom in self.atoms if "enabled" in atom.text]
+        atoms.append(self.rng.choice(guards or self.atoms))
+        valuations = []
+        for literals in product(*((atom, self._negated(atom)) for atom in atoms)):
+            if reduce(and_, (literal.states for literal in literals)):
+                valuations.append(" and ".join(literal.text for literal in literals))
+        self._add("invariant", " or ".join(f"({text})" for text in valuations))
+
     def witness(self) -> None:
         unreached = self._unreached() if self.chance(10) else []
         self._add("reachable", (unreached[0] if unreached else self._rare()).text)
 
     def witnesses(self) -> None:
         """Each must be reached after the same number of steps in every mode."""
-        candidates = {c.states: c for c in (self._conjunction(2) for _ in range(CANDIDATES))}
-        for states in [x for x in candidates if x and not x & self.survey.initial][:6]:
+        conditions = [*self.atoms, *(self._conjunction(2) for _ in range(CANDIDATES))]
+        candidates = {condition.states: condition for condition in conditions}
+        for states in [x for x in candidates if x and not x & self.survey.initial][:WITNESSES]:
             self._add("reachable", candidates[states].text)
 
     def _changes(self) -> list[tuple[str, int | None]]:
@@ -165,15 +186,17 @@ class Properties:
         ]
         return self.rng.choice(goals if goals and self.chance(80) else literals)
 
+    def open_goal(self) -> Atom:
+        """Mostly a condition that some process or identity satisfies in the end."""
+        final = self.survey.final
+        goals = [atom for atom in self.open_atoms if atom.states & final == final]
+        return self.rng.choice(goals or self.open_atoms)
+
     def liveness(self) -> None:
         goal = self._goal().text
         prefix = ""
-        open_atoms = [atom for atom in self.atoms if atom.subject]
-        if open_atoms and self.chance(55):
-            final = self.survey.final
-            atom = self.rng.choice(
-                [a for a in open_atoms if a.states & final == final] or open_atoms
-            )
+        if self.open_atoms and self.chance(65):
+            atom = self.open_goal()
             prefix = f"forall who0: {atom.subject.text}. "
             goal = atom.open_text.replace(EACH, "who0")
         trigger = self._literal().text

@@ -10,13 +10,16 @@ from fuzz import datatypes as dt
 from fuzz.control import Step
 from fuzz.datatypes import BOOL, NUMBER, WIDE_NUMBER, Type
 from fuzz.declarations import Declarations
-from fuzz.expressions import Expressions, Scope, Value
+from fuzz.expressions import Expressions, Scope, Style, Value
 from fuzz.statements import Context, Message, Owner
 from fuzz.tree import Line, Spec, either, only, together
 
 NETWORK_CAPACITY = 8  # a spec is used only if its network never holds so many messages
 NETWORKS = ("set", "bag", "fifo")
+FAIR_PERCENT = {"liveness": 85, "refinement": 95, "weakening": 50}  # of the specs, by focus
 FAIRNESS = {"fair": 6, "strongly fair": 2, "jointly fair": 1, "jointly strongly fair": 0.5, "": 3}
+MESSAGE_FEATURES = {"several receivers", "several sends", "guarded handlers"}
+INPUT_FEATURES = {"several sends", "identity parameter", "choices"}
 COUNTER = "program counter"
 RISKS = ("initial value", "restart", "action", "address", "property")  # where a spec fault may be
 
@@ -42,32 +45,46 @@ class Promise:
 class Protocol:
     """Draws a protocol into `spec`."""
 
-    def __init__(self, rng: random.Random, fair: bool, risky: bool = False) -> None:
+    def __init__(self, rng: random.Random, focus: str, style: Style) -> None:
         self.rng = rng
         self.spec = Spec()
-        self.expressions = Expressions(rng, self.spec)
+        self.expressions = Expressions(rng, self.spec, style)
         self.chance = self.expressions.chance
+        self.extra = self.expressions.extra
         self.often = self.expressions.often
+        self.stressed = style.stressed
+        self.small = style.small
+        risky = focus == "spec faults"
         self.risk = rng.choice(RISKS) if risky else ""
         self.expressions.plain = self.chance(80 if risky else 35)
         self.declarations = Declarations(self.expressions)
         self.statements = self.declarations.statements
-        self.fair = fair
+        self.fair = self.chance(FAIR_PERCENT.get(focus, 0))
         self.network = rng.choice(NETWORKS)
+        if "several sends" in self.stressed:  # a set ignores the number and order of sends
+            self.network = rng.choice(NETWORKS[1:])
+        elif focus == "reduction" and self.chance(75):  # only a set drops useless messages
+            self.network = "set"
         self.overridden_network = rng.choice([kind for kind in NETWORKS if kind != self.network])
-        self.owners = (
-            self._processes()
-            if self.risk in ("restart", "address") or self.chance(66)
-            else [Owner(line=self.spec.declarations)]
+        self.records_messages = focus == "reduction" or self.chance(15)
+        needs_messages = (
+            focus == "reduction" or self.risk == "address" or self.stressed & MESSAGE_FEATURES
         )
+        needs_processes = needs_messages or self.risk == "restart" or "faults" in self.stressed
+        if needs_processes or self.chance(40):
+            self.owners = self._processes()
+        else:
+            self.owners = [Owner(line=self.spec.declarations)]
         self.ghosts: list[Value] = []
         self.actions: list[Action] = []
         self.promises: list[Promise] = []
         self.handled_in_steps: set[str] = set()
         self.steps_name = self.spec.declare("order")
-        if self.declarations.sorts and self.chance(35):
+        if self.declarations.sorts and self.often("identity parameter", 25):
             self.declarations.identity_parameters(may_be_variables=not self.has_processes)
-        self.messages = self._messages() if self.has_processes and self.chance(85) else []
+        self.messages: list[Message] = []
+        if needs_messages or (self.has_processes and self.chance(50 if self.small else 85)):
+            self.messages = self._messages()
         self._faults()
         self._ghosts()
         for owner in self.owners:
@@ -89,11 +106,13 @@ class Protocol:
         kinds = self.rng.choice(
             [["sort", "single"]] * 4 + [["rank"], ["rank"], ["rank", "enum", "sort"]]
         )
-        if self.risk == "address":
+        if self.declarations.stresses_identities:
+            kinds = ["sort"]
+        elif self.risk == "address" or self.often("ranges", 0):
             kinds = ["rank"]
         size = self.rng.randint(1, 2)
         owners = []
-        for _ in range(self.rng.choice([1, 2, 2, 2, 3])):
+        for _ in range(self.rng.choice([1, 2, 2] if self.small else [1, 2, 2, 2, 3])):
             kind = self.rng.choice(kinds)
             identity = None
             if kind == "sort" and sorts:
@@ -110,12 +129,11 @@ class Protocol:
 
     def _messages(self) -> list[Message]:
         messages = []
-        for _ in range(self.rng.choice([1, 1, 2, 2, 3])):
-            sender = self.rng.choice(self.owners)
+        for _ in range(self.rng.choice([1, 1, 1, 2] if self.small else [1, 1, 2, 2, 3])):
+            sender = self.rng.choice([self.owners[0], *self.owners])
             receiver = self.rng.choice([*self.owners, *(o for o in self.owners if o is not sender)])
-            fields = [
-                self.declarations.element_type() for _ in range(self.rng.choice([0, 1, 1, 2]))
-            ]
+            count = self.rng.choice([0, 1] if self.small else [0, 1, 1, 2])
+            fields = [self.declarations.element_type() for _ in range(count)]
             addressed = receiver.identity is not None and (
                 self.risk == "address" or self.chance(50)
             )
@@ -149,10 +167,10 @@ class Protocol:
 
     def _faults(self) -> None:
         self.crashing: list[Owner] = []
-        if not self.has_processes or not (self.risk == "restart" or self.chance(45)):
+        if not self.has_processes or not (self.risk == "restart" or self.often("faults", 40)):
             return
         owner = self.rng.choice(self.owners)
-        kinds = [f"crash({owner.name})"] * 4 + [f"stop({owner.name})"]
+        kinds = [f"crash({owner.name})"] * (8 if self.small else 4) + [f"stop({owner.name})"]
         if self.messages:
             message = self.rng.choice(self.messages)
             kinds.append(f"byzantine({message.sender.name})")
@@ -171,7 +189,9 @@ class Protocol:
 
     def _ghosts(self) -> None:
         sets = [dt.set_of(sort) for sort in self.declarations.sorts]
-        for _ in range(self.rng.choice([0, 0, 0, 1, 1, 2])):
+        if not self.often("ghosts", 45):
+            return
+        for _ in range(self.rng.choice([1, 1, 2])):
             t = self.rng.choice([BOOL, BOOL, NUMBER, WIDE_NUMBER, WIDE_NUMBER, *sets])
             line, ghost = self.declarations.variable("ghost", t, Scope())
             self.spec.add(line)
@@ -182,10 +202,16 @@ class Protocol:
         """The variables, modules and definitions of an owner."""
         own = [Value("self", owner.identity)] if owner.identity else []
         owner.scope = Scope((*self.declarations.constants, *own))
-        most = 2 if len(self.owners) > 1 else 3
-        for _ in range(self.rng.randint(1 if owner.name and not self.risk else 2, most)):
-            word = "durable" if owner in self.crashing and self.chance(45) else "var"
-            t = BOOL if self.chance(25) else self.declarations.variable_type()
+        most = 2 if self.small or len(self.owners) > 1 else 3
+        least = 1 if owner.name and not self.risk else 2
+        for _ in range(self.rng.randint(least, most) if self.extra(100) else least):
+            word = "durable" if owner in self.crashing and self.chance(30) else "var"
+            is_flag = self.chance(60 if self.small else 25)
+            if self.risk or self.often("named types", 0):
+                is_flag = False
+            t = BOOL if is_flag else self.declarations.variable_type()
+            if self.risk == "restart":  # the initial values read what has survived the crash
+                word = "var" if owner.variables else "durable"
             scope = owner.scope
             if self.risk in ("initial value", "restart") and owner.variables:
                 scope = replace(scope, risky=True)
@@ -198,14 +224,37 @@ class Protocol:
             if owner in self.crashing and self.chance(10):
                 opposite = "volatile" if word == "durable" else "durable"
                 self.spec.instance.body.append(Line(f"{opposite} {variable.text}"))
-        if self.declarations.sorts and not self.spec.other_files and self.chance(10):
+        if self.stressed & INPUT_FEATURES:
+            self._input(owner)
+        if self.records_messages and self.chance(95):  # reading them would prevent a reduction
+            for parameter in self.declarations.identities:
+                owner.scope = owner.scope.without(parameter)
+        if self.declarations.sorts and not self.spec.other_files and self.often("module", 8):
             owner.line.body.append(self.declarations.module(owner))
-        if self.chance(20):
+        if self.extra(25):
             owner.line.body.append(self.declarations.definition(owner))
-        if self.chance(6):
+        if self.extra(8):
             owner.line.body.append(self.declarations.recursive_definition(owner))
-        if self.chance(20):
+        if self.extra(25):
             owner.line.body.append(self.statements.procedure(owner))
+
+    def _input(self, owner: Owner) -> None:
+        """Random variables often never change.  This one differs between processes or states."""
+        name = owner.input = self.spec.declare("input")
+        parameters = [x for x in self.declarations.identities if x.type == owner.identity]
+        if parameters and self.chance(90):
+            initial = f"= self {self.rng.choice(['==', '!='])} {parameters[0].text}"
+        elif self.chance(50):
+            initial = "in bool"
+        else:
+            initial = "= false"
+            setter = Line(f"action {self.spec.declare('A')}", [Line(f"{name} := true")])
+            owner.line.body.append(setter)
+            self.promises.append(Promise(setter, (owner.name,), self._draw_fairness()))
+        owner.line.body.append(Line(f"var {name}: bool {initial}"))
+        owner.observed.append(Value(name, BOOL))
+        if self.chance(30):
+            owner.scope = owner.scope.plus(Value(name, BOOL))
 
     # behaviour
 
@@ -219,7 +268,9 @@ class Protocol:
         if self.often("steps", 20):
             self._steps(owner)
         least = 0 if steps else 2
-        steps += [self._action(owner) for _ in range(self.rng.randint(least, least + 1))]
+        if "steps" in self.stressed:
+            least //= 2
+        steps += [self._action(owner) for _ in range(least + self.extra(50))]
         if self.often("bound", 2):
             steps.append(self._counting_action(owner))
         for step in steps:
@@ -227,9 +278,9 @@ class Protocol:
             owner.line.body.append(line)
             target = step.head.split("(")[0].split(" from ")[0].removeprefix("action ")
             self.promises.append(Promise(line, (owner.name, target), self._draw_fairness()))
-        if owner in self.crashing and self.chance(60):
+        if owner in self.crashing and self.chance(85):
             context = Context(owner.scope, owner.variables, may_block=False)
-            body = [*self.statements.block(context, 1), *owner.restart]
+            body = [*self.statements.block(context, self.rng.randint(1, 2)), *owner.restart]
             owner.line.body.append(Line("on restart", body))
 
     def _context(self, owner: Owner, *more: Value) -> Context:
@@ -253,7 +304,13 @@ class Protocol:
         step, context = self._action_head(owner, list(shared))
         if self.chance(35):
             step.body += self.statements.require(context)
-        step.body += self.statements.block(context, self.rng.choice([1, 1, 2, 3]))
+        if owner.input and self.often("choices", 5):  # whether it chooses depends on the state
+            step.body.append(Line(f"if {owner.input}", self.statements.choose(context.branch())))
+        step.body += self.statements.block(
+            context, self.rng.choice([1, 1, 2, 3]) if self.extra(100) else 1
+        )
+        if self.often("enabled", 5):  # this guard reads what the action has just assigned
+            step.body += self.statements.require(context)
         return step
 
     def _sender(self, owner: Owner, message: Message) -> Step:
@@ -264,12 +321,15 @@ class Protocol:
             fuel = self.spec.declare("fuel")
             owner.line.body.append(Line(f"var {fuel}: 0..2 = {self.rng.choice([1, 1, 2])}"))
             step.body.append(together(Line(f"require {fuel} > 0"), Line(f"{fuel} -= 1")))
-        if self.chance(25):
+        if self.extra(25):
             step.body += self.statements.require(context)
-        step.body += self.statements.send(context, message)
         if self.often("several sends", 20):
-            step.body += self.statements.send_more(context)
-        elif self.chance(50):
+            step.body += self.statements.send_more(context, message)
+        else:
+            if owner.input and self.chance(90):
+                step.body.append(Line(f"require {self.rng.choice(['', 'not '])}{owner.input}"))
+            step.body += self.statements.send(context, message)
+        if self.extra(50):
             step.body += self.statements.block(context, 1)
         return step
 
@@ -288,8 +348,26 @@ class Protocol:
             self.spec.forbidden.add("network in instance")
         if self.often("guarded handlers", 15):
             body += self.statements.require(context)
-        body += self.statements.remember(context, fields)
+        if self.records_messages:
+            body += self._record(owner, fields)
+        if not self.records_messages or self.extra(60):
+            body += self.statements.remember(context, fields)
         return Step(head, [], body)
+
+    def _record(self, owner: Owner, fields: list[Value]) -> list[Line]:
+        """Counts the messages of a handler and keeps the first, for properties to observe."""
+        count = self.spec.declare("heard")
+        owner.line.body.append(Line(f"var {count}: 0..2 = 0"))
+        owner.recorders.append(Value(count, NUMBER))
+        lines = [Line(f"{count} := min({count} + 1, 2)")]
+        if fields:
+            first = Value(self.spec.declare("first"), dt.option(fields[0].type))
+            owner.line.body.append(Line(f"var {first.text}: {first.type.text} = none"))
+            owner.recorders.append(first)
+            lines.append(
+                Line(f"if {first.text} == none", [Line(f"{first.text} := {fields[0].text}")])
+            )
+        return lines
 
     def _counting_action(self, owner: Owner) -> Step:
         """An action that only the bound of the instance stops."""

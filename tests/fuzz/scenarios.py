@@ -13,9 +13,9 @@ EXPECT = "expect "
 
 def draw_lines(rng: random.Random, survey: Survey, condition: str | None) -> list[str]:
     """A path of the graph, with gaps, and often with one step that is taken from elsewhere."""
-    if not survey.states:
+    if not survey.arcs:
         return []
-    state = rng.randrange(survey.initial.bit_length())
+    state = rng.choice([source for source, _ in survey.arcs if survey.depths[source] == 0])
     lines = []
     for _ in range(rng.randint(1, 4)):
         leaving = [
@@ -28,7 +28,10 @@ def draw_lines(rng: random.Random, survey: Survey, condition: str | None) -> lis
         state = survey.edges[edge].target
         lines.append(survey.labels[edge])
     if lines and rng.random() < 0.5:
-        lines[rng.randrange(len(lines))] = rng.choice(survey.labels)
+        position = rng.randrange(len(lines))
+        head, _ = _split(lines[position])
+        similar = [x for x in survey.labels if x != lines[position] and _split(x)[0] == head]
+        lines[position] = rng.choice(similar or survey.labels)
     if len(lines) > 1 and rng.random() < 0.4:
         lines[rng.randrange(len(lines) - 1)] = GAP
     if condition:

@@ -42,6 +42,8 @@ class Owner:
     scope: Scope = field(default_factory=Scope)
     procedures: list[Procedure] = field(default_factory=list)
     observed: list[Value] = field(default_factory=list)  # read by properties, and not assignable
+    recorders: list[Value] = field(default_factory=list)  # observed variables that log messages
+    input: str = ""  # a variable that is known to take both truth values
     restart: list[Line] = field(default_factory=list)  # what ends its `on restart`
 
 
@@ -77,14 +79,15 @@ class Statements:
 
     def block(self, context: Context, length: int, depth: int = 1) -> list[Line]:
         """At least one statement."""
+        often = self.expressions.often
         weights = {
             self.assign: 8,
-            self.assign_ghost: 2 * bool(context.ghosts),
-            self.choose: 1 * context.may_block,
+            self.assign_ghost: (6 if often("ghosts", 0) else 2) * bool(context.ghosts),
+            self.choose: (6 if often("choices", 0) else 1) * context.may_block,
             self.require: 1 * context.may_block,
             self.let: 0.5,
-            self.branch: 2 * depth,
-            self.loop: 6 if self.expressions.often("loops", 0) else 2,
+            self.branch: (8 if often("choices", 0) else 2) * depth,
+            self.loop: 8 if often("loops", 0) else 2,
             self.call: 6 * bool(context.procedures),
             self.send: 3 * bool(context.messages),
         }
@@ -130,6 +133,8 @@ class Statements:
             if scope.risky and not t.wide:
                 return [Line(increment.text)]
             return [Line(f"if {place} < {t.literals[-1]}", [increment])]
+        if t.literals and self.expressions.small and not scope.risky and self.chance(40):
+            return [Line(f"{place} := {t.literals[-1]}")]  # most variables begin with the first
         for _ in range(3):
             value = self.expressions.stored(t, scope, self.rng.choice([0, 1, 1, 2]))
             if value != place:
@@ -268,12 +273,23 @@ class Statements:
             text += f" to {self.expressions.draw(receiver, scope, int(scope.risky))}"
         return [*lines, Line(text)]
 
-    def send_more(self, context: Context) -> list[Line]:
-        """How much a step sends, and in which order, may depend on the state."""
+    def send_more(self, context: Context, message: Message) -> list[Line]:
+        """Two branches that send nearly the same: one repeats, drops or swaps a message."""
+        *choices, first = self.send(context, message)
+        more_choices = []
         if self.chance(50):
-            return self.send(context)
-        condition = self.expressions.condition(Scope(tuple(context.variables)))
-        return [Line(f"if {condition}", self.send(context.branch()))]
+            arms = [[first], [first, first]]
+        else:
+            *more_choices, second = self.send(context, self.rng.choice([message, message, None]))
+            swaps = context.ordered_network and self.chance(80)
+            arms = [[first, second], [second, first] if swaps else [first]]
+        self.rng.shuffle(arms)
+        condition = message.sender.input or self.expressions.condition(context.scope)
+        branches = [
+            Line(head, [Line(send.text) for send in arm])
+            for head, arm in zip((f"if {condition}", "else"), arms)
+        ]
+        return [*choices, *more_choices, together(*branches)]
 
     def call(self, context: Context) -> list[Line]:
         procedure = self.rng.choice(context.procedures)

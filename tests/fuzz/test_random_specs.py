@@ -9,6 +9,9 @@ import spectrace
 from fuzz import constructs, pairs, scenarios
 from fuzz.atoms import draw_atoms
 from fuzz.cases import Case
+from fuzz.expressions import Style
+from fuzz.focus import FEATURES, FOCUSES
+from fuzz.generator import generate
 from fuzz.product import Workspace
 from fuzz.protocols import Protocol
 from fuzz.shrinking import shrink
@@ -17,35 +20,17 @@ from fuzz.tree import REWRITES, Line
 from fuzz.trials import Trial
 from spectrace.engines.native.run import Exploration
 
-QUICK_SEEDS = (0, 1, 2, 4, 5)  # the spec of 3 is one that must be refused
-SLOW_SEEDS = range(100, 140)
+QUICK_SEEDS = range(5)
+SLOW_SEEDS = range(100, 124)
 MAX_DRAFTS = 3000
+TEMPORAL_FOCUSES = [focus for focus in FOCUSES if focus.name in ("liveness", "refinement")]
 ITEMS_OF_MODES = {"view", '"view"', '"hide"'}  # the modes of these names add them to the instance
-SCENARIO_WORDS = {
-    *(
-        "scenario",
-        "acts",
-        "anything",
-        "choosing",
-        "condition",
-        "crashes",
-        "forges",
-        "network_fault",
-    ),
-    *(
-        "receives",
-        "source",
-        "stops",
-        "target",
-        "who",
-        "GAP",
-        '"scenario"',
-        '"impossible"',
-        '"expect"',
-    ),
-    *('"Byzantine"', '"choosing"', '"crashes"', '"duplicates"', '"good"', '"loses"', '"receives"'),
-    *('"restarts"', '"sends"', '"stops"', '"the"'),
-}
+SCENARIO_WORDS = """
+    scenario acts anything choosing condition crashes forges network_fault receives source stops
+    target who GAP "scenario" "impossible" "expect" "Byzantine" "choosing" "crashes" "duplicates"
+    "good" "loses" "receives" "restarts" "sends" "stops" "the"
+"""
+SCENARIO_SYNTAX = set(SCENARIO_WORDS.split())
 
 
 def run_seed(seed, folder):
@@ -102,36 +87,46 @@ def test_random_specs_cover_most_pairs(tmp_path):
 
 @pytest.mark.slow
 def test_all_listed_constructs_are_really_drawn(tmp_path):
-    """Most come from whole cases.
-
-    The rare ones come from drafts of protocols, which are cheaper.
-    """
+    """Properties come from whole cases, the rest from drafts of protocols, which are cheaper."""
     syntax = constructs.DRAWN_SYNTAX - ITEMS_OF_MODES
     operators = set(constructs.DRAWN_OPERATORS)
-    workspace = Workspace(tmp_path / "drafts")
+    workspace = Workspace(tmp_path)
     for seed in range(MAX_DRAFTS):
         if not syntax and not operators:
-            print(f"all were drawn after {seed} specs")
             break
         rng = random.Random(seed)
-        whole = bool(syntax - SCENARIO_WORDS) and seed % 4 == 0
-        spec = Case(seed, tmp_path / str(seed)).spec if whole else draw_small_spec(rng)
+        if seed % 6 == 0 and syntax - SCENARIO_SYNTAX:
+            spec = generate(rng, rng.choice(TEMPORAL_FOCUSES), workspace)
+        else:
+            spec = draw_draft(rng, Style(frozenset(rng.sample(FEATURES, 3))))
         text = spec.render(frozenset(x for x in REWRITES if rng.random() < 0.3) - spec.forbidden)
-        with suppress(spectrace.SpecErrors, spectrace.BindError, TooLarge):
-            operators -= constructs.operators_in(spectrace.load(workspace.write(text)))
-            syntax -= constructs.syntax_in(text.text)
-            if syntax & SCENARIO_WORDS and spec.faults:
-                lines = scenarios.draw_lines(rng, workspace.survey(text), "true")
-                body = [f"    {line}" for line in lines or ["..."]]
-                syntax -= constructs.syntax_in(
-                    text.with_declarations("impossible scenario s", *body).text
-                )
+        new_syntax = syntax & constructs.syntax_in(text.text)
+        with suppress(spectrace.SpecErrors, spectrace.BindError):
+            if operators or new_syntax:  # only a spec that loads counts
+                operators -= constructs.operators_in(spectrace.load(workspace.write(text)))
+                syntax -= new_syntax
+        if syntax & SCENARIO_SYNTAX:
+            syntax -= draw_scenario_syntax(rng, workspace)
     assert (syntax, operators) == (set(), set())
 
 
-def draw_small_spec(rng):
-    protocol = Protocol(rng, fair=True)
-    protocol.spec.properties = [
-        Line(f"reachable R{i}: {x.text}") for i, x in enumerate(draw_atoms(protocol))
-    ]
+def draw_draft(rng, style):
+    """A protocol whose conditions are properties as they are, without a survey."""
+    protocol = Protocol(rng, "liveness", style)
+    atoms = draw_atoms(protocol)
+    protocol.spec.properties = [Line(f"reachable R{i}: {x.text}") for i, x in enumerate(atoms)]
     return protocol.spec
+
+
+def draw_scenario_syntax(rng, workspace):
+    """The constructs in some scenarios of a small protocol with messages and faults."""
+    style = Style(frozenset(["faults", "guarded handlers"]), small=True)
+    text = Protocol(rng, "scenarios", style).spec.render(frozenset())
+    try:
+        survey = workspace.survey(text)
+    except (spectrace.SpecErrors, spectrace.BindError, TooLarge):
+        return set()
+    for i in range(10):
+        body = [f"    {line}" for line in scenarios.draw_lines(rng, survey, "true") or ["..."]]
+        text = text.with_declarations(f"impossible scenario s{i}", *body)
+    return constructs.syntax_in(text.text)

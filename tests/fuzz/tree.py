@@ -127,7 +127,6 @@ class Spec:
     sizes: dict[str, int] = field(default_factory=dict)
     names: list[str] = field(default_factory=list)  # those that renaming replaces
     forbidden: set[str] = field(default_factory=set)  # rewrites that would change this spec
-    about_faults: bool = False  # it is drawn for a spec fault, which proofs must not miss
     simplifications: list[str] = field(default_factory=list)
     counts: Counter[str] = field(default_factory=Counter)
 

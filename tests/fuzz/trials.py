@@ -13,7 +13,7 @@ from fuzz.tree import Rendered, Spec, Switches
 PROOFS = ("induction", "k-induction", "bmc")
 LAWS = ("law of enabled", "law of capacity", "law of bounds", "law of fewer properties")
 COMMANDS = {
-    "check": 70,
+    "check": 35,
     "induction": 9,
     "k-induction": 3,
     "bmc": 5,
@@ -45,7 +45,7 @@ MODES = {
     "witness": Mode(15, flags=("--witness",)),
     "watch": Mode(5, flags=("--watch",)),
     "crosscheck": Mode(3, flags=("--crosscheck",)),
-    "edited files": Mode(30),
+    "edited files": Mode(40),
     "optimised code": Mode(4),
     "audit": Mode(25, ("check", *PROOFS), ("--audit",)),
     "growing capacities": Mode(30, ("check", *PROOFS, "weaken")),
