@@ -35,8 +35,8 @@ def test_a_long_chain_of_boolean_operators(operator: str, last: str) -> None:
 
 
 def test_a_long_sum() -> None:
-    result = load_model(Source("long.spec", f"{HEAD}assume {' + '.join(['1'] * 1200)} == 1200\n"))
-    assert bind(result)
+    model = load_model(Source("long.spec", f"{HEAD}assume {' + '.join(['1'] * 1200)} == 1200\n"))
+    assert bind(model)
 
 
 def test_thousands_of_statements() -> None:

@@ -42,7 +42,7 @@ def bind_refinement(folder: Path, text: str, **files: str) -> BoundRefinement:
     instance = bind(load_model(Source(str(folder / "here.spec"), text + "\ninstance one: n = 2\n")))
     (refinement,) = instance.refinements
     (start,) = initial_states(instance)
-    assert set(map_state(instance, found, start)) == set(found.abstract.vars)
+    assert set(map_state(instance, refinement, start)) == set(refinement.abstract.vars)
     return refinement
 
 
