@@ -91,7 +91,6 @@ class Same(Generic[T]):
 
     def __init__(self, value: T) -> None:
         self.value = value
-        self.it = value
 
     def __eq__(self, other: object) -> bool:
         return isinstance(other, Same) and other.value is self.value
