@@ -36,7 +36,7 @@ ALLOWED_ERRORS = (
     "has no initial value",
     "calls itself too often",
     "are nested too deeply",
-    "cannot be told",
+    "cannot determine whether",
 )  # mistakes that a random spec may make
 
 

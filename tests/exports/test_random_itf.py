@@ -138,6 +138,7 @@ def check_round_trip(seed: int) -> None:
         assert len(read_frames(data)) == len(trace) + 1
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore::hypothesis.errors.HypothesisDeprecationWarning")
 def test_some_behaviours() -> None:
     for seed in range(12):

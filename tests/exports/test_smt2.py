@@ -42,6 +42,7 @@ def test_refuted_obligations_are_satisfiable() -> None:
     assert ("sat", "sat") in answers.values() and all(a == b for a, b in answers.values())
 
 
+@pytest.mark.slow
 def test_the_proof_for_any_size() -> None:
     files = export_smt2("two_phase_commit", unbounded=True)
     assert {status(t) for t in files.values()} == {"unsat"}
