@@ -1,5 +1,6 @@
-"""The folders in which a search saves checkpoints or spills to disk, with the fingerprint that
-keeps a different search from resuming them.
+"""Prepares the folders in which a search saves checkpoints or spills to disk.
+
+Each records the spec and the settings, so that a different search cannot resume from it.
 """
 
 from __future__ import annotations
@@ -23,10 +24,9 @@ if TYPE_CHECKING:
 def prepare_folders(
     instance: Instance, options: SearchOptions
 ) -> tuple[SearchFolder | None, Callable[[], SearchFolder] | None]:
-    """The checkpoint folder, and a function that returns the folder for spilling to disk. Each is
-    None if it is not wanted.
+    """The checkpoint folder, and a function that returns the folder for spilling to disk.
 
-    Raises UsageError, CheckpointError.
+    Each is None if it is not wanted. Raises UsageError, CheckpointError.
     """
     from spectrace.engines.native.searching.checkpoint import SearchFolder
     from spectrace.engines.native.searching.temporary import make_temporary_folder
@@ -35,29 +35,29 @@ def prepare_folders(
     resume = options.resume
     disk = options.disk
     native = options.engine == "native"
-    given = save if resume is None else resume
+    saved_in = save if resume is None else resume
     if save is not None and resume is not None and Path(save) != Path(resume):
         raise UsageError(
             "--save and --resume name different folders", "--resume FOLDER also saves there"
         )
-    if given is not None and not isinstance(disk, bool) and Path(given) != Path(disk):
+    if saved_in is not None and not isinstance(disk, bool) and Path(saved_in) != Path(disk):
         raise UsageError(
             "--disk names another folder",
             "a saved search continues on disk in its own folder",
         )
-    if given is not None and (options.reduce or not native):
+    if saved_in is not None and (options.reduce or not native):
         raise UsageError("only the search of the native engine, without --reduce, can be saved")
     if not native and not isinstance(disk, bool):
         raise UsageError("only the native engine can continue on disk")
-    if not native or (given is None and disk is False):
+    if not native or (saved_in is None and disk is False):
         return None, None
     must_match = {
         "the text of the spec": hashlib.sha256(instance.model.source.whole.encode()).hexdigest()
     }
     version = import_module("spectrace").__version__
-    if given is not None:
+    if saved_in is not None:
         folder = SearchFolder(
-            Path(given),
+            Path(saved_in),
             resume is not None,
             _describe(instance, options),
             must_match,
@@ -66,34 +66,35 @@ def prepare_folders(
         )
         return folder, (lambda: folder) if disk else None
     if isinstance(disk, bool):
-        return None, lambda: replace(
-            make_temporary_folder(
-                instance.model.name, _describe(instance, options), must_match, version
-            ),
-            resumable=not options.reduce,
-        )
-    place = SearchFolder(
+
+        def make_folder() -> SearchFolder:
+            settings = _describe(instance, options)
+            folder = make_temporary_folder(instance.model.name, settings, must_match, version)
+            return replace(folder, resumable=not options.reduce)
+
+        return None, make_folder
+    spill_folder = SearchFolder(
         Path(disk),
         False,
         _describe(instance, options),
         must_match,
         version,
         temporary=True,
-        made=not Path(disk).exists(),
+        owns_folder=not Path(disk).exists(),
         resumable=not options.reduce,
     )
-    place.check_unused()
-    place.hold()()  # lock and release, to fail now and not when memory is full
-    place.remove()
-    return None, lambda: place
+    spill_folder.check_unused()
+    spill_folder.hold()()  # lock and release, to fail now and not when memory is full
+    spill_folder.remove()
+    return None, lambda: spill_folder
 
 
 def _describe(instance: Instance, options: SearchOptions) -> dict[str, Any]:
     """The settings that must be the same to resume. They are stored: keep their text."""
     from spectrace.report.trace import JsonEncoder  # slow to import, and rarely needed
 
-    plain = JsonEncoder(instance)
-    sizes = {name: plain.value(value) for name, value in instance.sizes.items()}
+    encoder = JsonEncoder(instance)
+    sizes = {name: encoder.value(value) for name, value in instance.sizes.items()}
     return {
         "spec": instance.model.name,
         "instance": instance.name,

@@ -1,6 +1,4 @@
-"""Turns counterexamples to liveness properties into traces, replayed by the reference
-interpreter.
-"""
+"""What the engines share for liveness: results, and the replay of lassos as traces."""
 
 from __future__ import annotations
 
@@ -33,11 +31,15 @@ def mark_unfinished(result: Result, stopped_by: str | None) -> Result:
     return result.with_(verdict=Verdict.UNKNOWN, stopped_by=stopped_by, exhaustive=False)
 
 
-def report_liveness_violation(result: Result, t: Temporal, trace: Trace) -> Result:
+def report_liveness_violation(result: Result, prop: Temporal, trace: Trace) -> Result:
     """Updates a result without violations with this liveness counterexample."""
-    message = "there is no way back" if t.kind == "recoverable" else ""
+    message = "there is no way back" if prop.kind == "recoverable" else ""
     return result.with_(
-        verdict=Verdict.VIOLATED, property=t.name, message=message, trace=trace, stopped_by="event"
+        verdict=Verdict.VIOLATED,
+        property=prop.name,
+        message=message,
+        trace=trace,
+        stopped_by="event",
     )
 
 
@@ -57,34 +59,28 @@ def replay_lasso(instance: Instance, lasso: Lasso, state: Callable[[int], State]
 
 
 def replay_path(
-    instance: Instance, state: State, way: Iterable[tuple[State, frozenset[FairnessCondition]]]
+    instance: Instance, state: State, path: Iterable[tuple[State, frozenset[FairnessCondition]]]
 ) -> list[Step]:
-    """The steps from `state` along `way`, which has for each step the next state and the fairness
-    conditions that the step must fulfil. Raises Disagreement.
+    """The steps from `state` along a path. Raises Disagreement.
+
+    path: for each step, the next state and the fairness conditions that the step must fulfil.
     """
     steps: list[Step] = []
-    for after, conditions in way:
-        step = next(
-            (
-                as_step(a, o)
-                for a, o in outcomes(instance, state)
-                if o.state == after and conditions <= conditions_met(instance, a, o)
-            ),
-            None,
-        )
-        if step is None:
+    for after, conditions in path:
+        for action, outcome in outcomes(instance, state):
+            if outcome.state == after and conditions <= conditions_met(instance, action, outcome):
+                steps.append(as_step(action, outcome))
+                break
+        else:
             raise Disagreement(
                 f"no such step leads from {format_state(state)} to {format_state(after)}"
             )
-        steps.append(step)
         state = after
     return steps
 
 
 def conclude_liveness(result: Result) -> Result:
-    """The result when no liveness violation was found: unknown if the bound cut steps, as a
-    violation may lie beyond it.
-    """
+    """The result without a liveness violation: unknown if one may lie beyond the bound."""
     if not (result.cut or result.excluded):
         return result
     return mark_unfinished(result, "bound")

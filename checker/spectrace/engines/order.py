@@ -20,8 +20,10 @@ def nothing_failed(result: Result) -> bool:
 def check_state_graph(
     instance: Instance, result: Result, refinement: Check, liveness: Check, fairness: Check
 ) -> Result:
-    """The result of a search after an engine's checks of the refinements, the temporal properties
-    and the fairness of abstract specs. Only those are called that the instance needs."""
+    """Applies an engine's checks of refinement, liveness and abstract fairness to a result.
+
+    A check is called only if the instance needs it.
+    """
     if instance.refinements:
         result = refinement(result)
     if result.verdict is not Verdict.HOLDS:

@@ -16,16 +16,19 @@ from spectrace.engines.results import Result, Trace, Verdict
 
 
 def refinements_to_check(instance: Instance, result: Result) -> tuple[BoundRefinement, ...]:
-    """The refinements to check after a search: all if it found nothing wrong and ended, or reached
-    the limit of states or depth; after a violation or deadlock those that the instance asks for;
-    else none.
+    """The refinements to check after a search.
+
+    All, if it holds or hit the limit on states or depth. After a violation or deadlock, only those
+    that the instance asks for by name.
     """
     if result.verdict is Verdict.HOLDS or result.stopped_by in ("states", "depth"):
         return instance.refinements
     declared = instance.model.instances.get(instance.name)
     if declared is None or result.verdict not in (Verdict.VIOLATED, Verdict.DEADLOCK):
         return ()
-    return tuple(r for r in instance.refinements if r.name in declared.asks)
+    return tuple(
+        refinement for refinement in instance.refinements if refinement.name in declared.asks
+    )
 
 
 def comes_first(trace: Trace, result: Result) -> bool:
@@ -39,44 +42,48 @@ def comes_first(trace: Trace, result: Result) -> bool:
 def run_refinement_check(
     refinements: Iterable[BoundRefinement], result: Result, check: Callable[[], Result]
 ) -> Result:
-    """The result after the refinements were checked; if a limit comes first, `holds` becomes
-    `unknown`.
-    """
+    """Runs `check`. If it hits a limit, `holds` becomes `unknown`."""
     try:
         return check()
-    except CapacityExceeded as narrow:  # see checker/spectrace/sizing/widening.py
+    except CapacityExceeded as overflow:  # see checker/spectrace/sizing/widening.py
         return result.with_(
             verdict=Verdict.SPEC_FAULT,
             message=f"{OVERFLOW_TEXT} a step of the abstract spec",
             error_kind=ErrorKind.OVERFLOW,
-            growing=narrow.needs,
+            growing=overflow.needs,
         )
     except TimeLimitExceeded:
-        why = "time"
+        stopped_by = "time"
     except MemoryLimitExceeded:
-        why = "memory"
+        stopped_by = "memory"
     except KeyboardInterrupt:
-        why = "interrupt"
+        stopped_by = "interrupt"
     if result.verdict is not Verdict.HOLDS:
         return result
-    names = ", ".join(r.name for r in refinements)
-    return mark_unfinished(result, why).with_(message=f"while {names} was checked")
+    names = ", ".join(refinement.name for refinement in refinements)
+    return mark_unfinished(result, stopped_by).with_(message=f"while {names} was checked")
 
 
-def report_refinement_violation(result: Result, r: BoundRefinement, trace: Trace) -> Result:
+def report_refinement_violation(
+    result: Result, refinement: BoundRefinement, trace: Trace
+) -> Result:
     """Updates the result with this counterexample to a refinement."""
     return result.with_(
-        verdict=Verdict.VIOLATED, property=r.name, trace=trace, stopped_by="event", exhaustive=False
+        verdict=Verdict.VIOLATED,
+        property=refinement.name,
+        trace=trace,
+        stopped_by="event",
+        exhaustive=False,
     )
 
 
-def append_wrong_step(instance: Instance, r: BoundRefinement, way: Trace) -> Trace:
+def append_wrong_step(instance: Instance, refinement: BoundRefinement, trace: Trace) -> Trace:
     """Extends the trace by a step that the abstract spec does not allow. Raises Disagreement."""
-    before = way.states[-1]
-    image = map_state(instance, r, before)
+    before = trace.states[-1]
+    image = map_state(instance, refinement, before)
     for action, outcome in outcomes(instance, before):
         if outcome.state is None or not is_within_bound(instance, outcome.state):
             continue
-        if not is_abstract_step(r, image, map_state(instance, r, outcome.state)):
-            return Trace(way.initial, (*way.steps, as_step(action, outcome)))
-    raise Disagreement(f"every step is one of {r.name}")
+        if not is_abstract_step(refinement, image, map_state(instance, refinement, outcome.state)):
+            return Trace(trace.initial, (*trace.steps, as_step(action, outcome)))
+    raise Disagreement(f"every step is one of {refinement.name}")

@@ -1,5 +1,4 @@
-"""Replays the results of an engine by the reference interpreter (core/semantics/interpreter.py):
-traces, violations and faults.
+"""Replays the traces, violations and errors that an engine found with the reference interpreter.
 
 Raises `Disagreement` if the reference interpreter does not confirm them.
 """
@@ -50,13 +49,13 @@ def as_step(action: Transition, outcome: ActionOutcome) -> Step:
 
 def replay_step(instance: Instance, before: State, after: State, action: int | None = None) -> Step:
     """The step between two states (of this action, if given). Raises Disagreement."""
-    tried = instance.actions if action is None else [instance.actions[action]]
-    for a in tried:
+    candidates = instance.actions if action is None else [instance.actions[action]]
+    for a in candidates:
         for outcome in successors(instance, a, before):
             if outcome.state == after:
                 return as_step(a, outcome)
     raise Disagreement(
-        f"no step of {', '.join(a.name for a in tried)} leads from {format_state(before)} to "
+        f"no step of {', '.join(a.name for a in candidates)} leads from {format_state(before)} to "
         f"{format_state(after)}"
     )
 
@@ -77,10 +76,9 @@ def replay_steps(
 
     Raises Disagreement.
     """
-    asked = actions or [None] * (len(states) - 1)
-    steps = [
-        replay_step(instance, a, b, c) for a, b, c in zip(states, states[1:], asked, strict=False)
-    ]
+    taken = actions or [None] * (len(states) - 1)
+    transitions = zip(states, states[1:], taken, strict=False)
+    steps = [replay_step(instance, before, after, action) for before, after, action in transitions]
     return Trace(states[0], tuple(steps))
 
 
@@ -94,7 +92,7 @@ def format_state(state: State) -> str:
 def evaluate_property(
     instance: Instance, prop: Property, state: State, after: State | None = None
 ) -> bool | EvaluationError:
-    """The value of a property in a state or on a step, or the fault that evaluating it raises."""
+    """The value of a property in a state or on a step, or the error that it raises."""
     try:
         return bool(evaluate(prop.expr, {}, EvaluationScope(instance, state, after)))
     except EvaluationError as fault:
@@ -104,17 +102,23 @@ def evaluate_property(
 def find_errors(
     instance: Instance, state: State, prop: Property | None = None
 ) -> list[LocatedError]:
-    """The spec faults in a state: of a property, or of the actions."""
+    """The evaluation errors in a state: of a property, or of the actions."""
     if prop is None:
-        errors = [(o.fault.text, o.fault) for _, o in outcomes(instance, state) if o.fault]
+        errors = [
+            (outcome.fault.text, outcome.fault)
+            for _, outcome in outcomes(instance, state)
+            if outcome.fault
+        ]
     else:
-        after = (
-            [o.state for _, o in outcomes(instance, state) if o.state is not None]
-            if prop.kind == "step"
-            else [None]
-        )
-        asked = (evaluate_property(instance, prop, state, s) for s in after)
-        errors = [(f"{prop.name}: {x.text}", x) for x in asked if isinstance(x, EvaluationError)]
+        targets: list[State | None] = [None]
+        if prop.kind == "step":
+            targets = [
+                outcome.state
+                for _, outcome in outcomes(instance, state)
+                if outcome.state is not None
+            ]
+        values = (evaluate_property(instance, prop, state, target) for target in targets)
+        errors = [(f"{prop.name}: {x.text}", x) for x in values if isinstance(x, EvaluationError)]
     return [LocatedError(text, instance.model.place(x.node), x.kind) for text, x in errors]
 
 

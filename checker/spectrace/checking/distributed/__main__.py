@@ -1,5 +1,6 @@
-"""Ray's own command, without its dashboard and its usage reports: `python -m
-spectrace.checking.distributed start --head`.
+"""Runs Ray's own command without its dashboard and usage reports.
+
+For example: `python -m spectrace.checking.distributed start --head`.
 """
 
 from __future__ import annotations
@@ -19,8 +20,8 @@ def main() -> None:
             import_module("ray.scripts.scripts").main()
     except ImportError:
         sys.exit(f"error: {RAY_MISSING.text}\n  hint: {RAY_MISSING.hint}")
-    except UsageError as why:
-        sys.exit(f"error: {why.text}\n  hint: {why.hint}")
+    except UsageError as error:
+        sys.exit(f"error: {error.text}\n  hint: {error.hint}")
 
 
 if __name__ == "__main__":

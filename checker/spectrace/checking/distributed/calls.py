@@ -17,8 +17,10 @@ POLL_SECONDS = 0.5  # between checks of the time limits
 
 @dataclass(frozen=True)
 class RemoteCall:
-    """A module-level function, its arguments (which may be Ray object references), and its time
-    limit in seconds. `key` identifies the call among the results.
+    """A call of a module-level function, whose arguments may be Ray object references.
+
+    key: identifies the call among the results.
+    limit: its time limit in seconds.
     """
 
     key: Any
@@ -45,7 +47,7 @@ class CallPool:
     running: dict[Any, tuple[RemoteCall, float]] = field(default_factory=dict)
 
     def results(self, calls: Iterable[RemoteCall]) -> Iterator[tuple[Any, Any]]:
-        """Yields the key of each call with its result or Failure, in order of completion."""
+        """Yields the key of each call with its result or `CallFailure`, in order of completion."""
         ray = self.cluster.ray
         waiting = deque(calls)
         remote = ray.remote(num_cpus=1, max_retries=0, scheduling_strategy="SPREAD")(_call)
@@ -56,35 +58,29 @@ class CallPool:
                     self.running[remote.remote(call.function, *call.args)] = call, time.monotonic()
                 done, _ = ray.wait(list(self.running), timeout=POLL_SECONDS)
                 for ref in done:
-                    call, since = self.running.pop(ref)
-                    yield call.key, self._result(ref, since)
-                for ref, (call, since) in list(self.running.items()):
-                    if (
-                        call.limit is not None
-                        and time.monotonic() - since > call.limit * 1.1 + GRACE_SECONDS
-                    ):
-                        self._end(ref)
-                        yield (
-                            call.key,
-                            CallFailure(
-                                time.monotonic() - since, True, "it did not end at the time limit"
-                            ),
-                        )
+                    call, started = self.running.pop(ref)
+                    yield call.key, self._fetch_result(ref, started)
+                for ref, (call, started) in list(self.running.items()):
+                    seconds = time.monotonic() - started
+                    if call.limit is not None and seconds > call.limit * 1.1 + GRACE_SECONDS:
+                        self._cancel(ref)
+                        reason = "it did not end at the time limit"
+                        yield call.key, CallFailure(seconds, True, reason)
         finally:
             for ref in list(self.running):
-                self._end(ref)
+                self._cancel(ref)
 
-    def _result(self, ref: Any, since: float) -> Any:
+    def _fetch_result(self, ref: Any, started: float) -> Any:
         ray = self.cluster.ray
         try:
             return ray.get(ref)
-        except ray.exceptions.RayTaskError as why:
-            raise why.cause from None
-        except ray.exceptions.RayError as why:
-            lines = str(why).splitlines() or [type(why).__name__]
-            return CallFailure(time.monotonic() - since, False, f"its process ended: {lines[0]}")
+        except ray.exceptions.RayTaskError as error:
+            raise error.cause from None
+        except ray.exceptions.RayError as error:
+            lines = str(error).splitlines() or [type(error).__name__]
+            return CallFailure(time.monotonic() - started, False, f"its process ended: {lines[0]}")
 
-    def _end(self, ref: Any) -> None:
+    def _cancel(self, ref: Any) -> None:
         del self.running[ref]
         self.cluster.ray.cancel(ref, force=True)
 

@@ -36,16 +36,17 @@ _CONNECTION_LOCK = threading.RLock()  # a process has one connection to Ray, so 
 
 @dataclass(frozen=True)
 class WorkerPlacement:
-    """Where a worker runs. node, name: Ray's id of the machine, and its host name. store: the
-    bytes of memory that Ray's object store takes there. sharing: how many workers the machine
-    has.
-    """
+    """Where a worker runs."""
 
     node: str
+    """Ray's id of the machine."""
     name: str
+    """Its host name."""
     threads: int
     store: int
+    """The bytes of memory that Ray's object store takes there."""
     sharing: int
+    """The number of workers on the machine."""
 
 
 @dataclass(frozen=True)
@@ -73,16 +74,17 @@ class RayCluster:
 
 @contextmanager
 def connect(address: str, workers: int) -> Iterator[RayCluster]:
-    """Connects to HOST:PORT, or with `local` starts a private cluster of `workers` workers (at
-    least 2). Raises UsageError.
+    """Connects to HOST:PORT, or starts a private cluster for `local`. Raises UsageError.
+
+    workers: the size of a private cluster, which has at least MIN_WORKERS.
     """
-    ray = _ray(address)
+    ray = _import_ray(address)
     workers = max(MIN_WORKERS, workers)
     with _CONNECTION_LOCK:
         if ray.is_initialized():  # by the program that calls the library
             yield _check_machines(ray, 0)
             return
-        folder = _short_folder() if address == LOCAL else None
+        folder = _make_short_folder() if address == LOCAL else None
         try:
             _start(ray, address, workers, folder)
             yield _check_machines(ray, workers if folder else 0)
@@ -92,7 +94,7 @@ def connect(address: str, workers: int) -> Iterator[RayCluster]:
                 shutil.rmtree(folder, ignore_errors=True)
 
 
-def _short_folder() -> str:
+def _make_short_folder() -> str:
     """Makes a temporary folder with a path that is short enough for Ray's sockets.
 
     Raises UsageError.
@@ -113,7 +115,7 @@ def _start(ray: Any, address: str, workers: int, folder: str | None) -> None:
     """Connects to a cluster, or starts one with its files in a folder. Raises UsageError."""
     quiet = {"logging_level": "CRITICAL", "log_to_driver": False}
     # else Ray reports dead workers on stdout
-    setattr(import_module("ray._private.worker"), "print_to_stdstream", _nothing)
+    setattr(import_module("ray._private.worker"), "print_to_stdstream", _do_nothing)
     try:
         if folder is None:
             ray.init(address, **quiet)
@@ -126,23 +128,25 @@ def _start(ray: Any, address: str, workers: int, folder: str | None) -> None:
         }
         with without_reports(import_module("ray._private.node").Node):
             ray.init(LOCAL, _node_ip_address=LOOPBACK, _temp_dir=folder, **settings, **quiet)
-    except ConnectionError as why:
-        raise UsageError(f"no Ray cluster answers at {address}: {_line(why)}") from None
-    except RuntimeError as why:
-        if "ersion mismatch" not in str(why):
+    except ConnectionError as error:
+        raise UsageError(f"no Ray cluster answers at {address}: {_one_line(error)}") from None
+    except RuntimeError as error:
+        if "ersion mismatch" not in str(error):
             raise
-        raise UsageError(f"the cluster at {address} runs other versions: {_line(why)}") from None
+        raise UsageError(
+            f"the cluster at {address} runs other versions: {_one_line(error)}"
+        ) from None
 
 
-def _nothing(*_: Any, **__: Any) -> None:
+def _do_nothing(*_: Any, **__: Any) -> None:
     pass
 
 
-def _line(why: Exception) -> str:
-    return " ".join(str(why).split())
+def _one_line(error: Exception) -> str:
+    return " ".join(str(error).split())
 
 
-def _ray(address: str) -> Any:
+def _import_ray(address: str) -> Any:
     """Imports Ray with the settings for this address. Raises UsageError."""
     host, _, port = address.rpartition(":")
     if address != LOCAL and (not host or not port.isdigit() or "/" in host):
@@ -156,9 +160,9 @@ def _ray(address: str) -> Any:
     if address != LOCAL:
         try:
             socket.create_connection((host.strip("[]"), int(port)), CONNECT_SECONDS).close()
-        except (OSError, OverflowError) as why:
+        except (OSError, OverflowError) as error:
             raise UsageError(
-                f"nothing answers at {address}: {why}",
+                f"nothing answers at {address}: {error}",
                 "`spectrace docs several-machines` says how to start a cluster",
             ) from None
     try:
@@ -173,59 +177,57 @@ def without_reports(node: Any) -> Iterator[None]:
 
     Raises UsageError if that cannot be prevented in this version of Ray.
     """
-    kept = {name: getattr(node, name, None) for name in DISABLED_METHODS}
-    if not all(kept.values()):
+    originals = {name: getattr(node, name, None) for name in DISABLED_METHODS}
+    if not all(originals.values()):
         raise UsageError(
             "this version of Ray cannot be started without its usage reports",
             "python -m pip install ray==2.61",
         )
     for name in DISABLED_METHODS:
-        setattr(node, name, _nothing)
+        setattr(node, name, _do_nothing)
     try:
         yield
     finally:
-        for name, method in kept.items():
+        for name, method in originals.items():
             setattr(node, name, method)
 
 
 def _check_machines(ray: Any, workers: int) -> RayCluster:
-    """The cluster, after checking that all machines have this version of spectrace. workers: the
-    number of workers of a private cluster; 0 for any other, which gets one on each machine. Raises
-    UsageError.
+    """The cluster, if all machines have this version of spectrace. Raises UsageError.
+
+    workers: the size of a private cluster; 0 for any other, which gets one worker per machine.
     """
     nodes = [node for node in ray.nodes() if node["Alive"] and node["Resources"].get("CPU", 0) >= 1]
     if not nodes:
         raise UsageError(
-            "the cluster has no machine with a free processor", "`ray status` shows what it has"
+            "the cluster has no machine with a free processor", "`ray status` lists its resources"
         )
     places = []
     for node in nodes:
-        has = node["Resources"]
-        known = node["NodeID"], node["NodeManagerHostname"] or node["NodeManagerAddress"]
-        store = int(has.get("object_store_memory", 0))
-        cores = int(has["CPU"])
-        places += (
-            [WorkerPlacement(*known, 1, store, workers)] * workers
-            if workers
-            else [WorkerPlacement(*known, cores, store, 1)]
-        )
+        resources = node["Resources"]
+        host = node["NodeManagerHostname"] or node["NodeManagerAddress"]
+        store = int(resources.get("object_store_memory", 0))
+        if workers:
+            places += [WorkerPlacement(node["NodeID"], host, 1, store, workers)] * workers
+        else:
+            places.append(WorkerPlacement(node["NodeID"], host, int(resources["CPU"]), store, 1))
     cluster = RayCluster(ray, places)
     import_module("ray.cloudpickle").register_pickle_by_value(installed)
     ask = ray.remote(installed.installed_version)
     answers = {place: ask.options(num_cpus=0, **cluster.at(place)).remote() for place in places}
-    mine = installed.installed_version()
+    own_version = installed.installed_version()
     for place, answer in answers.items():
         try:
             version = ray.get(answer, timeout=READY_SECONDS)
         except ray.exceptions.GetTimeoutError:
             raise UsageError(
-                f"{place.name} does not answer", "`ray status` shows what it does"
+                f"{place.name} does not answer", "`ray status` shows its state"
             ) from None
-        if version != mine:
-            has = f"spectrace {version[0]}" if version[0] else "no spectrace"
-            has += " with other code" if version[0] == mine[0] else ""
+        if version != own_version:
+            installed_text = f"spectrace {version[0]}" if version[0] else "no spectrace"
+            installed_text += " with other code" if version[0] == own_version[0] else ""
             raise UsageError(
-                f"{place.name} has {has}, and this machine has {mine[0]}",
+                f"{place.name} has {installed_text}, and this machine has {own_version[0]}",
                 "all need the same version",
             )
     return cluster

@@ -1,5 +1,4 @@
-"""Copies of the checkpoints of all shares (see share.py), in a folder that every machine can
-access.
+"""Copies of the checkpoints of all shares, in a folder that every machine can access.
 
 Each share works on its machine's local disk and copies the new data after each checkpoint. So the
 search survives the loss of a machine, and can be resumed later, even with a different number of
@@ -47,11 +46,9 @@ class ShareCopy:
                 flush(new.fileno())
         replace(self.path / MANIFEST, (source / MANIFEST).read_bytes())
 
-    def verify(self, words: int, places: str, count: int) -> None:
-        """Raises CheckpointError, naming the file of the copy, if its first `count` levels are
-        damaged.
-        """
-        reopen_levels(_folder(self.path), words, places, count).close()
+    def verify(self, words: int, layout_hash: str, count: int) -> None:
+        """Raises CheckpointError if the first `count` levels of the copy are damaged."""
+        reopen_levels(_saved_folder(self.path), words, layout_hash, count).close()
 
     def fetch(self, target: Path) -> None:
         """Copies all files to `target`. Raises OSError."""
@@ -60,15 +57,15 @@ class ShareCopy:
 
 
 def repartition(
-    folder: Path, before: int, words: int, places: str, count: int, me: int, owners: int
+    folder: Path, old_owners: int, words: int, layout_hash: str, count: int, me: int, owners: int
 ) -> Iterator[Iterator[Rows]]:
-    """Repartitions copies saved by `before` shares: for each of the first `count` levels, the
-    states that now belong to share `me` out of `owners`. `words`, `places`: the size of a state,
-    and the hash of its layout. Raises CheckpointError, OSError.
+    """For each of the first `count` levels, the states that belong to share `me` of `owners`.
+
+    They are read from the copies that `old_owners` shares saved. Raises CheckpointError, OSError.
     """
     old = [
-        reopen_levels(_folder(folder / f"{k}-of-{before}"), words, places, count)
-        for k in range(before)
+        reopen_levels(_saved_folder(folder / f"{k}-of-{old_owners}"), words, layout_hash, count)
+        for k in range(old_owners)
     ]
     try:
         for level in range(count):
@@ -78,7 +75,7 @@ def repartition(
             levels.close()
 
 
-def _folder(path: Path) -> SearchFolder:
+def _saved_folder(path: Path) -> SearchFolder:
     return SearchFolder(path, True, {}, {}, "")
 
 
@@ -86,9 +83,8 @@ def _owned_rows(old: list[DiskLevels], level: int, me: int, owners: int) -> Iter
     for levels in old:
         index = levels.level(level)
         for i in range(0, len(index), BLOCKS_PER_READ):
-            yield split_by_owner(levels.file.rows(index[i : i + BLOCKS_PER_READ]), owners)[
-                me
-            ].copy()
+            rows = levels.file.rows(index[i : i + BLOCKS_PER_READ])
+            yield split_by_owner(rows, owners)[me].copy()
 
 
 def remove_stale_copies(folder: Path, owners: int | None = None) -> None:

@@ -53,24 +53,25 @@ class DistributedExploration(Exploration):
         saved = folder.read(self._hash_layout()) if folder else None
         clock = SearchClock(time.perf_counter(), time.process_time(), self.end)
         if saved:
-            initial = self._local_search(limits, threads, None)
-            return self._on_cluster(limits, progress, folder, clock, initial, saved[1])
+            initial = self._make_local_search(limits, threads, None)
+            return self._run_on_cluster(limits, progress, folder, clock, initial, saved[1])
         if folder:
             remove_stale_copies(folder.path)
         stays_local = limits.max_states is not None and limits.max_states <= LOCAL_STATES
-        first = self._local_search(
+        local = self._make_local_search(
             limits if stays_local else replace(limits, max_states=LOCAL_STATES), threads, progress
         )
-        outcome = first.run()
+        outcome = local.run()
         if stays_local or outcome.stopped_by != "states":
             return outcome
-        if not first.has_levels:  # the initial states alone exceed LOCAL_STATES
-            first = self._local_search(replace(limits, max_depth=0), threads, progress)
-            if (outcome := first.run()).stopped_by != "depth":
+        if not local.has_levels:  # the initial states alone exceed LOCAL_STATES
+            local = self._make_local_search(replace(limits, max_depth=0), threads, progress)
+            outcome = local.run()
+            if outcome.stopped_by != "depth":
                 return outcome
-        return self._on_cluster(limits, progress, folder, clock, first)
+        return self._run_on_cluster(limits, progress, folder, clock, local)
 
-    def _local_search(
+    def _make_local_search(
         self, limits: Limits, threads: int, progress: Callable[[Progress], None] | None
     ) -> MemorySearch:
         """A search on this machine."""
@@ -83,24 +84,20 @@ class DistributedExploration(Exploration):
         )
         return search
 
-    def _on_cluster(
+    def _run_on_cluster(
         self,
         limits: Limits,
         progress: Callable[[Progress], None] | None,
         folder: SearchFolder | None,
         clock: SearchClock,
-        first: MemorySearch,
+        local: MemorySearch,
         saved: dict[str, Any] | None = None,
     ) -> SearchOutcome:
         """Continues on the cluster, from the levels of the local search or from a checkpoint."""
         count = len(self.cluster.places)
         sizes = saved["sizes"] if saved else []
-        known = (
-            SearchCounters(**{name: saved[name] for name in SearchCounters.__dataclass_fields__})
-            if saved
-            else first.known()
-        )
-        rows = first.initial_states() if saved else next(first.states())
+        counters = SearchCounters.from_saved(saved) if saved else local.counters()
+        rows = local.initial_states() if saved else next(local.states())
         assert rows is not None
         task = WorkerTask.of(
             self,
@@ -109,16 +106,16 @@ class DistributedExploration(Exploration):
             limits.max_memory,
             folder.path.resolve() if folder else None,
         )
-        keep = partial(self._write_checkpoint, folder) if folder else None
+        record = partial(self._write_checkpoint, folder) if folder else None
         try:
             self.workers = Workers(self.cluster, task, len(sizes), saved["owners"] if saved else 0)
             search = DistributedSearch(
-                first.kernel, limits, self.workers, known, clock, progress, sizes, keep
+                local.kernel, limits, self.workers, counters, clock, progress, sizes, record
             )
             self.search = search
-            outcome = search.run(() if saved else first.hand_over())
-        except ShareLost as why:
-            reason = str(why) or "a worker ended before it had saved anything"
+            outcome = search.run(() if saved else local.hand_over())
+        except ShareLost as error:
+            reason = str(error) or "a worker ended before it had saved anything"
             raise StatesLost(
                 reason, "if their memory was full: --max-memory SIZE is for each worker"
             ) from None
@@ -127,17 +124,19 @@ class DistributedExploration(Exploration):
         return outcome
 
     def _write_checkpoint(
-        self, folder: SearchFolder, sizes: list[int], known: SearchCounters
+        self, folder: SearchFolder, sizes: list[int], counters: SearchCounters
     ) -> None:
         """Writes the checkpoint metadata needed to resume."""
         owners = len(self.cluster.places)
         for me, place in enumerate(self.cluster.places):
             if not (folder.path / f"{me}-of-{owners}").exists():
                 raise UsageError(
-                    f"{place.name} does not reach {folder.path.resolve()}",
-                    "--save needs a folder that all share",
+                    f"{place.name} cannot access {folder.path.resolve()}",
+                    "--save needs a folder that all machines share",
                 )
-        folder.write(SHARED, self._hash_layout(), {"sizes": sizes, "owners": owners, **vars(known)})
+        folder.write(
+            SHARED, self._hash_layout(), {"sizes": sizes, "owners": owners, **vars(counters)}
+        )
         remove_stale_copies(folder.path, owners)
 
     def _build_result(self, outcome: SearchOutcome) -> Result:
@@ -145,9 +144,9 @@ class DistributedExploration(Exploration):
         name = self._graph_property
         if self.in_memory or name is None or result.verdict is not Verdict.HOLDS:
             return result
-        why = f"{name} needs all states on one machine, without --ray"
+        message = f"{name} needs all states on one machine, without --ray"
         return result.with_(
-            verdict=Verdict.UNKNOWN, exhaustive=False, stopped_by="memory", message=why
+            verdict=Verdict.UNKNOWN, exhaustive=False, stopped_by="memory", message=message
         )
 
     def true_somewhere(self, conditions: list[Expr]) -> set[Expr]:

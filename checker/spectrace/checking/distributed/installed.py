@@ -11,9 +11,8 @@ def installed_version() -> tuple[str, str]:
     from importlib import import_module
 
     try:
-        return import_module("spectrace").__version__, import_module(
-            "spectrace.core.typed.cache_keys"
-        ).code_version()
+        cache_keys = import_module("spectrace.core.typed.cache_keys")
+        return import_module("spectrace").__version__, cache_keys.code_version()
     except ImportError:
         return "", ""
 

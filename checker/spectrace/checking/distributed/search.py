@@ -1,9 +1,9 @@
-"""Coordinates a search whose states are partitioned among machines. It is independent of the
-transport and of specs.
+"""Coordinates a search whose states are partitioned among machines.
 
-It starts from the levels of an in-memory search. If a share is lost, all roll back to the last
-level that all had saved. Invariant: counts, events and path lengths equal those of a search on one
-machine.
+It is independent of the transport and of specs. It starts from the levels of an in-memory search.
+If a share is lost, all roll back to the last level that all had saved.
+
+Invariant: counts, events and path lengths equal those of a search on one machine.
 """
 
 from __future__ import annotations
@@ -78,44 +78,45 @@ class Rollback:
 
 
 class DistributedSearch(StateStore):
-    """The search. Call `run` once; then the states can be read until `close`."""
+    """A distributed search. Call `run` once; then the states can be read until `close`.
+
+    sizes: those of the levels that the shares have already.
+    record: called after a checkpoint with the level sizes and counters, to store them for resuming.
+    """
 
     def __init__(
         self,
         kernel: Kernel,
         limits: Limits,
         shares: Shares,
-        known: SearchCounters,
+        counters: SearchCounters,
         clock: SearchClock,
         progress: Callable[[Progress], None] | None = None,
         sizes: Iterable[int] = (),
         record: Callable[[list[int], SearchCounters], None] | None = None,
     ) -> None:
-        """sizes: the sizes of the levels that the shares already have. record: called after a
-        checkpoint with the level sizes and counters, to store what is needed to resume.
-        """
         super().__init__(kernel, OWN_MEMORY)
         self.limits = limits
         self.shares = shares
         self.clock = clock
         self.progress = progress
         self._end = clock.end
-        self._found = Findings(kernel.stop, kernel.watch)
+        self._findings = Findings(kernel.stop, kernel.watch)
         self._rows_by_id: list[tuple[Rows, int]] = []  # states that have an id, with their depths
         witnesses = {
             which: (self._new_id(row, depth), depth)
-            for which, (row, depth) in known.witnesses.items()
+            for which, (row, depth) in counters.witnesses.items()
         }
-        self._found.restore(witnesses)
-        self._now = Rollback(
+        self._findings.restore(witnesses)
+        self._current = Rollback(
             list(sizes),
-            known.transitions,
-            known.cut,
-            known.outside,
-            np.array(known.stats, np.int64),
+            counters.transitions,
+            counters.cut,
+            counters.outside,
+            np.array(counters.stats, np.int64),
             witnesses,
         )
-        self._saved = copy.deepcopy(self._now)
+        self._saved = copy.deepcopy(self._current)
         self._exhausted = False
         self._loads: list[ShareLoad] = []
         self._reported = self._last_saved = time.perf_counter()
@@ -133,18 +134,20 @@ class DistributedSearch(StateStore):
             for level in first:
                 self._distribute(level)
             self._save()
-            stopped = self._levels()
+            stopped = self._explore_levels()
         except DistributedLimitReached as limit:
             stopped = str(limit)
             with suppress(ShareLost, OSError):  # what was saved before is still valid
-                if self._now.sizes:
-                    self._collect_events(self.shares.all("noted"), len(self._now.sizes) - 1)
+                if self._current.sizes:
+                    self._collect_events(
+                        self.shares.all("pending_events"), len(self._current.sizes) - 1
+                    )
                 self._save()
         except KeyboardInterrupt:
             stopped = "interrupt"
         except OSError:
             stopped = "disk"
-        return self._outcome(stopped)
+        return self._make_outcome(stopped)
 
     def _distribute(self, level: Iterable[Rows]) -> None:
         """Distributes an already explored level to the owners of its states."""
@@ -153,12 +156,12 @@ class DistributedSearch(StateStore):
             for owner, owned in enumerate(split_by_owner(rows, self.shares.count)):
                 if len(owned):
                     self.shares.one(owner, "receive", pack_rows(owned))
-        self._now.sizes.append(sum(found.new for found in self._each("end_level")))
+        self._current.sizes.append(sum(reply.new for reply in self._run_phase("end_level")))
 
-    def _levels(self) -> str:
+    def _explore_levels(self) -> str:
         while True:
             try:
-                stopped = self._limit() or self._level()
+                stopped = self._reached_limit() or self._explore_level()
                 if stopped or time.perf_counter() - self._last_saved > self._save_interval:
                     self._save()
             except ShareLost:
@@ -167,36 +170,34 @@ class DistributedSearch(StateStore):
                 if stopped:
                     return stopped
 
-    def _limit(self) -> str | None:
-        if len(self._now.sizes) - 1 == self.limits.max_depth:
+    def _reached_limit(self) -> str | None:
+        if len(self._current.sizes) - 1 == self.limits.max_depth:
             return "depth"
-        return (
-            "states"
-            if self.limits.max_states is not None and self._distinct > self.limits.max_states
-            else None
-        )
+        if self.limits.max_states is not None and self._distinct > self.limits.max_states:
+            return "states"
+        return None
 
-    def _level(self) -> str | None:
+    def _explore_level(self) -> str | None:
         """Explores a level. Returns the reason to stop, or None."""
-        self._each("expand", self._found.want)
-        self._each("exchange")
-        findings: list[LevelFindings] = self._each("end_level")
-        now = self._now
-        level = len(self._now.sizes) - 1
+        self._run_phase("expand", self._findings.want)
+        self._run_phase("exchange")
+        findings: list[LevelFindings] = self._run_phase("end_level")
+        now = self._current
+        level = len(self._current.sizes) - 1
         now.transitions += sum(one.transitions for one in findings)
         now.cut += sum(one.cut for one in findings)
         now.stats = now.stats + np.sum([one.stats for one in findings], axis=0)
         self._collect_events(findings, level)
-        now.witnesses = dict(self._found.witnesses)
+        now.witnesses = dict(self._findings.witnesses)
         new = sum(one.new for one in findings)
         self._exhausted = not new
         if new:
             now.sizes.append(new)
-        if self._found.events:
+        if self._findings.events:
             return "event"
         return "done" if self._exhausted else None
 
-    def _each(self, step: str, *args: Any) -> list[Any]:
+    def _run_phase(self, step: str, *args: Any) -> list[Any]:
         """Calls a method of all shares, with the seconds left as its last argument.
 
         Raises DistributedLimitReached if a limit ends any call.
@@ -204,18 +205,19 @@ class DistributedSearch(StateStore):
         left = None if self._end is None else self._end - time.perf_counter()
         if left is not None and left <= 0:
             raise DistributedLimitReached("time")
-        replies = self.shares.all(step, *args, left, meanwhile=self._report)
-        whys = [one.stopped if isinstance(one, LevelFindings) else one for one in replies]
-        if any(whys):
-            raise DistributedLimitReached(next(filter(None, whys)))
+        replies = self.shares.all(step, *args, left, meanwhile=self._report_progress)
+        limits_hit = [one.stopped if isinstance(one, LevelFindings) else one for one in replies]
+        if any(limits_hit):
+            raise DistributedLimitReached(next(filter(None, limits_hit)))
         return replies
 
-    def _collect_events(self, found: list[LevelFindings], level: int) -> None:
+    def _collect_events(self, findings: list[LevelFindings], level: int) -> None:
         """Turns what the shares recorded in this level into events and witnesses."""
-        for place in sorted({place for one in found for place in one.events}):
-            row = min(one.events[place] for one in found if place in one.events)
-            new = place < k.STEPS  # a predicate of a state that was found in this level
-            self._found.add(place, self._new_id(row, level + int(new)), level)
+        for index in sorted({index for one in findings for index in one.events}):
+            row = min(one.events[index] for one in findings if index in one.events)
+            # A predicate is evaluated in a successor; the other events name their source.
+            depth = level + 1 if index < k.STEPS else level
+            self._findings.add(index, self._new_id(row, depth), level)
 
     def _new_id(self, row: Iterable[int], depth: int) -> int:
         self._rows_by_id.append((np.array(tuple(row), np.uint64), depth))
@@ -226,15 +228,15 @@ class DistributedSearch(StateStore):
     def _save(self) -> None:
         began = time.perf_counter()
         self.shares.all("save")
-        self._saved = copy.deepcopy(self._now)
-        if self.record and not self._found.events and not self._exhausted:
-            self.record(list(self._now.sizes), self._known())
+        self._saved = copy.deepcopy(self._current)
+        if self.record and not self._findings.events and not self._exhausted:
+            self.record(list(self._current.sizes), self._make_counters())
             self.recorded = True
         self._last_saved = time.perf_counter()
         self._save_interval = (self._last_saved - began) / CHECKPOINT_SHARE
 
-    def _known(self) -> SearchCounters:
-        now = self._now
+    def _make_counters(self) -> SearchCounters:
+        now = self._current
         witnesses = {
             which: ([int(w) for w in self._rows_by_id[i][0]], depth)
             for which, (i, depth) in now.witnesses.items()
@@ -249,26 +251,27 @@ class DistributedSearch(StateStore):
         Raises ShareLost if this level has failed too often.
         """
         self.lost += 1
-        level = len(self._now.sizes)
+        level = len(self._current.sizes)
         self._losses = [*self._losses[-ATTEMPTS:], level]
         if self._losses.count(level) > ATTEMPTS:
             raise ShareLost(f"workers keep dying in level {level}")
-        self._now = copy.deepcopy(self._saved)
-        self._found = Findings(self.kernel.stop, self.kernel.watch)
+        self._current = copy.deepcopy(self._saved)
+        self._findings = Findings(self.kernel.stop, self.kernel.watch)
         self._exhausted = False
-        self._found.restore(self._now.witnesses)
-        self.shares.restore(len(self._now.sizes))
+        self._findings.restore(self._current.witnesses)
+        self.shares.restore(len(self._current.sizes))
 
     # -- what was found
 
-    def _outcome(self, stopped: str) -> SearchOutcome:
-        now = self._now
+    def _make_outcome(self, stopped: str) -> SearchOutcome:
+        now = self._current
         distinct = self._distinct
-        most = self.limits.max_states
+        max_states = self.limits.max_states
         if stopped != "interrupt":
             self._loads = self._query("load")
+        worker_seconds = sum(load.cpu_seconds for load in self._loads)
         return SearchOutcome(
-            distinct=distinct if most is None else min(distinct, most),
+            distinct=distinct if max_states is None else min(distinct, max_states),
             transitions=now.transitions,
             cut=now.cut,
             outside=now.outside,
@@ -276,34 +279,33 @@ class DistributedSearch(StateStore):
             stats=now.stats,
             exhausted=self._exhausted,
             stopped_by=None if stopped == "done" else stopped,
-            events=self._found.events,
-            witnesses=self._found.witnesses,
+            events=self._findings.events,
+            witnesses=self._findings.witnesses,
             seconds=time.perf_counter() - self.clock.began,
-            cpu_seconds=time.process_time()
-            - self.clock.cpu
-            + sum(load.cpu_seconds for load in self._loads),
+            cpu_seconds=time.process_time() - self.clock.cpu + worker_seconds,
             peak_memory_bytes=sum(load.memory for load in self._loads),
             bytes_per_state=sum(load.disk for load in self._loads) / max(1, distinct),
         )
 
-    def _report(self) -> None:
+    def _report_progress(self) -> None:
         now = time.perf_counter()
         if now - self._reported < PROGRESS_SECONDS:
             return
-        self._reported, self._loads = now, self.shares.all("load")
+        self._reported = now
+        self._loads = self.shares.all("load")
         if self.progress:
             left, new, transitions, memory = (
                 sum(getattr(load, name) for load in self._loads)
                 for name in ("left", "new", "transitions", "memory")
             )
-            sizes = self._now.sizes
+            sizes = self._current.sizes
             seconds = now - self.clock.began
             depth = max(0, len(sizes) - 1)
             levels = tuple(sizes[-3:])
             self.progress(
                 Progress(
                     self._distinct + new,
-                    self._now.transitions + transitions,
+                    self._current.transitions + transitions,
                     left,
                     depth,
                     seconds,
@@ -316,22 +318,20 @@ class DistributedSearch(StateStore):
 
     @property
     def _distinct(self) -> int:
-        return sum(self._now.sizes)
+        return sum(self._current.sizes)
 
     @property
     def level_sizes(self) -> list[int]:
-        return list(self._now.sizes)
+        return list(self._current.sizes)
 
     @property
     def finished_levels(self) -> list[int]:
-        return list(self._now.sizes)
+        return list(self._current.sizes)
 
     def path(self, state_id: int) -> Rows:
         def least(level: int, row: Rows) -> Rows:
-            predecessors: list[Rows] = [
-                one for one in self._query("source", level, row) if one is not None
-            ]
-            return min(predecessors, key=tuple)
+            replies: list[Rows | None] = self._query("source", level, row)
+            return min((reply for reply in replies if reply is not None), key=tuple)
 
         self._halt.clear()
         return path_backwards(
@@ -345,16 +345,16 @@ class DistributedSearch(StateStore):
     def row(self, state_id: int) -> Rows:
         return self._rows_by_id[state_id][0]
 
-    def _query(self, question: str, *args: Any) -> list[Any]:
+    def _query(self, method: str, *args: Any) -> list[Any]:
         """Queries all shares.
 
         All levels are saved by now, so a lost share can be restored and asked again.
         """
         while True:
             try:
-                return self.shares.all(question, *args)
+                return self.shares.all(method, *args)
             except ShareLost:
-                self.shares.restore(len(self._now.sizes))
+                self.shares.restore(len(self._current.sizes))
 
     def find(self, row: Rows) -> int | None:
         wanted = self._canonical(np.array(row, np.uint64).reshape(1, -1))[0]

@@ -9,9 +9,9 @@ from typing import Any
 from spectrace.language.model_cache import pickle_spec, unpickle_spec
 
 
-def serialize(thing: Any) -> bytes:
+def serialize(model_or_instance: Any) -> bytes:
     """Pickles a model or an instance: only its dataclass fields, without cached attributes."""
-    return pickle_spec(replace(thing))
+    return pickle_spec(replace(model_or_instance))
 
 
 @lru_cache(maxsize=16)

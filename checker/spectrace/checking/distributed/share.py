@@ -51,14 +51,13 @@ def split_by_owner(rows: Rows, owners: int) -> list[Rows]:
     return np.split(rows[np.argsort(owner, kind="stable")], ends[:-1])
 
 
-def reopen_levels(folder: SearchFolder, words: int, places: str, count: int) -> DiskLevels:
-    """The first `count` levels that a share has saved in a folder. `words`, `places`: the size of
-    a state, and the hash of its layout. Raises CheckpointError, OSError.
-    """
-    saved = replace(folder, resumes=True).read(places)
+def reopen_levels(folder: SearchFolder, words: int, layout_hash: str, count: int) -> DiskLevels:
+    """The first `count` levels that a share saved in a folder. Raises CheckpointError, OSError."""
+    saved = replace(folder, resumes=True).read(layout_hash)
     assert saved
-    known = {**saved[1], "sizes": saved[1]["sizes"][:count], "blocks": saved[1]["blocks"][:count]}
-    return DiskLevels(folder, words, places, known)
+    _, data = saved
+    prefix = {**data, "sizes": data["sizes"][:count], "blocks": data["blocks"][:count]}
+    return DiskLevels(folder, words, layout_hash, prefix)
 
 
 @dataclass
@@ -92,8 +91,9 @@ class ShareLoad:
 
 
 class Share(DiskSearch):
-    """Share `me` out of `owners`. known: one state that was found already, such as an initial one;
-    the caches of recent states are filled with it at first.
+    """Share `me` out of `owners`.
+
+    seed_row: any state that was found already, to fill the caches of recent states with.
     """
 
     def __init__(
@@ -104,13 +104,15 @@ class Share(DiskSearch):
         levels: DiskLevels,
         me: int,
         owners: int,
-        known: Rows,
+        seed_row: Rows,
         send: Send,
-        better: tuple[float, Callable[[], Kernel]] | None = None,
+        upgrade: tuple[float, Callable[[], Kernel]] | None = None,
     ) -> None:
-        nothing = SearchCounters(stats=[0] * max(1, kernel.actions))
+        counters = SearchCounters(stats=[0] * max(1, kernel.actions))
         clock = SearchClock(time.perf_counter(), time.process_time(), None)
-        super().__init__(kernel, Limits(), threads, memory, levels, nothing, clock, better=better)
+        super().__init__(
+            kernel, Limits(), threads, memory, levels, counters, clock, upgrade=upgrade
+        )
         self.me = me
         self.owners = owners
         self.send = send
@@ -120,20 +122,20 @@ class Share(DiskSearch):
         self._arrived: list[Index] = []
         self._counted = self._counters()
         for part in self._parts:
-            part.recent[:] = known
+            part.recent[:] = seed_row
             part.clear(self._chunk, FIRST_BITS)
 
     def _counters(self) -> Cells:
         """The counts of all transitions, of those cut by the bound, and of each action's."""
         return sum((part.counters for part in self._parts), np.zeros_like(self._parts[0].counters))
 
-    def _within(self, seconds: float | None, work: Callable[[], Any]) -> str | None:
+    def _run_within(self, seconds: float | None, work: Callable[[], Any]) -> str | None:
         """Calls a function; returns what stopped it, if anything did."""
         with self._halt(None if seconds is None else time.perf_counter() + seconds):
             try:
                 work()
             except LimitReached as limit:
-                return limit.why
+                return limit.kind
             except OSError:
                 return "disk"
         return None
@@ -149,14 +151,16 @@ class Share(DiskSearch):
 
         want: the predicates to look for.
         """
-        self._found.want = want
-        self._improve()
-        return self._within(seconds, lambda: self._expand(len(self.levels.sizes) - 1))
+        self._findings.want = want
+        self._upgrade_if_due()
+        return self._run_within(seconds, lambda: self._expand(len(self.levels.sizes) - 1))
 
     def exchange(self, seconds: float | None) -> str | None:
         """Sends the successors to their owners, without duplicates."""
-        stopped = self._within(seconds, lambda: self._in_ranges(self._lists(), self._send_range))
-        self._runs.cut()
+        stopped = self._run_within(
+            seconds, lambda: self._in_ranges(self._take_runs(), self._send_range)
+        )
+        self._runs.truncate()
         for part in self._parts:
             part.clear(self._chunk, FIRST_BITS)
         return stopped
@@ -174,12 +178,12 @@ class Share(DiskSearch):
 
     def end_level(self, seconds: float | None) -> LevelFindings:
         """Keeps the states that are new, as a level."""
-        lists: list[MemoryRun | FileRun] = [MemoryRun(np.empty((0, self.kernel.words), np.uint64))]
-        lists += [FileRun(self._received, one) for one in self._arrived]
+        runs: list[MemoryRun | FileRun] = [MemoryRun(np.empty((0, self.kernel.words), np.uint64))]
+        runs += [FileRun(self._received, one) for one in self._arrived]
         self._arrived = []
         index: list[Index] = []
-        stopped = self._within(seconds, lambda: index.append(self._merge(lists)))
-        self._received.cut()
+        stopped = self._run_within(seconds, lambda: index.append(self._merge(runs)))
+        self._received.truncate()
         if not stopped:
             self.levels.add(index[0])
         now = self._counters()
@@ -187,11 +191,11 @@ class Share(DiskSearch):
         events = self._event_rows
         self._event_rows = {}
         self._counted = now
-        transitions, cut, *_ = (int(n) for n in now - before)
+        added = now - before
         new = 0 if stopped else self.levels.sizes[-1]
-        return LevelFindings(stopped, new, transitions, cut, (now - before)[2:], events)
+        return LevelFindings(stopped, new, int(added[0]), int(added[1]), added[2:], events)
 
-    def noted(self) -> LevelFindings:
+    def pending_events(self) -> LevelFindings:
         """The events found so far in a level that a limit interrupted."""
         for part in self._parts:
             self._take_events(part)
@@ -206,12 +210,12 @@ class Share(DiskSearch):
         new = self._merged
         transitions = int((self._counters() - self._counted)[0])
         used = self._runs.size + self._received.size + self.levels.used_bytes
-        self._note_peak()
+        self._update_peak()
         return ShareLoad(
-            self._left, new, transitions, self._peak, used, time.process_time() - self._cpu
+            self._unexpanded, new, transitions, self._peak, used, time.process_time() - self._cpu
         )
 
-    # -- questions about the states
+    # -- queries of the states
 
     def source(self, level: int, row: Rows) -> Rows | None:
         """The first state of a level with a step to this one."""

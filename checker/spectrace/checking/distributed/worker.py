@@ -34,7 +34,7 @@ MIN_MEMORY = 256 << 20
 MAX_IN_FLIGHT = 8  # most packets that a worker may have in flight
 POLL_SECONDS = 0.2  # between polls of a running step
 CLEANUP_SECONDS = 10.0  # timeout for the workers' clean-up
-SAVE_HINT = "--save FOLDER, on a disk that all machines reach, keeps copies"
+SAVE_HINT = "--save FOLDER, on a disk that all machines share, keeps copies"
 ATTEMPTS = 3  # how often replacing a dead worker is tried
 # concurrency groups for calls that must not wait for the running step
 POST = "post"
@@ -43,24 +43,26 @@ WATCH = "watch"
 
 @dataclass(frozen=True)
 class WorkerTask:
-    """The configuration of the workers. instance: the pickled Instance. known: one state that was
-    found already (see Share). owners: the number of shares. name: of the spec. copies: the
-    shared folder for copies of checkpoints.
-    """
+    """The configuration of the workers."""
 
     instance: bytes
+    """The pickled instance."""
     symmetry: bool
     deadlock: bool
-    known: Rows
+    seed_row: Rows
+    """Any state that was found already; see `Share`."""
     owners: int
+    """The number of shares."""
     name: str
+    """The name of the spec."""
     max_memory: int | None
     copies: Path | None
+    """The shared folder for copies of checkpoints."""
 
     @staticmethod
     def of(
         exploration: Exploration,
-        known: Rows,
+        seed_row: Rows,
         owners: int,
         max_memory: int | None = None,
         copies: Path | None = None,
@@ -71,7 +73,7 @@ class WorkerTask:
             instance,
             exploration.symmetry,
             exploration.deadlock,
-            known,
+            seed_row,
             owners,
             name,
             max_memory,
@@ -83,7 +85,7 @@ class ShareExploration(Exploration):
     """An exploration whose states are one share."""
 
     @property
-    def places(self) -> str:
+    def layout_hash(self) -> str:
         """A hash of the state layout."""
         return self._hash_layout()
 
@@ -93,25 +95,23 @@ class ShareExploration(Exploration):
         Raises CheckpointError, OSError.
         """
         words = self.compiled.layout.words
-        places = self.places
-        better = (self.compiled.break_even_seconds, self._optimise)
-        stored = (
-            reopen_levels(folder, words, places, levels)
-            if levels
-            else DiskLevels(folder, words, places)
-        )
+        upgrade = (self.compiled.break_even_seconds, self._optimise)
+        if levels:
+            stored = reopen_levels(folder, words, self.layout_hash, levels)
+        else:
+            stored = DiskLevels(folder, words, self.layout_hash)
         task = worker.task
-        settings = (
+        self.search = search = Share(
+            self._make_kernel(),
             worker.threads,
             worker.memory,
             stored,
             worker.me,
             task.owners,
-            task.known,
+            task.seed_row,
             send,
-            better,
+            upgrade,
         )
-        self.search = search = Share(self._make_kernel(), *settings)
         return search
 
 
@@ -133,46 +133,50 @@ class ShareWorker:
         self.share: Share | None = None
         self.folder: SearchFolder | None = None
         self.copy: ShareCopy | None = None
-        self.held = ExitStack()
+        self.cleanup = ExitStack()
         self.peers: list[Any] = []
         self.epoch = 0
         self.sent: deque[Any] = deque()
 
     @with_deep_stack
-    def open(self, path: str | None, levels: int, before: int) -> str:
-        """Opens the share with the first `levels` levels in `path` or, if that is gone, in the
-        copies saved by `before` shares. Returns the path of its folder. Raises CheckpointError,
-        OSError.
+    def open(self, path: str | None, levels: int, old_owners: int) -> str:
+        """Opens the share with its first `levels` levels, and returns the path of its folder.
+
+        If `path` is gone, the levels come from the copies that `old_owners` shares saved. Raises
+        CheckpointError, OSError.
         """
         if self.share:
             self.share.close()
         task = self.task
-        there = path is not None and Path(path).exists()
+        exists = path is not None and Path(path).exists()
         self.copy = ShareCopy(task.copies, self.me, task.owners) if task.copies else None
         if self.folder is None:
-            known = SearchFolder(Path(path or ""), False, {}, {}, "", made=True)
-            self.folder = known if there else make_temporary_folder(task.name, {}, {}, "")
-            self.held.callback(self.folder.hold())
-            if levels and not there:
-                return self._fetch(self.folder, path, levels, before)
+            if path is not None and exists:
+                self.folder = SearchFolder(Path(path), False, {}, {}, "", owns_folder=True)
+            else:
+                self.folder = make_temporary_folder(task.name, {}, {}, "")
+            self.cleanup.callback(self.folder.hold())
+            if levels and not exists:
+                return self._fetch(self.folder, path, levels, old_owners)
         self.share = self.exploration.share(self.folder, levels, self, self._send)
         return str(self.folder.path)
 
-    def _fetch(self, folder: SearchFolder, path: str | None, levels: int, before: int) -> str:
+    def _fetch(self, folder: SearchFolder, path: str | None, levels: int, old_owners: int) -> str:
         """Takes the levels from the copies."""
         if not self.copy or not self.task.copies:
             raise CheckpointError(f"there is no folder {path}")
         words = self.exploration.compiled.layout.words
-        places = self.exploration.places
-        if before == self.task.owners:
-            self.copy.verify(words, places, levels)
+        layout_hash = self.exploration.layout_hash
+        if old_owners == self.task.owners:
+            self.copy.verify(words, layout_hash, levels)
             self.copy.fetch(folder.path)
             self.share = self.exploration.share(folder, levels, self, self._send)
             return str(folder.path)
         self.share = self.exploration.share(folder, 0, self, self._send)
-        if stopped := self.share.take(
-            repartition(self.task.copies, before, words, places, levels, self.me, self.task.owners)
-        ):
+        owned = repartition(
+            self.task.copies, old_owners, words, layout_hash, levels, self.me, self.task.owners
+        )
+        if stopped := self.share.take(owned):
             raise CheckpointError(f"the levels in {self.task.copies} could not be read: {stopped}")
         return str(folder.path)
 
@@ -200,9 +204,9 @@ class ShareWorker:
         )
         self._wait(MAX_IN_FLIGHT)
 
-    def _wait(self, most: int) -> None:
-        """Waits until at most `most` packets are in flight. Thread-safe."""
-        while len(self.sent) > most:
+    def _wait(self, max_packets: int) -> None:
+        """Waits until at most `max_packets` packets are in flight. Thread-safe."""
+        while len(self.sent) > max_packets:
             with suppress(IndexError):
                 self.ray.get(self.sent.popleft())
 
@@ -220,9 +224,9 @@ class ShareWorker:
             self.share.halt()
 
     @with_deep_stack
-    def ask(self, question: str, *args: Any) -> Any:
+    def ask(self, method: str, *args: Any) -> Any:
         """Calls a method of the exploration."""
-        return getattr(self.exploration, question)(*args)
+        return getattr(self.exploration, method)(*args)
 
     def end(self) -> None:
         """Closes the share and removes its folder."""
@@ -230,7 +234,7 @@ class ShareWorker:
             self.share.close()
         if self.folder:
             self.folder.remove()
-        self.held.close()
+        self.cleanup.close()
 
 
 class StatesLost(Error):
@@ -243,8 +247,8 @@ class Workers:
 
     cluster: RayCluster
     task: WorkerTask
-    levels: int = 0  # levels to resume from, in copies saved by `before` shares
-    before: int = 0
+    levels: int = 0  # levels to resume from, in copies saved by `old_owners` shares
+    old_owners: int = 0
     actors: list[Any] = field(default_factory=list)
     paths: list[str] = field(default_factory=list)
     epochs: int = 0
@@ -254,8 +258,8 @@ class Workers:
             self._start_actor(me, place.threads) for me, place in enumerate(self.cluster.places)
         ]
         self._check_started()
-        self.paths = self._answers(
-            [actor.open.remote(None, self.levels, self.before) for actor in self.actors]
+        self.paths = self._gather(
+            [actor.open.remote(None, self.levels, self.old_owners) for actor in self.actors]
         )
         self._start_epoch()
 
@@ -267,18 +271,17 @@ class Workers:
         """Starts worker `me` on its machine, or elsewhere if that machine is lost."""
         place = self.cluster.places[me]
         settings = {"num_cpus": cores, "max_restarts": 0, "concurrency_groups": {POST: 4, WATCH: 1}}
-        actor_class = self.cluster.ray.remote(**settings, **self.cluster.at(place, soft=True))(
-            ShareWorker
-        )
+        make_remote = self.cluster.ray.remote(**settings, **self.cluster.at(place, soft=True))
+        actor_class = make_remote(ShareWorker)
         return actor_class.remote(self.task, me, place)
 
     def _check_started(self) -> None:
         """Raises UsageError if a machine is busy with other work."""
         ray = self.cluster.ray
-        asked = {actor.load.remote(): n for n, actor in enumerate(self.actors)}
-        _, waiting = ray.wait(list(asked), num_returns=len(asked), timeout=READY_SECONDS)
+        calls = {actor.load.remote(): n for n, actor in enumerate(self.actors)}
+        _, waiting = ray.wait(list(calls), num_returns=len(calls), timeout=READY_SECONDS)
         if waiting:
-            name = self.cluster.places[asked[waiting[0]]].name
+            name = self.cluster.places[calls[waiting[0]]].name
             raise UsageError(
                 f"{name} has not started a worker within a minute",
                 "`ray status` shows what uses its processors",
@@ -286,39 +289,39 @@ class Workers:
 
     def _start_epoch(self) -> None:
         self.epochs += 1
-        self._answers([actor.set_peers.remote(self.actors, self.epochs) for actor in self.actors])
+        self._gather([actor.set_peers.remote(self.actors, self.epochs) for actor in self.actors])
 
-    def _answers(self, asked: list[Any], meanwhile: Callable[[], None] | None = None) -> list[Any]:
+    def _gather(self, calls: list[Any], meanwhile: Callable[[], None] | None = None) -> list[Any]:
         """Waits for the results of remote calls. Raises ShareLost as soon as a worker has died."""
         ray = self.cluster.ray
-        waiting = list(asked)
+        waiting = list(calls)
         try:
             while waiting:
                 done, waiting = ray.wait(waiting, num_returns=len(waiting), timeout=POLL_SECONDS)
                 ray.get(done)
                 if waiting and meanwhile:
                     meanwhile()
-            return list(ray.get(asked))
-        except ray.exceptions.RayTaskError as why:
-            if isinstance(why.cause, _loss_errors(ray)):
+            return list(ray.get(calls))
+        except ray.exceptions.RayTaskError as error:
+            if isinstance(error.cause, _loss_errors(ray)):
                 raise ShareLost from None
-            raise why.cause from None
+            raise error.cause from None
         except _loss_errors(ray):
             raise ShareLost from None
 
     def all(self, step: str, *args: Any, meanwhile: Callable[[], None] | None = None) -> list[Any]:
         if step == "load":
-            return self._answers(
+            return self._gather(
                 [actor.load.options(concurrency_group=WATCH).remote() for actor in self.actors]
             )
-        return self._answers([actor.step.remote(step, *args) for actor in self.actors], meanwhile)
+        return self._gather([actor.step.remote(step, *args) for actor in self.actors], meanwhile)
 
     def one(self, owner: int, step: str, *args: Any) -> Any:
-        return self._answers([self.actors[owner].step.remote(step, *args)])[0]
+        return self._gather([self.actors[owner].step.remote(step, *args)])[0]
 
-    def ask(self, question: str, *args: Any) -> list[Any]:
+    def ask(self, method: str, *args: Any) -> list[Any]:
         """Calls a method of each worker's exploration, and returns the results."""
-        return self._answers([actor.ask.remote(question, *args) for actor in self.actors])
+        return self._gather([actor.ask.remote(method, *args) for actor in self.actors])
 
     def restore(self, levels: int) -> None:
         """Replaces dead workers, and rolls all back to their first `levels` levels.
@@ -335,15 +338,16 @@ class Workers:
         name = self.cluster.places[me].name
         for _ in range(ATTEMPTS):
             try:
-                return str(
-                    self._answers([self.actors[me].open.remote(path, levels, self.count)])[0]
-                )
+                call = self.actors[me].open.remote(path, levels, self.count)
+                return str(self._gather([call])[0])
             except ShareLost:
                 self.cluster.ray.kill(self.actors[me])
                 self.actors[me] = self._start_actor(me, 0)
-            except (CheckpointError, OSError) as why:
-                raise StatesLost(f"the states that {name} had are lost: {why}", SAVE_HINT) from None
-        raise StatesLost(f"no worker stays alive in place of the one on {name}")
+            except (CheckpointError, OSError) as error:
+                raise StatesLost(
+                    f"the states that {name} had are lost: {error}", SAVE_HINT
+                ) from None
+        raise StatesLost(f"every replacement for the worker on {name} has died")
 
     def close(self) -> None:
         ray = self.cluster.ray

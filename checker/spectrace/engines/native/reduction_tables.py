@@ -1,6 +1,4 @@
-"""Builds from a Forgetting the tables with which kernels/forget.py finds the representative of a
-row.
-"""
+"""Builds the tables with which kernels/forget.py maps a row to its representative (`--reduce`)."""
 
 from __future__ import annotations
 
@@ -25,20 +23,20 @@ _ALL = (1 << WORD) - 1
 class ReductionTables:
     """The arrays for one instance. `address` is valid as long as this object lives."""
 
-    def __init__(self, instance: Instance, places: StateLayout, forgetting: Reduction) -> None:
+    def __init__(self, instance: Instance, places: StateLayout, reduction: Reduction) -> None:
         self.instance = instance
         self.places = places
         self._arrays: list[NDArray[np.generic]] = []
         self._masks: dict[frozenset[Rec], int] = {}
-        self.kinds = [n for n in sorted(forgetting.kinds) if self._is_mask(n)]
+        self.kinds = [n for n in sorted(reduction.kinds) if self._is_mask(n)]
         network = places.mask(instance.messages[n].var for n in self.kinds)
         self.numbers: dict[Rec, int] = {}
         lists = [
             table
-            for name in sorted(forgetting.networks)
-            if (table := self._list_record(name, forgetting))
+            for name in sorted(reduction.networks)
+            if (table := self._list_record(name, reduction))
         ]
-        records = [self._process_record(p) for p in forgetting.processes]
+        records = [self._process_record(process) for process in reduction.processes]
         mask_words = places.words + -(-len(self.numbers) // WORD)
         keeps = [self._message_mask(messages, mask_words) for messages in self._masks]
         fields = (
@@ -79,59 +77,62 @@ class ReductionTables:
             words[word + at // WORD] |= 1 << at % WORD
         return words
 
-    def _list_record(self, name: str, forgetting: Reduction) -> tuple[int, ...] | None:
-        """The record (kernels/forget_fields.py) of a network that is stored as a list. None if it
-        is not a list, if some kind of its messages may not be removed, or if the masks have no
-        space for a bit per message.
+    def _list_record(self, name: str, reduction: Reduction) -> tuple[int, ...] | None:
+        """The record (kernels/forget_fields.py) of a network that is stored as a list.
+
+        None if it is not a list, if some kind of its messages may not be removed, or if the masks
+        have no space for a bit per message.
         """
         t = self.places.types[name]
         place = self.places.slots[name]
-        mine = {n for n, m in self.instance.messages.items() if m.var == name}
+        own_kinds = {n for n, m in self.instance.messages.items() if m.var == name}
         if (
             not isinstance(t, Set)
             or not isinstance(t.cap, int)
             or is_mask(t)
-            or not mine <= forgetting.kinds
+            or not own_kinds <= reduction.kinds
         ):
             return None
         sets = {
-            id(useful): useful for p in forgetting.processes for _, useful in p.states.values()
+            id(useful): useful
+            for process in reduction.processes
+            for _, useful in process.states.values()
         }.values()
-        messages = list(dict.fromkeys(x for useful in sets for x in useful if x.name in mine))
+        messages = list(dict.fromkeys(x for useful in sets for x in useful if x.name in own_kinds))
         if len(self.numbers) + len(messages) > LIST_MASK_WORDS * WORD:
             return None
-        self.kinds += sorted(mine)
-        how = layout(t)
-        array = how.array
-        (length,) = how.parts
+        self.kinds += sorted(own_kinds)
+        list_layout = layout(t)
+        array = list_layout.array
+        (length,) = list_layout.parts
         assert array
         size = 1 if array.per else array.words
         slots = 1 << (2 * len(messages)).bit_length()
         table = np.zeros((slots, 1 + size), np.uint64)
         for x in messages:
             number = self.numbers[x] = len(self.numbers)
-            _enter(table, number + 1, pack(t.elem, x))
+            _insert(table, number + 1, pack(t.elem, x))
         count = place.word + length.word, place.shift + length.shift, t.cap.bit_length()
         first = place.word + array.slot.word, place.shift + array.slot.shift
         return *count, *first, array.per, array.bits, size, slots, self._keep_alive(table)
 
     # processes
 
-    def _cells(self, p: ProcessReduction) -> Iterator[tuple[Slot, Type]]:
-        """The places and types of the variables of a process."""
-        for name in p.variables:
+    def _cells(self, process: ProcessReduction) -> Iterator[tuple[Slot, Type]]:
+        """The slots and types of the variables of a process."""
+        for name in process.variables:
             slot = self.places.slots[name]
             t = self.places.types[name]
-            if p.me is not None and isinstance(t, MapOf):
+            if process.me is not None and isinstance(t, MapOf):
                 array = layout(t).array
                 assert array
-                inner = array.at(rank(t.key, p.me))
+                inner = array.at(rank(t.key, process.me))
                 t = t.val
                 slot = Slot(slot.word + inner.word, slot.shift + inner.shift)
             yield slot, t
 
-    def _process_record(self, p: ProcessReduction) -> tuple[int, ...]:
-        cells = list(self._cells(p))
+    def _process_record(self, process: ProcessReduction) -> tuple[int, ...]:
+        cells = list(self._cells(process))
         masks: dict[int, int] = {}
         for slot, t in cells:
             for word, mask in self.places.extent(t, slot.word, slot.shift):
@@ -144,14 +145,19 @@ class ReductionTables:
                 write(words, slot.word, slot.shift, t, x)
             return [words[w] for w in at]
 
-        size = 1 << (2 * len(p.states)).bit_length()
+        size = 1 << (2 * len(process.states)).bit_length()
         table = np.zeros((size, 1 + 2 * len(at)), np.uint64)
-        for local, (other, useful) in p.states.items():
-            mine = key(local)
+        for local, (other, useful) in process.states.items():
+            local_key = key(local)
             keep = self._masks.setdefault(
                 frozenset(m for m in useful if m.name in self.kinds), len(self._masks)
             )
-            _enter(table, keep + 1, mine, *(a ^ b for a, b in zip(mine, key(other), strict=True)))
+            _insert(
+                table,
+                keep + 1,
+                local_key,
+                *(a ^ b for a, b in zip(local_key, key(other), strict=True)),
+            )
         positions = np.array(at, np.int64)
         bits = np.array([masks[w] for w in at], np.uint64)
         return (
@@ -163,7 +169,7 @@ class ReductionTables:
         )
 
 
-def _enter(table: NDArray[np.uint64], number: int, key: list[int], *rest: int) -> None:
+def _insert(table: NDArray[np.uint64], number: int, key: list[int], *rest: int) -> None:
     """Writes an entry into a hash table."""
     place = _hash(key) & (len(table) - 1)
     while table[place, 0]:

@@ -33,6 +33,7 @@ from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Partition
+from spectrace.engines.native.traces import unpack_row
 from spectrace.engines.refinement import (
     append_wrong_step,
     comes_first,
@@ -44,8 +45,8 @@ from spectrace.engines.replay import Disagreement
 from spectrace.engines.results import Limits, Result, Trace, Verdict
 
 KERNELS = get_kernels("refinement")
-FIRST_CAP = 1 << 8
-FIRST_STEPS = 1 << 10
+FIRST_CAP = 1 << 8  # the initial capacity for the successors of one state
+FIRST_STEPS = 1 << 10  # the initial capacity of the table of abstract steps
 
 
 def check_refinements(exploration: Exploration, result: Result, limits: Limits | None) -> Result:
@@ -53,29 +54,29 @@ def check_refinements(exploration: Exploration, result: Result, limits: Limits |
     started = time.perf_counter()
     seconds = remaining_limits(result, limits).time_limit
 
-    def within() -> Result:
+    def check_within_limit() -> Result:
         with enforce_deadline(None if seconds is None else started + seconds):
             return _check_all(exploration, result)
 
-    checked = run_refinement_check(exploration.instance.refinements, result, within)
+    checked = run_refinement_check(exploration.instance.refinements, result, check_within_limit)
     checked.seconds["refinement"] = time.perf_counter() - started
     return checked
 
 
 def _check_all(exploration: Exploration, result: Result) -> Result:
-    for r in refinements_to_check(exploration.instance, result):
-        check = RefinementChecker(exploration, r)
+    for refinement in refinements_to_check(exploration.instance, result):
+        checker = RefinementChecker(exploration, refinement)
         try:
-            trace = check.counterexample()
+            trace = checker.counterexample()
         except (EvaluationError, Disagreement):
             if result.verdict is Verdict.HOLDS:
                 raise
             continue  # after a limit, the mapping may be undefined in a state that was not stored
         if trace is not None and comes_first(trace, result):
-            return report_refinement_violation(result, r, trace)
-        if not check.steps and result.exhaustive:
+            return report_refinement_violation(result, refinement, trace)
+        if not checker.steps and result.exhaustive:
             result.warnings.append(
-                f"refinement {r.name} holds vacuously: no step changes the abstract state"
+                f"refinement {refinement.name} holds vacuously: no step changes the abstract state"
             )
     return result
 
@@ -83,14 +84,16 @@ def _check_all(exploration: Exploration, result: Result) -> Result:
 class RefinementChecker:
     """Checks one refinement."""
 
-    def __init__(self, exploration: Exploration, r: BoundRefinement) -> None:
+    def __init__(self, exploration: Exploration, refinement: BoundRefinement) -> None:
         assert exploration.search
         self.exploration = exploration
         self.search = exploration.search
-        self.refinement = r
+        self.refinement = refinement
         self.steps = 0  # distinct abstract steps seen
-        self.abstract = compile_program(lower(r.abstract), False, seconds=exploration.seconds)
-        program, self.places = build_mapping_program(exploration.program, r)
+        self.abstract = compile_program(
+            lower(refinement.abstract), False, seconds=exploration.seconds
+        )
+        program, self.places = build_mapping_program(exploration.program, refinement)
         self.mapping = compile_program(
             program, False, places=self.places, seconds=exploration.seconds
         )
@@ -108,65 +111,66 @@ class RefinementChecker:
             violations = [x for x in pool.map(self._first_violation, parts) if x]
         if not violations:
             return None
-        way, first = min(
-            ((self.exploration.trace(n), first) for n, first in violations),
-            key=lambda x: len(x[0]) + (not x[1]),
-        )
-        return way if first else append_wrong_step(self.exploration.instance, self.refinement, way)
+        traces = [(self.exploration.trace(n), is_initial) for n, is_initial in violations]
+        # A forbidden step makes the counterexample one step longer.
+        trace, is_initial = min(traces, key=lambda pair: len(pair[0]) + (not pair[1]))
+        if is_initial:
+            return trace
+        return append_wrong_step(self.exploration.instance, self.refinement, trace)
 
     def _first_violation(self, part: Partition) -> tuple[int, bool] | None:
-        """The id of the first state of a partition that violates the refinement, with True if it is
-        an initial state that the abstract spec does not allow, and False if it is the source of a
-        forbidden step. None if there is none.
+        """The first state of a partition that violates the refinement, if any.
+
+        Returns its id, with True for a forbidden initial state and False for the source of a
+        forbidden step.
         """
-        f = RefinementFunctions(self)
+        functions = RefinementFunctions(self)
         n = part.parts
         initial = np.flatnonzero(part.parent_ids() == NO_PARENT).astype(np.int64)
-        for state in initial[self._not_initial(self.images(part, f, initial))][:1]:
-            return int(state) * n + part.me, True
+        forbidden = initial[self._not_initial(self.images(part, functions, initial))]
+        if len(forbidden):
+            return int(forbidden[0]) * n + part.me, True
         at = np.array([0, 0, 0, part.source], np.int64)
-        while status := KERNELS.check_steps(part.p, f.q, f.slots, at):
+        while status := KERNELS.check_steps(part.p, functions.q, functions.slots, at):
             if status == k.VIOLATED:
                 return int(at[0]) * n + part.me, False
             self.search.check_halt(status != k.HALTED)
-            f.enlarge(status, at, part)
+            functions.enlarge(status, at, part)
         self.steps += int(at[1])
         self.search.check_halt(True)
         return None
 
-    def images(self, part: Partition, f: RefinementFunctions, states: Any) -> Any:
+    def images(self, part: Partition, functions: RefinementFunctions, states: Any) -> Any:
         """The abstract rows of these states."""
         rows = np.zeros((len(states), self.abstract.layout.words), np.uint64)
-        self.search.check_halt(KERNELS.images(part.p, f.q, states, address_of(rows)) == len(states))
+        self.search.check_halt(
+            KERNELS.images(part.p, functions.q, states, address_of(rows)) == len(states)
+        )
         return rows
 
     def _not_initial(self, rows: Any) -> Any:
         """For each of these abstract states, whether it is not an initial state."""
-        different, of = np.unique(rows, axis=0, return_inverse=True)
-        wrong = [
-            not is_abstract_step(
-                self.refinement, None, self.abstract.layout.unpack([int(w) for w in row])
-            )
-            for row in different
-        ]
-        return np.array(wrong, bool)[of.reshape(-1)]
+        distinct, inverse = np.unique(rows, axis=0, return_inverse=True)
+        states = (unpack_row(self.abstract.layout, row) for row in distinct)
+        wrong = [not is_abstract_step(self.refinement, None, state) for state in states]
+        return np.array(wrong, bool)[inverse.reshape(-1)]
 
 
 class RefinementFunctions:
     """The functions of both specs and their buffers, as the kernels use them."""
 
-    def __init__(self, check: RefinementChecker) -> None:
-        exploration = check.exploration
-        abstract = check.abstract
-        mapping = check.mapping
+    def __init__(self, checker: RefinementChecker) -> None:
+        exploration = checker.exploration
+        abstract = checker.abstract
+        mapping = checker.mapping
         self.words = exploration.compiled.layout.words
         self.width = abstract.layout.words
-        actions = len(exploration.program.actions) + len(check.refinement.abstract.actions)
+        actions = len(exploration.program.actions) + len(checker.refinement.abstract.actions)
         self.q = np.zeros(14, np.int64)
         self.buffers: dict[int, Any] = {
             k.ROW: np.zeros(mapping.layout.words, np.uint64),
             k.IMAGES: np.zeros(4 * mapping.layout.words, np.uint64),
-            k.READ: np.array(check.read, np.uint64),
+            k.READ: np.array(checker.read, np.uint64),
             k.STATS: np.zeros(actions + 1, np.int64),
             k.EVENT: np.zeros(4, np.int64),
         }
@@ -177,15 +181,16 @@ class RefinementFunctions:
         self._allocate(k.OUT, k.CAP, self.words, FIRST_CAP)
         self._allocate(k.ABSTRACT_OUT, k.ABSTRACT_CAP, self.width, FIRST_CAP)
         self.slots = np.zeros(2 * FIRST_STEPS, np.int32)
-        self._keep(k.STEPS, np.zeros(2 * FIRST_STEPS * self.width, np.uint64))
+        self._attach(k.STEPS, np.zeros(2 * FIRST_STEPS * self.width, np.uint64))
         for field, buffer in self.buffers.items():
-            self._keep(field, buffer)
+            self._attach(field, buffer)
 
-    def _keep(self, field: int, buffer: Any) -> None:
-        self.buffers[field], self.q[field] = buffer, address_of(buffer)
+    def _attach(self, field: int, buffer: Any) -> None:
+        self.buffers[field] = buffer
+        self.q[field] = address_of(buffer)
 
     def _allocate(self, out: int, cap: int, words: int, successors: int) -> None:
-        self._keep(out, np.zeros((successors + 1) * words, np.uint64))
+        self._attach(out, np.zeros((successors + 1) * words, np.uint64))
         self.q[cap] = successors
 
     def enlarge(self, status: int, at: Any, part: Partition) -> None:
@@ -196,25 +201,27 @@ class RefinementFunctions:
             self._allocate(k.ABSTRACT_OUT, k.ABSTRACT_CAP, self.width, 2 * int(at[2]))
         else:
             steps = self.buffers[k.STEPS]
-            self._keep(k.STEPS, np.concatenate([steps, np.zeros(3 * len(steps), np.uint64)]))
+            self._attach(k.STEPS, np.concatenate([steps, np.zeros(3 * len(steps), np.uint64)]))
             self.slots = np.zeros(4 * len(self.slots), np.int32)
             KERNELS.rehash(part.p, self.q, self.slots, at)
 
 
-def build_mapping_program(program: Program, r: BoundRefinement) -> tuple[Program, StateLayout]:
-    """A program whose only action writes the abstract state into the words after the concrete one,
-    and the layout of both.
-    """
+def build_mapping_program(
+    program: Program, refinement: BoundRefinement
+) -> tuple[Program, StateLayout]:
+    """A program whose only action appends the abstract state to a row, and that row's layout."""
     total = TotalExpressions(program.instance).total
     base = state_layout(program.vars)
-    behind = state_layout({f"{name} of {r.name}": v.type for name, v in r.abstract.vars.items()})
+    appended = state_layout(
+        {f"{name} of {refinement.name}": v.type for name, v in refinement.abstract.vars.items()}
+    )
     body = tuple(
         ir.Assign(name, (), total(e))
-        for name, e in zip(behind.types, r.mapping.values(), strict=True)
+        for name, e in zip(appended.types, refinement.mapping.values(), strict=True)
     )
-    slots = {name: Slot(base.words + at.word, at.shift) for name, at in behind.slots.items()}
+    slots = {name: Slot(base.words + at.word, at.shift) for name, at in appended.slots.items()}
     places = StateLayout(
-        base.words + behind.words, {**base.slots, **slots}, {**base.types, **behind.types}
+        base.words + appended.words, {**base.slots, **slots}, {**base.types, **appended.types}
     )
     mapped = replace(
         program,

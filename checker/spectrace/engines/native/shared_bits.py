@@ -1,7 +1,7 @@
-"""Tells apart the properties that have no bit of their own (codegen/property_bits.py).
+"""Distinguishes the properties that have no bit of their own (codegen/property_bits.py).
 
-The search is repeated for each word of them, as far as the first one went. That is necessary only
-after a violation of one of them, and for more than 61 `reachable` properties.
+The search is repeated for each word-sized group of them, up to the depth of the first search. That
+is necessary only after one of them is violated, and for more than 61 `reachable` properties.
 """
 
 from __future__ import annotations
@@ -64,17 +64,14 @@ class SharedBits:
             yield from (index for bit, index in enumerate(word) if hits >> bit & 1)
 
     def identify(self, event: SearchEvent, row: Rows) -> SearchEvent:
-        """The event with the index of the first property that fails in its state, in place of a
-        bit.
-        """
+        """The event with its bit replaced by the index of the first property that fails."""
         members = self.members(event.kind, event.which)
         if len(members) == 1:
             return replace(event, which=members[0])
-        failing = (
-            self.true_predicates(members, row)
-            if event.kind == "predicate"
-            else self._false_steps(members, row)
-        )
+        if event.kind == "predicate":
+            failing = self.true_predicates(members, row)
+        else:
+            failing = self._false_steps(members, row)
         first = next(failing, None)
         if first is None:
             raise Disagreement("none of the properties that share a bit fails in its state")
@@ -84,7 +81,9 @@ class SharedBits:
         instance = self.program.instance
         properties = [p for p in instance.properties if p.kind == "step"]
         state = self.layout.unpack([int(word) for word in row])
-        successors = [o.state for _, o in outcomes(instance, state) if o.state is not None]
+        successors = [
+            outcome.state for _, outcome in outcomes(instance, state) if outcome.state is not None
+        ]
         for index in indices:
             if any(
                 evaluate_property(instance, properties[index], state, after) is False
@@ -109,7 +108,7 @@ class RepeatedSearch:
 
     def resolve(self, outcome: SearchOutcome) -> SearchOutcome:
         """The outcome of the first search, with indices of properties in place of bits."""
-        events = [event for shared in outcome.events for event in self._events(shared)]
+        events = [event for shared in outcome.events for event in self._split_event(shared)]
         witnesses = {}
         undecided = predicates_without_bit(self.bits.program)
         for bit, witness in outcome.witnesses.items():
@@ -120,7 +119,7 @@ class RepeatedSearch:
                 undecided += members
         self._stopped_by = None
         if outcome.stopped_by not in ("time", "interrupt"):
-            witnesses |= self._witnesses(
+            witnesses |= self._find_witnesses(
                 undecided, None if outcome.stopped_by is None else outcome.depth
             )
         outcome = replace(outcome, events=events, witnesses=witnesses)
@@ -128,19 +127,20 @@ class RepeatedSearch:
             return replace(outcome, stopped_by=self._stopped_by, exhausted=False)
         return outcome
 
-    def _events(self, shared: SearchEvent) -> list[SearchEvent]:
+    def _split_event(self, shared: SearchEvent) -> list[SearchEvent]:
         """An event for each property of the bit that fails in its level."""
         members = self.bits.members(shared.kind, shared.which)
         if len(members) == 1:
             return [replace(shared, which=members[0])]
         # This one is known even if a limit ends the repetition.
-        known = self.bits.identify(shared, self.first.row(shared.state_id))
-        states = {known.which: known.state_id}
+        identified = self.bits.identify(shared, self.first.row(shared.state_id))
+        states = {identified.which: identified.state_id}
         if shared.kind == "step":
-            states |= self._step_violations(members, shared.depth)
+            states |= self._find_step_violations(members, shared.depth)
         else:
             states |= {
-                index: state for index, (state, _) in self._witnesses(members, shared.depth).items()
+                index: state
+                for index, (state, _) in self._find_witnesses(members, shared.depth).items()
             }
         return [
             replace(shared, which=index, state_id=state) for index, state in sorted(states.items())
@@ -153,7 +153,9 @@ class RepeatedSearch:
             self.first.kernel, stop=0, watch=0, screen=0, suspects=0, check_deadlock=False
         )
 
-    def _witnesses(self, indices: Sequence[int], depth: int | None) -> dict[int, tuple[int, int]]:
+    def _find_witnesses(
+        self, indices: Sequence[int], depth: int | None
+    ) -> dict[int, tuple[int, int]]:
         """For each predicate that is true within this depth, the first such state and its depth."""
         witnesses = {}
         for word in split_into_words(indices):
@@ -169,15 +171,15 @@ class RepeatedSearch:
             try:
                 outcome = search.run()
                 for bit, (state, steps) in outcome.witnesses.items():
-                    if (same := self._id_in_first(search.row(state))) is not None:
-                        witnesses[word[bit]] = same, steps
+                    if (original_id := self._id_in_first(search.row(state))) is not None:
+                        witnesses[word[bit]] = original_id, steps
             finally:
                 search.close()
             if not witnesses.keys() >= set(word):
                 self._stopped_by = self._stopped_by or outcome.stopped_by
         return witnesses
 
-    def _step_violations(self, indices: Sequence[int], depth: int) -> dict[int, int]:
+    def _find_step_violations(self, indices: Sequence[int], depth: int) -> dict[int, int]:
         """For each step property that a step from this level violates, the source of that step."""
         program = self.bits.program
         sources = {}
@@ -195,18 +197,16 @@ class RepeatedSearch:
             search = self.make_search(kernel, depth + 1)
             try:
                 for event in search.run().events:
-                    if (
-                        event.kind == "step"
-                        and (same := self._id_in_first(search.row(event.state_id))) is not None
-                    ):
-                        sources[word[event.which]] = same
+                    if event.kind != "step":
+                        continue
+                    original_id = self._id_in_first(search.row(event.state_id))
+                    if original_id is not None:
+                        sources[word[event.which]] = original_id
             finally:
                 search.close()
         return sources
 
     def _id_in_first(self, row: Rows) -> int | None:
-        """The id of exactly this row in the first search: under a view, another one may stand for
-        it.
-        """
+        """The id of exactly this row in the first search, which under a view may have another."""
         state = self.first.find(row)
         return state if state is not None and np.array_equal(self.first.row(state), row) else None

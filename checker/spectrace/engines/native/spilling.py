@@ -66,7 +66,7 @@ class Spiller:
                 self.cleanup.callback(folder.hold())
             levels = DiskLevels(folder, search.kernel.words, self.layout_hash, None)
             on_disk = self._create(
-                search.kernel, search.memory, levels, search.known(), search.better
+                search.kernel, search.memory, levels, search.counters(), search.upgrade
             )
         except OSError:  # there is no usable folder
             return outcome

@@ -231,7 +231,7 @@ def lane_may_overflow(p):
         fill = load(p[f.LANES], f.LANE_WORDS * part + f.LANE_FILL)
         if part != p[f.ME] and fill > fullest:
             fullest = fill
-    return fullest + p[f.BATCH_ROWS] + p[f.CAP] > p[f.LANE_ROOM]
+    return fullest + p[f.BATCH_ROWS] + p[f.CAP] > p[f.LANE_CAPACITY]
 
 
 @kernel("int64(int64[::1])")
@@ -262,7 +262,7 @@ def explore(p):
             continue
         if budget <= 0 or load(p[f.HALT], 0):
             status = f.BUDGET_SPENT
-        elif p[f.COUNT] + batch + cap > p[f.ROOM]:
+        elif p[f.COUNT] + batch + cap > p[f.CAPACITY]:
             status = f.ARENA_FULL
         elif parts > 1 and lane_may_overflow(p):
             status = f.LANE_FULL
@@ -390,7 +390,7 @@ def absorb(p, lane):
     while p[f.CURSOR] < fill:
         if load(p[f.HALT], 0):
             return f.BUDGET_SPENT
-        if p[f.COUNT] + batch > p[f.ROOM]:
+        if p[f.COUNT] + batch > p[f.CAPACITY]:
             return f.ARENA_FULL
         n = fill - p[f.CURSOR] if fill - p[f.CURSOR] < batch else batch
         rows = load(lane, f.LANE_ROWS) + p[f.CURSOR] * width
@@ -420,7 +420,7 @@ def distribute(p, first, last, counts, new_ids):
         target = find_owner(hash_row(row, words), parts)
         lane = p[f.LANES] + 8 * f.LANE_WORDS * target
         fill = load(lane, f.LANE_FILL)
-        if fill == p[f.LANE_ROOM]:
+        if fill == p[f.LANE_CAPACITY]:
             return state
         parent = get32(p[f.PARENTS], state)
         copy(row, load(lane, f.LANE_ROWS) + 8 * words * fill, words)

@@ -30,7 +30,7 @@ TABLE = next(_index)  # of the hash table
 BITS = next(_index)  # log2 of the number of groups in the table
 MAX_PROBE = next(_index)  # the greatest distance of an entry from its home group
 COUNT = next(_index)  # the rows that are stored
-ROOM = next(_index)  # the rows that fit before the arena or the table has to grow
+CAPACITY = next(_index)  # the rows that fit before the arena or the table has to grow
 QUOTA = next(_index)  # the rows that the limit on states allows
 FULL = next(_index)  # whether more than QUOTA were found
 
@@ -52,7 +52,7 @@ RECENT = next(_index)  # of a cache of recent rows in canonical form
 RECENT_RAW = next(_index)  # of a cache of recent rows before canonisation
 RECENT_MASK = next(_index)  # the greatest index of these caches
 LANES = next(_index)  # the address of the lanes: the outgoing buffers to all partitions
-LANE_ROOM = next(_index)  # the rows that fit in a lane
+LANE_CAPACITY = next(_index)  # the rows that fit in a lane
 CURSOR = next(_index)  # the read position in an incoming lane
 
 # results

@@ -1,5 +1,4 @@
-"""Replaces a row by the representative of all rows with the same future (see
-core/typed/reduction.py).
+"""Replaces a row by the representative of all rows with the same future (core/typed/reduction.py).
 
 For each process, a hash table maps its local state to a representative, and to the messages that it
 can still use. Messages that no process can use are removed. The tables are built in

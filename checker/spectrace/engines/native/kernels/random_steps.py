@@ -1,9 +1,8 @@
 """The hot loop of `simulate`: random walks by the compiled functions of a spec.
 
 First an action is chosen among those that can change the state, by weight, then one of its steps
-that do. So an action
-with many parameter values is not chosen more often. The walk with number n depends on the seed and
-n alone.
+that do. So an action with many parameter values is not chosen more often. Walk number n depends
+only on the seed and n.
 """
 
 import numpy as np
@@ -44,8 +43,9 @@ def record_reached(q, hits):
 
 @njit(**INLINED)
 def choose(q):
-    """The index of a random successor; -1 if there is none, or all have the weight 0. Counts the
-    step for its action.
+    """Chooses a random successor, counts its step, and returns its index.
+
+    Returns -1 if there is none, or if all have the weight 0.
 
     No branch depends on which actions are enabled: in a random walk it would be mispredicted.
     """

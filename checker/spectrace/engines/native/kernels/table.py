@@ -45,9 +45,7 @@ INLINED = {"forceinline": True, **CALLED}
 
 @njit(**INLINED)
 def mix_bits(word):
-    """A bijection on 64-bit words in which each input bit affects all output bits (multiply, shift,
-    xor).
-    """
+    """A bijection on 64-bit words in which each input bit affects all output bits."""
     word = (word ^ (word >> HALF)) * MULTIPLIER
     word = (word ^ (word >> HALF)) * MULTIPLIER
     return word ^ (word >> HALF)
@@ -184,9 +182,9 @@ def split_group(table, bits, group):
 def double_table(p, spill, spill_words):
     """Doubles the table in place, from its end.
 
-    An entry of group g moves to about 2g, which holds only moved entries. That fails only for g < 2
-    * MAX_PROBE, and for entries that wrapped around. These are first moved to `spill`, and inserted
-    last. Returns 0, or the words that `spill` needs if it is too small.
+    An entry of group g moves to about 2g, which holds only moved entries. That fails only for
+    g < 2 * MAX_PROBE, and for entries that wrapped around. These are first moved to `spill`, and
+    inserted last. Returns 0, or the words that `spill` needs if it is too small.
     """
     table = p[TABLE]
     bits = p[BITS]

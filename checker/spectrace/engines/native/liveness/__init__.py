@@ -1,1 +1,13 @@
-"""Fair cycles in the graph of the states that a search has found."""
+"""Liveness checking: finds fair cycles in the graph of the stored states.
+
+The search stores no edges, so edges.py recomputes them. properties.py and abstract_fairness.py mark
+the states for each property, lassos.py looks for a fair cycle through the marks, and walk.py turns
+it into a trace.
+
+Terms:
+
+- way: an action instance, that is, an action with values for its parameters.
+- turn: the permutation of identities that makes the target of an edge canonical.
+- case: a valuation of the outer `forall` of a property.
+- node: a pair of a state and a case.
+"""

@@ -29,37 +29,32 @@ from spectrace.engines.results import Limits, Result, Trace
 def check_abstract_fairness(
     exploration: Exploration, result: Result, limits: Limits | None
 ) -> Result:
-    """Checks the fairness of the abstract specs after a search that found no violation, and updates
-    its result.
+    """Checks the fairness of the abstract specs after a search that found no violation.
 
     A fairness condition may refer to a single identity, so the states are needed without symmetry
     reduction.
     """
-    plain = (
-        Exploration(exploration.instance, symmetry=False, deadlock=False)
-        if exploration.symmetry
-        else exploration
-    )
+    plain = exploration
+    if exploration.symmetry:
+        plain = Exploration(exploration.instance, symmetry=False, deadlock=False)
 
-    def look() -> Result:
-        again = plain.run(remaining_limits(result, limits)) if plain is not exploration else result
-        if again.stopped_by is not None:
-            return mark_unfinished(result, again.stopped_by)
+    def check() -> Result:
+        searched = result if plain is exploration else plain.run(remaining_limits(result, limits))
+        if searched.stopped_by is not None:
+            return mark_unfinished(result, searched.stopped_by)
         assert plain.search
         with enforce_deadline(plain.end), plain.search.halting():
             edges = LivenessGraph(plain)
-            for r in exploration.instance.refinements:
-                trace = (
-                    AbstractFairnessChecker(edges, r).counterexample()
-                    if any(a.fair for a in r.abstract.actions)
-                    else None
-                )
+            for refinement in exploration.instance.refinements:
+                if not any(action.fair for action in refinement.abstract.actions):
+                    continue
+                trace = AbstractFairnessChecker(edges, refinement).counterexample()
                 if trace is not None:
-                    return report_refinement_violation(result, r, trace)
+                    return report_refinement_violation(result, refinement, trace)
         return conclude_liveness(result)
 
     try:
-        return run_refinement_check(exploration.instance.refinements, result, look)
+        return run_refinement_check(exploration.instance.refinements, result, check)
     finally:
         if plain is not exploration:
             plain.close()
@@ -69,20 +64,29 @@ def representatives(
     instance: Instance, conditions: Iterable[FairnessCondition]
 ) -> Iterator[FairnessCondition]:
     """The conditions up to renaming of identities: symmetric ones have the same verdict."""
-    ordered = sorted(conditions, key=lambda p: p.order)
-    return skip_symmetric(instance, ordered, key=lambda p: (p.process, p.action, p.strong, p.given))
+    ordered = sorted(conditions, key=lambda condition: condition.order)
+    return skip_symmetric(
+        instance,
+        ordered,
+        key=lambda condition: (
+            condition.process,
+            condition.action,
+            condition.strong,
+            condition.given,
+        ),
+    )
 
 
 class AbstractFairnessChecker:
     """Checks the fairness of one abstract spec."""
 
-    def __init__(self, edges: LivenessGraph, r: BoundRefinement) -> None:
+    def __init__(self, edges: LivenessGraph, refinement: BoundRefinement) -> None:
         self.edges = edges
-        self.conditions = AbstractFairness(r)
-        check = RefinementChecker(edges.exploration, r)
-        f = RefinementFunctions(check)
+        self.conditions = AbstractFairness(refinement)
+        check = RefinementChecker(edges.exploration, refinement)
+        functions = RefinementFunctions(check)
         images = [
-            check.images(part, f, np.arange(part.count, dtype=np.int64))
+            check.images(part, functions, np.arange(part.count, dtype=np.int64))
             for part in edges.partitions
         ]
         rows, self.image = np.unique(np.concatenate(images), axis=0, return_inverse=True)
@@ -101,23 +105,23 @@ class AbstractFairnessChecker:
             self.conditions.met(self.states[a], self.states[b]) if a != b else frozenset()
             for a, b in steps
         ]
-        for p in representatives(
-            self.edges.instance, frozenset[FairnessCondition]().union(*possible)
-        ):
-            trace = self._lasso(
-                p, np.array([p in x for x in possible]), np.array([p in x for x in met], bool)
-            )
+        conditions = frozenset[FairnessCondition]().union(*possible)
+        for condition in representatives(self.edges.instance, conditions):
+            is_enabled = np.array([condition in enabled for enabled in possible])
+            is_met = np.array([condition in fulfilled for fulfilled in met], bool)
+            trace = self._find_lasso(condition, is_enabled, is_met)
             if trace is not None:
                 return trace
         return None
 
-    def _lasso(self, p: FairnessCondition, possible: Any, met: Any) -> Trace | None:
-        """A fair behaviour that violates the abstract fairness condition p by never taking a step
-        that fulfils it. possible: for each abstract state, whether p is enabled. met: for each
-        abstract step, whether it fulfils p.
+    def _find_lasso(self, condition: FairnessCondition, possible: Any, met: Any) -> Trace | None:
+        """A fair behaviour that violates an abstract fairness condition by never fulfilling it.
+
+        possible: for each abstract state, whether the condition is enabled.
+        met: for each abstract step, whether it fulfils the condition.
         """
         enabled = possible[self.image]
-        stays = np.ones(len(enabled), bool) if p.strong else enabled
+        stays = np.ones(len(enabled), bool) if condition.strong else enabled
         marks = (stays * (g.BEGINS | g.STAYS) | enabled * g.VISITS).astype(np.uint8)
         lasso = LassoFinder(self.edges).find(marks, left_out=met[self.pair])
         return lasso[1].trace(lasso[0]) if lasso else None

@@ -58,55 +58,54 @@ class RowTable:
 
 class LabelledActions:
     """The actions of a labelled program as the kernels call them, with buffers for one thread.
-    `words`: the words of a state without its labels. `symmetric`: successors are made
-    canonical.
+
+    words: the length of a row without its labels.
+    symmetric: make the successors canonical.
     """
 
     def __init__(
-        self, expand: int, actions: int, places: StateLayout, words: int, symmetric: bool
+        self, expand: int, actions: int, layout: StateLayout, words: int, symmetric: bool
     ) -> None:
-        self.places = places
+        self.layout = layout
         self.words = words
         self.symmetric = symmetric
         self.q = q = np.zeros(g.Q_FIELDS, np.int64)
-        self.row = np.zeros(places.words, np.uint64)
+        self.row = np.zeros(layout.words, np.uint64)
         self.stats = np.zeros(max(1, actions), np.int64)
         self.event = np.zeros(4, np.int64)
         self.recent = np.zeros(RECENT_ROWS * (words + 1), np.uint64)
         q[g.EXPAND] = expand
-        q[g.WIDTH] = places.words
+        q[g.WIDTH] = layout.words
         q[g.RECENT_MASK] = RECENT_ROWS - 1
         q[g.ROW], q[g.STATS], q[g.EVENT], q[g.RECENT] = map(
             address_of, (self.row, self.stats, self.event, self.recent)
         )
-        q[g.FAIR] = places.slots[FAIR].word
-        q[g.LABEL] = places.slots[WAY].word
-        q[g.LABEL_WORDS] = places.words - places.slots[WAY].word
+        q[g.FAIR] = layout.slots[FAIR].word
+        q[g.LABEL] = layout.slots[WAY].word
+        q[g.LABEL_WORDS] = layout.words - layout.slots[WAY].word
         self.enlarge(FIRST_CAP)
 
     def enlarge(self, cap: int) -> None:
         """Makes space for `cap` successors."""
-        self.out = np.zeros((cap + 1) * self.places.words, np.uint64)
+        self.out = np.zeros((cap + 1) * self.layout.words, np.uint64)
         self.looked_up = np.zeros((2, cap), np.uint64)
         self.forms = np.zeros(cap * self.words if self.symmetric else 0, np.uint64)
-        self.q[g.OUT], self.q[g.CAP], self.q[g.FORMS] = (
-            address_of(self.out),
-            cap,
-            address_of(self.forms),
-        )
+        self.q[g.OUT] = address_of(self.out)
+        self.q[g.CAP] = cap
+        self.q[g.FORMS] = address_of(self.forms)
         self.q[g.HASHES], self.q[g.ROWS] = map(address_of, self.looked_up)
 
 
 class EdgeCollector:
-    """The edges from the states of one partition, indexed by global state number. `most`: an upper
-    bound on the number of edges.
-    """
+    """The edges from the states of one partition, indexed by global state number."""
 
-    def __init__(self, caller: LabelledActions, states: int, most: int, elements: int) -> None:
+    def __init__(self, caller: LabelledActions, states: int, max_edges: int, elements: int) -> None:
         self.caller = caller
         self.ends = np.zeros(states + 1, np.int64)
-        self.memory = [Region(4 * (most + 1), 4 * (most + 1)) for _ in range(1 + caller.symmetric)]
-        self.targets, *turns = (m.view(np.int32, most + 1) for m in self.memory)
+        self.memory = [
+            Region(4 * (max_edges + 1), 4 * (max_edges + 1)) for _ in range(1 + caller.symmetric)
+        ]
+        self.targets, *turns = (m.view(np.int32, max_edges + 1) for m in self.memory)
         self.turns = turns[0] if turns else np.zeros(0, np.int32)
         self.ways = RowTable(int(caller.q[g.LABEL_WORDS]))
         self.permutations = RowTable(max(1, elements))
@@ -128,7 +127,8 @@ class EdgeCollector:
         self.ways.count = int(at[g.LABELS])
         self.permutations.count = int(at[g.PERMUTATIONS])
         last = self.ends[firsts[part + 1]]
-        self.targets, self.turns = self.targets[:last], self.turns[:last]
+        self.targets = self.targets[:last]
+        self.turns = self.turns[:last]
 
 
 __all__ = ["FAIR", "GRAPH_KERNELS", "WAY", "Array", "EdgeCollector", "LabelledActions", "RowTable"]

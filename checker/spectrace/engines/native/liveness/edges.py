@@ -1,5 +1,4 @@
-"""The state graph for liveness checking, rebuilt from the states that a search has found. See
-kernels/graph.py.
+"""The state graph for liveness checking, rebuilt from the stored states (kernels/graph.py).
 
 Fairness refers to a "way" of an action: the action with the values of its parameters. So the
 actions are compiled again as a labelled program, which writes the way into extra variables after
@@ -39,6 +38,7 @@ from spectrace.engines.native.liveness.edge_collector import (
     LabelledActions,
 )
 from spectrace.engines.native.run import Exploration
+from spectrace.engines.native.traces import unpack_row
 
 DEGREE = types.Int(0, 2)
 MAX_ELEMENTS = 255  # identities that can be tracked from state to state
@@ -46,28 +46,32 @@ MAX_WAYS = 50_000  # ways of actions, including their images under renaming
 
 
 class TooManyPermutations(Exception):
-    """Tracking identities through the symmetry-reduced graph would cost more than exploring without
-    symmetry.
-    """
+    """Tracking identities through the reduced graph would cost more than dropping symmetry."""
 
 
 def label_fair_steps(program: Program) -> tuple[Program, StateLayout, list[tuple[int, Fairness]]]:
-    """The program whose fair steps are labelled with their way; its state layout, including the
-    labels; and for each kind of label, the index of the action and its fairness.
+    """Labels the fair steps of a program with their ways.
+
+    Returns the labelled program, its layout including the labels, and for each kind of label the
+    index of its action and its fairness.
     """
     kinds: list[tuple[int, Fairness, ProgramAction, types.Record]] = []
     for n, (a, lowered) in enumerate(zip(program.instance.actions, program.actions, strict=True)):
-        for f in a.fair:
-            fields = () if f.joint else tuple((str(i), e.type) for i, e in enumerate(lowered.way))
-            kinds.append((n, f, lowered, types.Record(f"way {len(kinds)}", fields)))
+        for fairness in a.fair:
+            fields = (
+                () if fairness.joint else tuple((str(i), e.type) for i, e in enumerate(lowered.way))
+            )
+            kinds.append((n, fairness, lowered, types.Record(f"way {len(kinds)}", fields)))
     union = types.Union((types.Record("no way", ()), *(record for *_, record in kinds)))
     actions = [
-        low for a, low in zip(program.instance.actions, program.actions, strict=True) if not a.fair
+        lowered
+        for a, lowered in zip(program.instance.actions, program.actions, strict=True)
+        if not a.fair
     ]
-    for _, f, lowered, record in kinds:
-        way = ir.Apply(record, "record", () if f.joint else lowered.way, record)
+    for _, fairness, lowered, record in kinds:
+        way = ir.Apply(record, "record", () if fairness.joint else lowered.way, record)
         labels = (
-            ir.Assign(FAIR, (), ir.Const(DEGREE, 1 + f.strong)),
+            ir.Assign(FAIR, (), ir.Const(DEGREE, 1 + fairness.strong)),
             ir.Assign(WAY, (), apply("inject", way, attr=union)),
         )
         actions.append(replace(lowered, body=(*lowered.body, *labels)))
@@ -75,7 +79,11 @@ def label_fair_steps(program: Program) -> tuple[Program, StateLayout, list[tuple
     slots = {**base.slots, FAIR: Slot(base.words, 0), WAY: Slot(base.words + 1, 0)}
     words = base.words + 1 + (layout(union).words if layout(union).wide else 1)
     places = StateLayout(words, slots, {**base.types, FAIR: DEGREE, WAY: union})
-    return bare_program(program, places, tuple(actions)), places, [(n, f) for n, f, *_ in kinds]
+    return (
+        bare_program(program, places, tuple(actions)),
+        places,
+        [(n, fairness) for n, fairness, *_ in kinds],
+    )
 
 
 def bare_program(
@@ -100,8 +108,8 @@ class LivenessGraph:
     See kernels/graph.py for what the arrays mean.
     """
 
-    def __init__(self, exploration: Exploration, own: bool = False) -> None:
-        """own: build only the edges of actions and handlers, not those of faults."""
+    def __init__(self, exploration: Exploration, without_faults: bool = False) -> None:
+        """without_faults: build only the edges of actions and handlers, not those of faults."""
         assert exploration.search and exploration.outcome and not exploration.forgetting
         self.exploration = exploration
         self.search = exploration.search
@@ -114,11 +122,9 @@ class LivenessGraph:
         self.program = exploration.program
         program, self.places, self.kinds = label_fair_steps(self.program)
         self._ways: dict[bytes, Rec] = {}
-        if own:
-            mine = [a.kind in ("action", "handler") for a in self.instance.actions]
-            actions = tuple(
-                a for a, is_mine in zip(self.program.actions, mine, strict=True) if is_mine
-            )
+        if without_faults:
+            pairs = zip(self.instance.actions, self.program.actions, strict=True)
+            actions = tuple(lowered for a, lowered in pairs if a.kind in ("action", "handler"))
             program = replace(program, actions=actions)
         if len(self.elements) > MAX_ELEMENTS:
             raise TooManyPermutations
@@ -129,11 +135,8 @@ class LivenessGraph:
             for _ in self.partitions
         ]
         self.caller = callers[0]
-        self._build(
-            callers,
-            exploration.outcome.transitions
-            * max([1, *(len(a.fair) for a in self.instance.actions)]),
-        )
+        max_labels = max([1, *(len(a.fair) for a in self.instance.actions)])
+        self._build(callers, exploration.outcome.transitions * max_labels)
 
     def compile(
         self, program: Program, places: StateLayout, extra: dict[str, list[ir.Expr]] | None = None
@@ -153,31 +156,33 @@ class LivenessGraph:
     def symmetric(self) -> bool:
         return self.exploration.symmetry
 
-    def need(self, size: int) -> None:
-        """Raises MemoryLimitExceeded if `size` bytes do not fit beside the edges within the memory
-        limit of the search.
-        """
+    def reserve_memory(self, size: int) -> None:
+        """Raises MemoryLimitExceeded if `size` bytes do not fit beside the states and the edges."""
         size += self.size
         if size > sum(part.memory - part.used_bytes for part in self.partitions):
             raise MemoryLimitExceeded
         self.peak = max(self.peak, size)
 
-    def _build(self, callers: list[LabelledActions], most: int) -> None:
-        """Builds the edges. most: an upper bound on their number."""
+    def _build(self, callers: list[LabelledActions], max_edges: int) -> None:
+        """Collects the edges of each partition, and joins them."""
         several = len(callers) > 1
-        self.need((9 + 8 * several) * self.count + 4 * (1 + self.symmetric) * (1 + several) * most)
+        bytes_per_state = 17 if several else 9
+        bytes_per_edge = 8 if self.symmetric else 4  # the target and the turn
+        if several:  # joining copies them
+            bytes_per_edge *= 2
+        self.reserve_memory(bytes_per_state * self.count + bytes_per_edge * max_edges)
         self.idle = np.zeros(self.count, np.uint8)
-        surveys = [
-            EdgeCollector(caller, self.count, most, len(self.elements)) for caller in callers
+        collectors = [
+            EdgeCollector(caller, self.count, max_edges, len(self.elements)) for caller in callers
         ]
 
         def run(part: int) -> None:
-            surveys[part].run(self.parts, self.firsts, part, self.idle)
+            collectors[part].run(self.parts, self.firsts, part, self.idle)
 
-        with ThreadPoolExecutor(len(surveys)) if several else nullcontext() as pool:
-            list((pool.map if pool else map)(run, range(len(surveys))))
+        with ThreadPoolExecutor(len(collectors)) if several else nullcontext() as pool:
+            list((pool.map if pool else map)(run, range(len(collectors))))
         self.search.check_halt(True)
-        first, *others = surveys
+        first, *others = collectors
         self.ways = first.ways
         permutations = first.permutations
         self.ends = first.ends
@@ -187,20 +192,17 @@ class LivenessGraph:
             for part, other in enumerate(others, 1):
                 self.ways.merge(other.ways)
                 numbers = permutations.merge(other.permutations)
-                (begin, end) = self.firsts[part : part + 2] + 1
+                begin, end = self.firsts[part : part + 2] + 1
                 self.ends[begin:end] = other.ends[begin:end] + self.ends[begin - 1]
                 other.turns = numbers[other.turns]
-            self.targets, self.turns = (
-                np.concatenate([getattr(s, name) for s in surveys]) for name in ("targets", "turns")
-            )
+            self.targets = np.concatenate([collector.targets for collector in collectors])
+            self.turns = np.concatenate([collector.turns for collector in collectors])
         self.size = self.peak = sum(
             x.nbytes for x in (self.ends, self.idle, self.targets, self.turns)
         )
-        offsets = (
-            np.repeat(self._offsets, list(self.instance.sorts.values()))
-            if self.symmetric
-            else np.zeros(1, np.int64)
-        )
+        offsets = np.zeros(1, np.int64)
+        if self.symmetric:
+            offsets = np.repeat(self._offsets, list(self.instance.sorts.values()))
         self.permutations = np.ascontiguousarray(
             permutations.rows[: permutations.count] + offsets, np.int32
         )
@@ -212,22 +214,20 @@ class LivenessGraph:
 
     # ── the states ──
 
-    def place(self, state: int) -> tuple[int, int]:
+    def locate(self, state: int) -> tuple[int, int]:
         """The partition of a state, and its number there."""
         part = int(np.searchsorted(self.firsts, state, "right")) - 1
         return part, state - int(self.firsts[part])
 
     def search_id(self, state: int) -> int:
         """The search's id for the state with this number in the graph."""
-        part, local = self.place(state)
+        part, local = self.locate(state)
         return local * len(self.partitions) + part
 
     def state(self, state: int) -> State:
         """The values of the variables."""
-        part, local = self.place(state)
-        return self.exploration.compiled.layout.unpack(
-            [int(w) for w in self.partitions[part].rows()[local]]
-        )
+        part, local = self.locate(state)
+        return unpack_row(self.exploration.compiled.layout, self.partitions[part].rows()[local])
 
     @property
     def sources(self) -> Array:
@@ -239,11 +239,9 @@ class LivenessGraph:
         """The state from which the search found each one, or NO_PARENT."""
         parents = np.concatenate([part.parent_ids() for part in self.partitions]).astype(np.int64)
         n = len(self.partitions)
-        return (
-            parents
-            if n == 1
-            else np.where(parents == k.NO_PARENT, parents, self.firsts[parents % n] + parents // n)
-        )
+        if n == 1:
+            return parents
+        return np.where(parents == k.NO_PARENT, parents, self.firsts[parents % n] + parents // n)
 
     @cached_property
     def order(self) -> tuple[Array, Array]:
@@ -259,11 +257,9 @@ class LivenessGraph:
     @cached_property
     def elements(self) -> list[Id]:
         """The identities, in the order in which the search numbers them; none without symmetry."""
-        return (
-            [Id(sort, i) for sort, size in self.instance.sorts.items() for i in range(size)]
-            if self.symmetric
-            else []
-        )
+        if not self.symmetric:
+            return []
+        return [Id(sort, i) for sort, size in self.instance.sorts.items() for i in range(size)]
 
     @property
     def _offsets(self) -> list[int]:
@@ -271,9 +267,7 @@ class LivenessGraph:
 
     @cached_property
     def neighbours(self) -> list[dict[Id, Id]]:
-        """The adjacent transpositions: each identity but the last swapped with the next (empty if
-        their sorts differ).
-        """
+        """The swaps of adjacent identities; a swap is empty if their sorts differ."""
         pairs = zip(self.elements, self.elements[1:], strict=False)
         return [{a: b, b: a} if a.sort == b.sort else {} for a, b in pairs]
 
@@ -288,9 +282,7 @@ class LivenessGraph:
 
     @cached_property
     def exchanged(self) -> tuple[list[Rec], Array]:
-        """The ways of fair actions in order of their numbers, closed under renaming; and for each
-        way, the number of its image under each adjacent transposition.
-        """
+        """The ways closed under renaming, and the number of each one's image under each swap."""
         ways, numbers = close_under_renamings(
             map(self.way, self.ways.rows[: self.ways.count]), self.neighbours, MAX_WAYS
         )
@@ -300,18 +292,20 @@ class LivenessGraph:
 
     def condition(self, way: Rec) -> FairnessCondition:
         """The fairness condition that a step of this way fulfils."""
-        n, f = self.kinds[int(way.name.split()[1])]
+        n, fairness = self.kinds[int(way.name.split()[1])]
         a = self.instance.actions[n]
-        return FairnessCondition(a.name, a.process, f.strong, None if f.joint else way.values)
+        return FairnessCondition(
+            a.name, a.process, fairness.strong, None if fairness.joint else way.values
+        )
 
     def steps(self, state: int) -> Iterator[tuple[int, Rec | None]]:
         """The edges from a state, each with the fair way that it takes."""
-        part, local = self.place(state)
+        part, local = self.locate(state)
         count = GRAPH_KERNELS.successors(self.partitions[part].p, self.caller.q, local)
         fair = self.places.slots[FAIR].word
         way = self.places.slots[WAY].word
         rows = self.caller.out.reshape(-1, self.places.words)[:count]
-        # a copy
+        # Indexing by a mask copies the rows, so the buffer may be reused.
         changed = rows[(rows[:, : self.words] != self.caller.row[: self.words]).any(axis=1)]
         for edge, row in enumerate(changed, int(self.ends[state])):
             yield edge, self.way(row[way:]) if row[fair] else None

@@ -1,6 +1,4 @@
-"""Finds fair lassos in the graph of the states that a search has found: a path to a state, and a
-fair cycle from there.
-"""
+"""Finds fair lassos in the state graph: a path to a state, and a fair cycle from there."""
 
 from __future__ import annotations
 
@@ -41,18 +39,21 @@ class LassoFinder:
         left_out: Array | None = None,
         may_begin_in_cycle: bool = False,
     ) -> tuple[Lasso, GraphWalk] | None:
-        """A short lasso that starts in a node marked BEGINS, then stays in nodes marked STAYS, and
-        visits a node marked VISITS infinitely often.
+        """A short fair lasso through the marked nodes, if there is one.
 
-        `marks`: one for each node; modified in place. `moves`: see kernels/cycles.py. `left_out`:
-        for each edge, whether the lasso must avoid it once it has begun. Such an edge still counts
-        as enabled for fairness.
-        `may_begin_in_cycle`: see `Shape`.
+        It starts in a node marked BEGINS, then stays in nodes marked STAYS, and visits a node
+        marked VISITS infinitely often.
+
+        marks: one for each node; modified in place.
+        moves: see kernels/cycles.py.
+        left_out: for each edge, whether the lasso must avoid it once it has begun. Such an edge
+            still counts as enabled for fairness.
+        may_begin_in_cycle: see `Shape`.
         """
         edges = self.edges
-        targets = (
-            edges.targets if left_out is None else np.where(left_out, np.int32(-1), edges.targets)
-        )
+        targets = edges.targets
+        if left_out is not None:
+            targets = np.where(left_out, np.int32(-1), targets)
         idle = edges.idle if moves.shape[1] == 1 else np.repeat(edges.idle, moves.shape[1])
         marks[(idle != 0) & (marks & (g.STAYS | g.VISITS) == g.STAYS | g.VISITS)] |= g.STOPS
         zone = np.where(marks & g.STAYS, np.int32(1), np.int32(-1))
@@ -60,10 +61,10 @@ class LassoFinder:
         walk = GraphWalk(edges, targets, moves)
 
         def cycle(start: int) -> CycleSearch:
-            mine = zone[walk.node(start)]
+            component = zone[walk.node(start)]
             return CycleSearch(
                 start,
-                lambda n: bool(zone[walk.node(n)] == mine),
+                lambda n: bool(zone[walk.node(n)] == component),
                 lambda n: bool(marks[walk.node(n)] & g.VISITS),
                 walk.steps,
                 walk.following,
@@ -86,9 +87,9 @@ class LassoFinder:
         """
         if self.edges.symmetric:
             _, exchanged = self.edges.exchanged
-            fewest = len(find_orbits(exchanged.tolist()))
-            if fewest < len(exchanged):
-                return exchanged, fewest
+            orbit_count = len(find_orbits(exchanged.tolist()))
+            if orbit_count < len(exchanged):
+                return exchanged, orbit_count
         return np.zeros((self.edges.ways.count, 0), np.int32), self.edges.ways.count
 
     def _mark_fair(self, marks: Array, zone: Array, targets: Array, moves: Array) -> None:
@@ -97,22 +98,22 @@ class LassoFinder:
         """
         edges = self.edges
         n = len(zone)
-        exchanged, fewest = self._exchanged
+        exchanged, orbit_count = self._exchanged
         strong = any(f.strong for _, f in edges.kinds)
-        named = fewest < len(exchanged)
+        tracks_identities = orbit_count < len(exchanged)
         low = np.zeros(n, np.int32)
         pending = np.empty(n, np.int32)
         members = np.empty(n, np.int32)
         bounds = np.empty(n // (1 if edges.symmetric else 2) + 2, np.int64)
         scratch = np.empty(n, np.int32), np.empty(n, np.int32), np.empty(n, np.int64)
-        width = 1 + len(edges.elements) if named else 1
-        edges.need((NODE_BYTES + width) * n)
+        width = 1 + len(edges.elements) if tracks_identities else 1
+        edges.reserve_memory((NODE_BYTES + width) * n)
         memory = Region(n * width, n * width)
         frames = memory.view(np.uint8, n * width).reshape(n, width)
         facts = np.zeros((len(exchanged), g.COLUMNS), np.int64)
         merged = np.zeros((g.MERGED_ROWS, 2), np.int64)
         todo = np.flatnonzero(zone == 1).astype(np.int32)
-        here = 1
+        generation = 1
         at = np.zeros(g.AT_FIELDS, np.int64)
         while len(todo):
             count = CYCLE_KERNELS.components(
@@ -121,7 +122,7 @@ class LassoFinder:
                 edges.turns,
                 moves,
                 zone,
-                here,
+                generation,
                 todo,
                 low,
                 pending,
@@ -129,18 +130,18 @@ class LassoFinder:
                 bounds,
                 *scratch,
             )
-            again = np.empty(len(todo), np.int32)
+            unresolved = np.empty(len(todo), np.int32)
             at[g.AT] = at[g.REMAINING] = 0
             while status := CYCLE_KERNELS.mark_fair(
                 edges.parts, edges.firsts, edges.caller.q, marks, zone, low, edges.ends, targets,
-                edges.turns, moves, edges.permutations, members, bounds, count, here + 1,
-                edges.ways.rows, edges.ways.slots, strong, fewest, frames, pending, facts,
-                exchanged, merged, edges.scratch, again, at,
+                edges.turns, moves, edges.permutations, members, bounds, count, generation + 1,
+                edges.ways.rows, edges.ways.slots, strong, orbit_count, frames, pending, facts,
+                exchanged, merged, edges.scratch, unresolved, at,
             ):  # fmt: skip
                 self.search.check_halt(status == g.BUFFER_FULL)
                 edges.caller.enlarge(2 * int(at[g.NEED]))
-            todo = again[: at[g.REMAINING]]
-            here = here + 1
+            todo = unresolved[: at[g.REMAINING]]
+            generation = generation + 1
 
     # ── stems ──
 
@@ -160,41 +161,33 @@ class LassoFinder:
             edges.ends, targets, edges.turns, moves, marks, *edges.order, before, queue, starts
         )
         for end in starts[:count]:
-            node, way = int(end), list[int]()  # edges
+            node = int(end)
+            path: list[int] = []
             while before[node] > 0:
-                last = int(before[node]) - 1
-                way.append(
-                    next(
-                        e
-                        for e in self._between(last // cases, node // cases, targets)
-                        if walk.node_after(last, e) == node
-                    )
-                )
-                node = last
-            yield self._stem(node, way, walk)
+                previous = int(before[node]) - 1
+                candidates = self._between(previous // cases, node // cases, targets)
+                path.append(next(e for e in candidates if walk.node_after(previous, e) == node))
+                node = previous
+            yield self._stem(node, path, walk)
 
     def _early_stems(self, marks: Array, walk: GraphWalk) -> Iterator[list[int]]:
-        """Shortest paths to the nodes that a fair behaviour can visit infinitely often, whatever
-        they pass on the way.
-        """
+        """Shortest paths, through any nodes, to those that a fair behaviour can visit forever."""
         order, _ = self.edges.order
         is_recurrent = marks.reshape(-1, walk.cases)[order] & g.RECURRENT
         for position in np.flatnonzero(is_recurrent)[:MAX_EXHAUSTIVE_STEPS]:
             rank, case = divmod(int(position), walk.cases)
             yield self._stem(int(order[rank]) * walk.cases + case, [], walk)
 
-    def _stem(self, node: int, way: list[int], walk: GraphWalk) -> list[int]:
-        """A shortest path to a node, continued by the edges of `way`, which lists the last one
-        first.
-        """
+    def _stem(self, node: int, path: list[int], walk: GraphWalk) -> list[int]:
+        """A shortest path to a node, continued by `path`: edges in reverse order."""
         edges = self.edges
         state, case = divmod(node, walk.cases)
         while (parent := int(edges.parents[state])) != NO_PARENT:
-            way.append(next(self._between(parent, state, edges.targets)))
-            case = walk.case_before(way[-1], case)
+            path.append(next(self._between(parent, state, edges.targets)))
+            case = walk.case_before(path[-1], case)
             state = parent
         stem = [walk.begin(state, case)]
-        for edge in reversed(way):
+        for edge in reversed(path):
             stem.append(walk.after(stem[-1], edge))
         return stem
 

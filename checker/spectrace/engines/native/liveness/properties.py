@@ -1,6 +1,4 @@
-"""Checks liveness and `recoverable` properties over the graph of the states that a search has
-found.
-"""
+"""Checks liveness and `recoverable` properties on the graph of the stored states."""
 
 from __future__ import annotations
 
@@ -39,14 +37,12 @@ from spectrace.engines.results import Result, Trace
 
 
 def check_liveness(exploration: Exploration, result: Result) -> Result:
-    """Checks the temporal properties after a search that found no violation, and updates its
-    result.
-    """
+    """Checks the temporal properties after a search that found no violation."""
     try:
         with enforce_deadline(exploration.end):
-            return LivenessChecker(exploration).result(result)
+            return LivenessChecker(exploration).check(result)
     except TooManyPermutations:
-        return _without_symmetry(exploration, result)
+        return _check_without_symmetry(exploration, result)
     except TimeLimitExceeded:
         return mark_unfinished(result, "time")
     except MemoryLimitExceeded:
@@ -55,16 +51,14 @@ def check_liveness(exploration: Exploration, result: Result) -> Result:
         return mark_unfinished(result, "interrupt")
 
 
-def _without_symmetry(exploration: Exploration, result: Result) -> Result:
+def _check_without_symmetry(exploration: Exploration, result: Result) -> Result:
     """Falls back to a second search without symmetry reduction."""
     plain = Exploration(exploration.instance, symmetry=False, deadlock=False)
     try:
-        again = plain.run(remaining_limits(result, exploration.limits))
-        return (
-            mark_unfinished(result, again.stopped_by)
-            if again.stopped_by is not None
-            else check_liveness(plain, result)
-        )
+        stopped_by = plain.run(remaining_limits(result, exploration.limits)).stopped_by
+        if stopped_by is not None:
+            return mark_unfinished(result, stopped_by)
+        return check_liveness(plain, result)
     finally:
         plain.close()
 
@@ -78,21 +72,23 @@ class LivenessChecker:
         self.search = exploration.search
         self.instance = exploration.instance
 
-    def result(self, result: Result) -> Result:
+    def check(self, result: Result) -> Result:
         started = time.perf_counter()
         with self.search.halting():
-            for t in self.instance.temporal:
-                trace = self.counterexample(t)
+            for prop in self.instance.temporal:
+                trace = self.counterexample(prop)
                 if trace is not None:
-                    return report_liveness_violation(result, t, trace)
+                    return report_liveness_violation(result, prop, trace)
         result.seconds["endless"] = time.perf_counter() - started
         result.peak_memory_bytes = max(
             result.peak_memory_bytes, self.search.used_bytes + self.edges.peak
         )
         return conclude_liveness(result)
 
-    def counterexample(self, t: Temporal) -> Trace | None:
-        return self._unrecoverable(t) if t.kind == "recoverable" else self._violation(t)
+    def counterexample(self, prop: Temporal) -> Trace | None:
+        return (
+            self._find_unrecoverable(prop) if prop.kind == "recoverable" else self._find_lasso(prop)
+        )
 
     @cached_property
     def edges(self) -> LivenessGraph:
@@ -110,58 +106,54 @@ class LivenessChecker:
         variables of the outer `forall`, and the addresses of the functions.
         """
         base = state_layout(self.exploration.program.vars)
-        low = Lowering(self.instance)
+        lowering = Lowering(self.instance)
         words = base.words
         slots = dict(base.slots)
         types = dict(base.types)
         functions = dict[str, list[ir.Expr]]()
-        for n, t in enumerate(self.instance.temporal):
+        for n, prop in enumerate(self.instance.temporal):
             names: dict[str, ir.Expr] = {}
-            for name, domain in t.binders:
-                kind, var = domain.type.elem, f"{name} of {t.name}"  # type: ignore[attr-defined]
+            for name, domain in prop.binders:
+                kind = domain.type.elem  # type: ignore[attr-defined]
+                var = f"{name} of {prop.name}"
                 names[name] = ir.Read(kind, var)
                 slots[var] = Slot(words, 0)
                 types[var] = kind
                 words += layout(kind).words if layout(kind).wide else 1
-            both = [low.total(subst(e, names)) for e in (t.first, t.then or t.first)]
-            functions.setdefault(f"truths{2 * n // MAX_PREDICATES}", []).extend(both)
-        places = StateLayout(words, slots, types)
-        return places, self.edges.compile(
-            bare_program(self.exploration.program, places), places, functions
-        )
-
-    def marks(self, t: Temporal, envs: list[Env]) -> Array:
-        """The marks (kernels/graph_fields.py) of each state, for each valuation of the outer
-        `forall`.
-        """
-        (places, functions) = self._truths
-        n = self.instance.temporal.index(t)
-        names = [f"{name} of {t.name}" for name, _ in t.binders]
-        given = [
-            [
-                w
-                for var, v in zip(names, env.values(), strict=True)
-                for w in pack(places.types[var], v)
+            conditions = [
+                lowering.total(subst(e, names)) for e in (prop.first, prop.then or prop.first)
             ]
-            for env in envs
-        ]
-        values = np.array(given, np.uint64).astype(np.int64).reshape(len(envs), -1)
+            functions.setdefault(f"truths{2 * n // MAX_PREDICATES}", []).extend(conditions)
+        places = StateLayout(words, slots, types)
+        program = bare_program(self.exploration.program, places)
+        return places, self.edges.compile(program, places, functions)
+
+    def marks(self, prop: Temporal, envs: list[Env]) -> Array:
+        """The marks (kernels/graph_fields.py) of each state in each of these cases."""
+        places, functions = self._truths
+        n = self.instance.temporal.index(prop)
+        names = [f"{name} of {prop.name}" for name, _ in prop.binders]
+        packed = []
+        for env in envs:
+            words: list[int] = []
+            for var, value in zip(names, env.values(), strict=True):
+                words += pack(places.types[var], value)
+            packed.append(words)
+        values = np.array(packed, np.uint64).astype(np.int64).reshape(len(envs), -1)
         row = np.zeros(places.words, np.uint64)
-        place = places.slots[names[0]].word if names else 0
+        first_word = places.slots[names[0]].word if names else 0
         truth = np.zeros((self.edges.count, len(envs)), np.uint8)
         function = functions[f"truths{2 * n // MAX_PREDICATES}"]
         bit = 2 * n % MAX_PREDICATES
         for part, first in zip(self.edges.partitions, self.edges.firsts, strict=False):
-            mine = truth[first : first + part.count]
-            self.search.check_halt(
-                GRAPH_KERNELS.evaluate_cases(
-                    part.p, function, bit, address_of(row), place, values, mine
-                )
-                == part.count
+            own_truth = truth[first : first + part.count]
+            evaluated = GRAPH_KERNELS.evaluate_cases(
+                part.p, function, bit, address_of(row), first_word, values, own_truth
             )
-        if t.kind == "recoverable":
+            self.search.check_halt(evaluated == part.count)
+        if prop.kind == "recoverable":
             return np.where(truth & 1, g.STAYS | g.VISITS, g.STAYS).astype(np.uint8)
-        shape = SHAPES[t.kind]
+        shape = SHAPES[prop.kind]
         marks = np.zeros(4, np.uint8)
         for bits in range(4):
             now = bool(bits & 1), bool(bits & 2)
@@ -170,39 +162,38 @@ class LivenessChecker:
                 | g.BEGINS * shape.begins(*now)
                 | g.VISITS * shape.visits(*now)
             )
-        found: Array = marks[truth]
+        state_marks: Array = marks[truth]
         if shape.initially:
-            found[self.edges.parents != NO_PARENT] &= ~g.BEGINS
-        return found
+            state_marks[self.edges.parents != NO_PARENT] &= ~g.BEGINS
+        return state_marks
 
     # ── liveness ──
 
-    def cases(self, t: Temporal) -> Iterator[tuple[list[Env], Array]]:
-        """Yields groups of valuations of the outer `forall`, each with its `moves`: how
-        permutations map the valuations to each other (see kernels/cycles.py). With symmetry a
-        group is a whole orbit; without, one representative of an orbit.
+    def cases(self, prop: Temporal) -> Iterator[tuple[list[Env], Array]]:
+        """Yields groups of cases, each with its `moves`: how the permutations map its cases.
+
+        With symmetry a group is a whole orbit; without, one representative of an orbit.
         """
         if not self.exploration.symmetry:
-            yield from (([env], NO_MOVES) for env in representatives(self.instance, t))
+            yield from (([env], NO_MOVES) for env in representatives(self.instance, prop))
             return
-        envs = {tuple(env.values()): env for env in quantifier_cases(t)}
+        envs = {tuple(env.values()): env for env in quantifier_cases(prop)}
         valuations, numbers = close_under_renamings(envs, self.edges.neighbours)
         for orbit in find_orbits(numbers):
             moves = np.zeros((len(self.edges.permutations), len(orbit)), np.int32)
-            exchanged = np.searchsorted(orbit, np.array([numbers[n] for n in orbit])).astype(
-                np.int32
-            )
+            images = np.array([numbers[n] for n in orbit])
+            exchanged = np.searchsorted(orbit, images).astype(np.int32)
             CYCLE_KERNELS.rename_all(self.edges.permutations, exchanged, self.edges.scratch, moves)
             yield [envs[valuations[n]] for n in orbit], moves
 
-    def _violation(self, t: Temporal) -> Trace | None:
+    def _find_lasso(self, prop: Temporal) -> Trace | None:
         """A short counterexample."""
-        early = SHAPES[t.kind].may_begin_in_cycle
-        every = (
-            self.lassos.find(self.marks(t, envs).reshape(-1), moves, may_begin_in_cycle=early)
-            for envs, moves in self.cases(t)
+        early = SHAPES[prop.kind].may_begin_in_cycle
+        lassos = (
+            self.lassos.find(self.marks(prop, envs).reshape(-1), moves, may_begin_in_cycle=early)
+            for envs, moves in self.cases(prop)
         )
-        violations = [x for x in every if x is not None]
+        violations = [x for x in lassos if x is not None]
         if not violations:
             return None
         lasso, walk = min(violations, key=lambda x: len(x[0].stem) + len(x[0].cycle))
@@ -211,38 +202,33 @@ class LivenessChecker:
     # ── recoverable ──
 
     @cached_property
-    def _own_edges(self) -> LivenessGraph:
+    def _fault_free_edges(self) -> LivenessGraph:
         """The graph without the steps of faults."""
-        own = all(a.kind in ("action", "handler") for a in self.instance.actions)
-        return self.edges if own else LivenessGraph(self.exploration, own=True)
+        is_fault_free = all(a.kind in ("action", "handler") for a in self.instance.actions)
+        return self.edges if is_fault_free else LivenessGraph(self.exploration, without_faults=True)
 
-    def _unrecoverable(self, t: Temporal) -> Trace | None:
-        """A shortest behaviour to a state from which the condition of the `recoverable` property is
-        unreachable.
-        """
-        edges = self._own_edges
-        marks = self.marks(t, [{}]).reshape(-1)
+    def _find_unrecoverable(self, prop: Temporal) -> Trace | None:
+        """A shortest trace to a state from which the property's condition is unreachable."""
+        edges = self._fault_free_edges
+        marks = self.marks(prop, [{}]).reshape(-1)
         cut_steps = np.flatnonzero(edges.targets < 0)  # the way back may lead through one
         marks[np.searchsorted(edges.ends, cut_steps, "right") - 1] |= g.VISITS
         starts = np.zeros(edges.count + 1, np.int64)
         sources = np.empty(len(edges.targets), np.int32)
         queue = np.empty(edges.count, np.int32)
-        if (
-            GRAPH_KERNELS.mark_reaching(edges.ends, edges.targets, marks, starts, sources, queue)
-            == edges.count
-        ):
+        reaching = GRAPH_KERNELS.mark_reaching(
+            edges.ends, edges.targets, marks, starts, sources, queue
+        )
+        if reaching == edges.count:
             return None
         order, _ = edges.order
-        return self.exploration.trace(
-            edges.search_id(int(order[np.flatnonzero(marks[order] & g.RECURRENT == 0)[0]]))
-        )
+        nearest = order[np.flatnonzero(marks[order] & g.RECURRENT == 0)[0]]
+        return self.exploration.trace(edges.search_id(int(nearest)))
 
 
-def representatives(instance: Instance, t: Temporal) -> Iterator[Env]:
-    """The valuations of the outer `forall`, up to renaming of identities: symmetric ones have the
-    same verdict.
-    """
-    return skip_symmetric(instance, quantifier_cases(t), key=lambda env: tuple(env.values()))
+def representatives(instance: Instance, prop: Temporal) -> Iterator[Env]:
+    """The cases up to renaming of identities, since symmetric ones have the same verdict."""
+    return skip_symmetric(instance, quantifier_cases(prop), key=lambda env: tuple(env.values()))
 
 
 __all__ = ["LivenessChecker", "check_liveness"]

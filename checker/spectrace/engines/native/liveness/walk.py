@@ -23,13 +23,14 @@ from spectrace.engines.native.liveness.edges import LivenessGraph
 from spectrace.engines.results import Trace
 
 # (state, the walk's name for each identity in it, case of the property)
-Place = tuple[int, tuple[int, ...], int]
+Position = tuple[int, tuple[int, ...], int]
 
 
 class GraphWalk:
-    """Follows edges from one `Place` to the next, and numbers the places in the order visited. Its
-    methods take and return places as these numbers. `targets`, `moves`: see kernels/graph.py and
-    kernels/cycles.py.
+    """Follows edges from one `Position` to the next.
+
+    Positions are numbered in the order visited, and the methods take and return these numbers.
+    For `targets` and `moves` see kernels/graph.py and kernels/cycles.py.
     """
 
     def __init__(self, edges: LivenessGraph, targets: Array, moves: Array) -> None:
@@ -37,33 +38,33 @@ class GraphWalk:
         self.targets = targets
         self.moves = moves
         self.cases = int(moves.shape[1])
-        self.places = list[Place]()
-        self.numbers = dict[Place, int]()
-        self.known: dict[int, list[tuple[int | None, frozenset[FairnessCondition]]]] = {}
+        self.positions = list[Position]()
+        self.numbers = dict[Position, int]()
+        self._cached_steps: dict[int, list[tuple[int | None, frozenset[FairnessCondition]]]] = {}
         self.conditions: dict[tuple[Rec, tuple[int, ...]], frozenset[FairnessCondition]] = {}
         self.states: dict[int, State] = {}
         self.inverses: dict[int, list[int]] = {}  # of permutations, by their numbers
 
-    def number(self, place: Place) -> int:
-        if place not in self.numbers:
-            self.numbers[place] = len(self.places)
-            self.places.append(place)
-        return self.numbers[place]
+    def number(self, position: Position) -> int:
+        if position not in self.numbers:
+            self.numbers[position] = len(self.positions)
+            self.positions.append(position)
+        return self.numbers[position]
 
     def begin(self, state: int, case: int) -> int:
         return self.number((state, tuple(range(len(self.edges.elements))), case))
 
     def after(self, n: int, edge: int) -> int:
-        """The place to which an edge leads."""
-        (_, names, case) = self.places[n]
+        """The position to which an edge leads."""
+        _, names, case = self.positions[n]
         target = int(self.edges.targets[edge])
         if not names:
             return self.number((target, names, case))
         turn = int(self.edges.turns[edge])
         if turn not in self.inverses:
             self.inverses[turn] = np.argsort(self.edges.permutations[turn]).tolist()
-        there = tuple([names[x] for x in self.inverses[turn]])
-        return self.number((target, there, self.case_after(edge, case)))
+        new_names = tuple([names[x] for x in self.inverses[turn]])
+        return self.number((target, new_names, self.case_after(edge, case)))
 
     def case_after(self, edge: int, case: int) -> int:
         return int(self.moves[self.edges.turns[edge], case]) if self.cases > 1 else case
@@ -76,31 +77,29 @@ class GraphWalk:
         return int(self.edges.targets[edge]) * self.cases + self.case_after(edge, node % self.cases)
 
     def node(self, n: int) -> int:
-        """The node number that the kernels use for a place."""
-        state, _, case = self.places[n]
+        """The node number that the kernels use for a position."""
+        state, _, case = self.positions[n]
         return state * self.cases + case
 
     def following(self, n: int) -> Iterator[int]:
-        """The places to which steps lead."""
+        """The positions to which steps lead."""
         # the search for a cycle may take long, and Ctrl-C only sets a flag
         self.edges.search.check_halt(True)
-        first, last = self.edges.ends[self.places[n][0] :][:2].tolist()
+        first, last = self.edges.ends[self.positions[n][0] :][:2].tolist()
         return (self.after(n, edge) for edge in range(first, last) if self.targets[edge] >= 0)
 
     def steps(self, n: int) -> list[tuple[int | None, frozenset[FairnessCondition]]]:
-        """The steps from a place, each with the fairness conditions that it fulfils."""
-        if n not in self.known:
+        """The steps from a position, each with the fairness conditions that it fulfils."""
+        if n not in self._cached_steps:
             self.edges.search.check_halt(True)
-            self.known[n] = list(dict.fromkeys(self._steps(n)))
-        return self.known[n]
+            self._cached_steps[n] = list(dict.fromkeys(self._steps(n)))
+        return self._cached_steps[n]
 
     def _steps(self, n: int) -> Iterator[tuple[int | None, frozenset[FairnessCondition]]]:
-        state, names, _ = self.places[n]
+        state, names, _ = self.positions[n]
         for edge, way in self.edges.steps(state):
-            yield (
-                None if self.targets[edge] < 0 else self.after(n, edge),
-                self._conditions_met(way, names),
-            )
+            target = None if self.targets[edge] < 0 else self.after(n, edge)
+            yield target, self._conditions_met(way, names)
 
     def _conditions_met(
         self, way: Rec | None, names: tuple[int, ...]
@@ -117,19 +116,19 @@ class GraphWalk:
         return {x: self.edges.elements[i] for x, i in zip(self.edges.elements, names, strict=True)}
 
     def state(self, n: int) -> State:
-        state, names, _ = self.places[n]
+        state, names, _ = self.positions[n]
         if state not in self.states:
             self.states[state] = self.edges.state(state)
-        how = self._renaming(names)
-        return (
-            {var: rename_identities(v, how) for var, v in self.states[state].items()}
-            if how
-            else self.states[state]
-        )
+        renaming = self._renaming(names)
+        if not renaming:
+            return self.states[state]
+        return {var: rename_identities(v, renaming) for var, v in self.states[state].items()}
 
     def same(self, a: int, b: int) -> bool:
-        """Are the states at two places equal?"""
-        return a == b or (self.places[a][0] == self.places[b][0] and self.state(a) == self.state(b))
+        """Are the states at two positions equal?"""
+        return a == b or (
+            self.positions[a][0] == self.positions[b][0] and self.state(a) == self.state(b)
+        )
 
     def trace(self, lasso: Lasso) -> Trace:
         """The lasso replayed by the reference interpreter.
@@ -139,23 +138,24 @@ class GraphWalk:
         trace = replay_lasso(self.edges.instance, lasso, self.state)
         if not self.edges.symmetric:
             return trace
-        seen = [
-            x for s in trace for x in identities_in((tuple(v for _, v in s.binders), s.received))
-        ]
-        names = display_names(self.edges.instance, trace.initial, seen)
+        mentioned: list[Id] = []
+        for step in trace:
+            arguments = tuple(value for _, value in step.binders)
+            mentioned += identities_in((arguments, step.received))
+        names = display_names(self.edges.instance, trace.initial, mentioned)
 
-        def renamed_condition(p: FairnessCondition) -> FairnessCondition:
-            return replace(p, given=rename_identities(p.given, names))
+        def renamed_condition(condition: FairnessCondition) -> FairnessCondition:
+            return replace(condition, given=rename_identities(condition.given, names))
 
-        fair = {renamed_condition(p): why for p, why in lasso.fair.items()}
+        fair = {renamed_condition(condition): reason for condition, reason in lasso.fair.items()}
         cycle = [
             (n, frozenset(map(renamed_condition, conditions_met)))
             for n, conditions_met in lasso.cycle
         ]
-        other = Lasso(lasso.stem, cycle, fair)
+        renamed = Lasso(lasso.stem, cycle, fair)
         return replay_lasso(
             self.edges.instance,
-            other,
+            renamed,
             lambda n: {var: rename_identities(v, names) for var, v in self.state(n).items()},
         )
 

@@ -1,9 +1,7 @@
-"""Append-only files of sorted rows, in blocks that can be read independently (see
-kernels/blocks.py).
+"""Append-only files of sorted rows, in blocks that can be read independently (kernels/blocks.py).
 
-Invariant: an index that `put` returned stays valid. Several threads may read and add at the same
-time. The index has
-a checksum of each block, which is verified whenever the block is read.
+An index that `put` returned stays valid. Several threads may read and add at the same time. The
+index has a checksum of each block, which is verified whenever the block is read.
 """
 
 from __future__ import annotations
@@ -61,16 +59,16 @@ def sort(rows: Rows) -> None:
 
 def merge_rows(pieces: Iterable[Rows], words: int) -> Rows:
     """Merges sorted lists and removes duplicates. The result may alias one of the inputs."""
-    todo = sorted((rows for rows in pieces if len(rows)), key=len)
-    while len(todo) > 1:
-        first = todo.pop(0)
-        second = todo.pop(0)
+    runs = sorted((rows for rows in pieces if len(rows)), key=len)
+    while len(runs) > 1:
+        first = runs.pop(0)
+        second = runs.pop(0)
         out = np.empty((len(first) + len(second), words), np.uint64)
         n = BLOCK_KERNELS.merge(
             address_of(first), len(first), address_of(second), len(second), words, address_of(out)
         )
-        todo.append(out[:n])
-    return todo[0] if todo else np.empty((0, words), np.uint64)
+        runs.append(out[:n])
+    return runs[0] if runs else np.empty((0, words), np.uint64)
 
 
 def count_less(rows: Rows, row: Rows) -> int:
@@ -100,13 +98,12 @@ def pack_rows(rows: Rows) -> tuple[NDArray[np.uint8], Index]:
 
     Returns the bytes, and an index with offsets relative to their start.
     """
-    (n, words) = rows.shape
-    most = block_rows(rows.shape[1])
-    index = np.empty((-(-n // most), 2 * words + 3), np.uint64)
+    n, words = rows.shape
+    rows_per_block = block_rows(rows.shape[1])
+    index = np.empty((-(-n // rows_per_block), 2 * words + 3), np.uint64)
     data = np.empty(n * words * 8 + n * words // 2 + len(index) + PADDING, np.uint8)
-    size = (
-        BLOCK_KERNELS.pack(address_of(rows), n, words, most, address_of(data), address_of(index))
-        + PADDING
+    size = PADDING + BLOCK_KERNELS.pack(
+        address_of(rows), n, words, rows_per_block, address_of(data), address_of(index)
     )
     BLOCK_KERNELS.checksums(address_of(data), 0, address_of(index), len(index), words, True)
     data[size - PADDING : size] = 0
@@ -123,8 +120,8 @@ def without_checksums(index: Index) -> Index:
 class BlockFile:
     """A file of blocks.
 
-    size: its valid length in bytes; the rest is truncated. spare: bytes to leave free on the
-    disk.
+    size: its valid length in bytes; the rest is truncated.
+    spare: the bytes to leave free on the disk.
     """
 
     def __init__(self, path: Path, words: int, size: int = 0, spare: int = 0) -> None:
@@ -132,7 +129,7 @@ class BlockFile:
         self.words = words
         self.size = size
         self.spare = spare
-        self.most = block_rows(words)
+        self.block_rows = block_rows(words)
         self._file = open_file(path)
         self._lock = threading.Lock()
         os.ftruncate(self._file, size)
@@ -166,58 +163,60 @@ class BlockFile:
     def read(self, index: Index, address: int) -> int:
         """Writes the rows of some blocks to an address; returns their number. Raises OSError."""
         n = 0
-        for data, start, blocks in self._spans(index):
-            to = address + 8 * self.words * n
+        for data, start, blocks in self._read_spans(index):
+            target = address + 8 * self.words * n
             n += BLOCK_KERNELS.unpack(
-                address_of(data), start, address_of(blocks), len(blocks), self.words, to
+                address_of(data), start, address_of(blocks), len(blocks), self.words, target
             )
         return n
 
     def mark(self, index: Index, rows: Rows, marks: NDArray[np.uint8]) -> None:
         """Sets `marks` for each of the sorted rows that occurs in these blocks. Raises OSError."""
         candidates = np.empty(len(index), np.int64)
-        given = address_of(rows), len(rows)
+        wanted = address_of(rows), len(rows)
         count = BLOCK_KERNELS.candidate_blocks(
-            address_of(index), len(index), self.words, *given, address_of(candidates)
+            address_of(index), len(index), self.words, *wanted, address_of(candidates)
         )
-        scratch = np.empty((self.most, self.words), np.uint64)
-        for data, start, blocks in self._spans(index[candidates[:count]]):
+        scratch = np.empty((self.block_rows, self.words), np.uint64)
+        for data, start, blocks in self._read_spans(index[candidates[:count]]):
             BLOCK_KERNELS.mark_known(
                 address_of(data),
                 start,
                 address_of(blocks),
                 len(blocks),
                 self.words,
-                *given,
+                *wanted,
                 marks,
                 address_of(scratch),
             )
 
     def add_checksums(self, index: Index) -> None:
         """Completes an index that was read from a file. Raises OSError, CheckpointError."""
-        for data, start, blocks in self._unverified_spans(index):
+        for data, start, blocks in self._read_unverified_spans(index):
             BLOCK_KERNELS.checksums(
                 address_of(data), start, address_of(blocks), len(blocks), self.words, True
             )
 
     def verify(self, index: Index) -> None:
         """Raises CheckpointError if one of these blocks is damaged."""
-        for _ in self._spans(index):
+        for _ in self._read_spans(index):
             pass
 
-    def _spans(self, index: Index) -> Iterator[tuple[NDArray[np.uint8], int, Index]]:
+    def _read_spans(self, index: Index) -> Iterator[tuple[NDArray[np.uint8], int, Index]]:
         """Reads nearby blocks together.
 
         Yields the bytes, their offset in the file, and the index of their blocks.
         """
-        for data, start, blocks in self._unverified_spans(index):
+        for data, start, blocks in self._read_unverified_spans(index):
             if BLOCK_KERNELS.checksums(
                 address_of(data), start, address_of(blocks), len(blocks), self.words, False
             ):
                 raise damage_error(self.path)
             yield data, start, blocks
 
-    def _unverified_spans(self, index: Index) -> Iterator[tuple[NDArray[np.uint8], int, Index]]:
+    def _read_unverified_spans(
+        self, index: Index
+    ) -> Iterator[tuple[NDArray[np.uint8], int, Index]]:
         starts = index[:, 2 * self.words + b.OFFSET].astype(np.int64)
         ends = starts + (index[:, 2 * self.words + b.BYTES].astype(np.int64) & b.SIZE_MASK)
         apart = (starts[1:] < ends[:-1]) | (starts[1:] > ends[:-1] + MAX_GAP)
@@ -226,10 +225,14 @@ class BlockFile:
             while first < last:
                 start = int(starts[first])
                 stop = first + max(1, int(np.searchsorted(ends[first:last], start + READ_BYTES)))
-                yield self._bytes(start, int(ends[stop - 1]) + PADDING), start, index[first:stop]
+                yield (
+                    self._read_bytes(start, int(ends[stop - 1]) + PADDING),
+                    start,
+                    index[first:stop],
+                )
                 first = stop
 
-    def _bytes(self, start: int, end: int) -> NDArray[np.uint8]:
+    def _read_bytes(self, start: int, end: int) -> NDArray[np.uint8]:
         data = os.pread(self._file, end - start, start)
         while start + len(data) < end:
             more = os.pread(self._file, end - start - len(data), start + len(data))
@@ -238,7 +241,7 @@ class BlockFile:
             data += more
         return np.frombuffer(data, np.uint8)
 
-    def cut(self, size: int = 0) -> None:
+    def truncate(self, size: int = 0) -> None:
         """Removes the blocks from an offset on."""
         self.size = size
         os.ftruncate(self._file, size)

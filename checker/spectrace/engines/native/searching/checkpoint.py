@@ -1,9 +1,9 @@
 """Finished levels of a search in a folder, so that a later search can resume from them.
 
-Files: `states`, the rows, level by level; `parents`, the number of each row's parent; and
+The files are `states`, the rows, level by level; `parents`, the number of each row's parent; and
 `checkpoint.json`, which records how much of both is valid, and their checksums. The first two are
-append-only; the third is replaced atomically after they
-have been synced. So however the search ends, the folder holds the last levels that were committed.
+append-only; the third is replaced atomically after they have been synced. So however the search
+ends, the folder holds the last levels that were committed.
 """
 
 from __future__ import annotations
@@ -44,7 +44,7 @@ FORMAT = 4
 SORTED = 5
 SHARED = 6
 FORMATS = (FORMAT, SORTED, SHARED)
-# earlier formats, which differ in nothing else
+# Earlier formats, which differ from the current ones only in lacking checksums.
 WITHOUT_CHECKSUMS = {1: FORMAT, 2: SORTED, 3: SHARED}
 NEW_SUFFIX = ".new"  # suffix of files that will replace those of a search with smaller capacities
 FILES = (
@@ -69,63 +69,62 @@ Ids = NDArray[np.uint32]
 
 @dataclass
 class SavedLevels:
-    """What a search needs to resume. ends: the number of states up to the end of each level.
-    witnesses: for each predicate, the number of a state and its depth. The counters are those of
-    `SearchCounters`.
-    """
+    """What a search needs to resume. The field names are stored; see also `SearchCounters`."""
 
     ends: list[int] = field(default_factory=list)
+    """The number of states up to the end of each level."""
     transitions: int = 0
     stats: list[int] = field(default_factory=list)
     cut: int = 0
     outside: int = 0
     witnesses: dict[int, tuple[int, int]] = field(default_factory=dict)
-    checksums: dict[str, int] = field(default_factory=dict)  # of the valid part of each file
+    """For each predicate, the number of a state and its depth."""
+    checksums: dict[str, int] = field(default_factory=dict)
+    """The checksum of the valid part of each file."""
 
     @staticmethod
     def of(search: dict[str, Any]) -> SavedLevels:
         """The inverse of `vars`."""
-        return SavedLevels(
-            **{
-                **search,
-                "witnesses": {
-                    which: (state, depth) for which, (state, depth) in search["witnesses"].items()
-                },
-            }
-        )
+        witnesses = {which: (state, depth) for which, (state, depth) in search["witnesses"].items()}
+        return SavedLevels(**{**search, "witnesses": witnesses})
 
 
 @dataclass(frozen=True)
 class SearchFolder:
-    """Where a search saves its levels. resumes: the search starts from the levels that are there.
-
-    about: the settings of the search, by name. same: hashes of inputs that are too long to show,
-    such as the spec, by name. Both must be unchanged to resume. version: that of spectrace, for
-    messages.
-    """
+    """The folder in which a search saves its levels."""
 
     path: Path
     resumes: bool
-    about: dict[str, Any]
-    same: dict[str, str]
+    """Does the search start from the levels that are there?"""
+    settings: dict[str, Any]
+    """The settings of the search, by name. They must be unchanged to resume."""
+    input_hashes: dict[str, str]
+    """Likewise, hashes of the inputs that are too long to show, such as the spec."""
     version: str
-    spare: int = 0  # bytes on the disk that are left free
-    temporary: bool = False  # are the files removed when there is a verdict?
-    made: bool = False  # is the folder itself removed, too?
-    resumable: bool = True  # can a later search resume from it?
-    shared: bool = False  # is the search distributed over several machines?
-    # the sizes that the spec leaves out, as used for the stored states
+    """The version of spectrace, for messages."""
+    spare: int = 0
+    """The bytes to leave free on the disk."""
+    temporary: bool = False
+    """Are the files removed when there is a verdict?"""
+    owns_folder: bool = False
+    """Is the folder itself removed with them?"""
+    resumable: bool = True
+    """Can a later search resume from it?"""
+    shared: bool = False
+    """Is the search distributed over several machines?"""
     capacities: dict[str, int] = field(default_factory=dict)
-    # it holds the same search with smaller capacities, which stays valid until the next commit
+    """The capacities with which the states are stored."""
     replaces: bool = False
+    """Does it hold this search with smaller capacities? That stays valid until the next commit."""
 
     @property
     def file(self) -> Path:
         return self.path / "checkpoint.json"
 
-    def read(self, places: str) -> tuple[int, dict[str, Any]] | None:
-        """The format and the data of the saved search; None if a new search begins. places: a hash
-        of the state layout. Raises CheckpointError, OSError.
+    def read(self, layout_hash: str) -> tuple[int, dict[str, Any]] | None:
+        """The format and the data of the saved search; None if a new search begins.
+
+        Raises CheckpointError, OSError.
         """
         if self.replaces:
             return None
@@ -135,39 +134,33 @@ class SearchFolder:
         try:
             data = _read_manifest(self.file)
             version = WITHOUT_CHECKSUMS.get(data["format"], data["format"])
-            about, known, search = (data[name] for name in ("about", "same", "search"))
+            settings = data["about"]
+            saved_hashes = data["same"]
+            search = data["search"]
             search["witnesses"] = {
                 int(which): witness for which, witness in search["witnesses"].items()
             }
         except FileNotFoundError:
-            begun = (self.path / "states").exists()
-            hint = (
-                "it ended before the first levels were saved"
-                if begun
-                else "--save FOLDER makes one"
-            )
+            hint = "--save FOLDER makes one"
+            if (self.path / "states").exists():
+                hint = "it ended before the first levels were saved"
             raise CheckpointError(f"{self.path} holds no saved search", hint) from None
         except (ValueError, KeyError, TypeError, AttributeError):
             raise damage_error(self.file, "it cannot be read") from None
         if (version == SHARED) != self.shared:
-            where = (
-                ("one machine", "without --ray")
-                if self.shared
-                else ("several machines", "with --ray")
-            )
-            raise CheckpointError(
-                f"{self.path} was saved by a search on {where[0]}", f"resume it {where[1]}"
-            )
-        for name in dict.fromkeys([*about, *self.about]):
-            old = about.get(name)
-            new = self.about.get(name)
+            machines = "one machine" if self.shared else "several machines"
+            hint = "resume it without --ray" if self.shared else "resume it with --ray"
+            raise CheckpointError(f"{self.path} was saved by a search on {machines}", hint)
+        for name in dict.fromkeys([*settings, *self.settings]):
+            old = settings.get(name)
+            new = self.settings.get(name)
             if old != new:
                 raise CheckpointError(
-                    f"{self.path} was saved with {_setting_text(name, old)}, "
-                    f"and this search has {_setting_text(name, new)}"
+                    f"{self.path} was saved with {_format_setting(name, old)}, "
+                    f"and this search has {_format_setting(name, new)}"
                 )
-        for name, value in self._same(places).items():
-            if known.get(name) != value:
+        for name, value in self._all_hashes(layout_hash).items():
+            if saved_hashes.get(name) != value:
                 raise CheckpointError(
                     f"{name} has changed since {self.path} was saved",
                     f"spectrace {data.get('version')} saved it",
@@ -181,11 +174,11 @@ class SearchFolder:
             raise CheckpointError(f"{self.path} holds a saved search", hint)
 
     def remove(self) -> None:
-        """Removes the files of the search, and the folder if `made` is set."""
+        """Removes the files of the search, and the folder if `owns_folder` is set."""
         with suppress(OSError):
             for name in FILES:
                 (self.path / name).unlink(missing_ok=True)
-            if self.made:
+            if self.owns_folder:
                 self.path.rmdir()
 
     def hold(self) -> Callable[[], None]:
@@ -227,20 +220,20 @@ class SearchFolder:
                 )
         lock.write_bytes(LOCK_CONTENT)
 
-    def write(self, version: int, places: str, search: dict[str, Any]) -> None:
+    def write(self, version: int, layout_hash: str, search: dict[str, Any]) -> None:
         """Replaces checkpoint.json. Raises OSError."""
         data = {
             "format": version,
             "version": self.version,
-            "about": self.about,
-            "same": self._same(places),
+            "about": self.settings,
+            "same": self._all_hashes(layout_hash),
             "search": search,
+            "rooms": self.capacities,
         }
-        data["rooms"] = self.capacities
         replace(self.file, json.dumps({**data, "checksum": checksum_of_json(data)}))
 
-    def _same(self, places: str) -> dict[str, str]:
-        return {**self.same, "the way that states are stored": places}
+    def _all_hashes(self, layout_hash: str) -> dict[str, str]:
+        return {**self.input_hashes, "the way that states are stored": layout_hash}
 
 
 def _read_manifest(file: Path) -> dict[str, Any]:
@@ -268,8 +261,9 @@ def lacks_checksums(path: Path) -> bool:
 
 
 def read_capacities(path: Path) -> dict[str, Any]:
-    """The `rooms` of the search that is saved in a folder; empty if they cannot be read, which
-    `Folder.read` reports.
+    """The capacities of the search that is saved in a folder.
+
+    Empty if they cannot be read; `SearchFolder.read` reports the error.
     """
     with suppress(CheckpointError, OSError, ValueError, LookupError, TypeError):
         return dict(_read_manifest(path / "checkpoint.json")["rooms"])
@@ -289,11 +283,9 @@ class StateNumbering:
     listed: Ids | None = None
 
     def of(self, state: int) -> int:
-        return (
-            self.start + state - self.first
-            if self.listed is None
-            else int(self.listed[state - self.first])
-        )
+        if self.listed is None:
+            return self.start + state - self.first
+        return int(self.listed[state - self.first])
 
 
 class Checkpoint:
@@ -304,11 +296,11 @@ class Checkpoint:
     """
 
     def __init__(
-        self, folder: SearchFolder, words: int, places: str, saved: SavedLevels | None = None
+        self, folder: SearchFolder, words: int, layout_hash: str, saved: SavedLevels | None = None
     ) -> None:
         self.folder = folder
         self.words = words
-        self.places = places
+        self.layout_hash = layout_hash
         self.saved = saved
         # can a later search resume from here?
         self.committed = saved is not None or (folder.replaces and folder.file.exists())
@@ -317,10 +309,9 @@ class Checkpoint:
         self._numbers: list[StateNumbering] = []  # in each partition
         self._last = time.perf_counter()
         self._pause = FIRST_SAVE_SECONDS
-        names = [
-            folder.path / (name + NEW_SUFFIX * folder.replaces) for name in ("states", "parents")
-        ]
-        self._new = names if folder.replaces else []
+        suffix = NEW_SUFFIX if folder.replaces else ""
+        names = [folder.path / f"states{suffix}", folder.path / f"parents{suffix}"]
+        self._replacements = names if folder.replaces else []
         sizes = {"states": self.written * 8 * words, "parents": self.written * 4}
         self._checksums = dict.fromkeys(sizes, 0)
         if saved:
@@ -333,7 +324,7 @@ class Checkpoint:
             file.seek(size)
         self._writer = ThreadPoolExecutor(1)
         self._broken = False
-        self._todo: deque[Future[None]] = deque()
+        self._pending: deque[Future[None]] = deque()
 
     # -- reading
 
@@ -344,30 +335,29 @@ class Checkpoint:
         rows = np.fromfile(
             path / "states", np.uint64, (last - first) * words, offset=8 * words * first
         )
-        return rows.reshape(-1, words), np.fromfile(
-            path / "parents", np.uint32, last - first, offset=4 * first
-        )
+        parents = np.fromfile(path / "parents", np.uint32, last - first, offset=4 * first)
+        return rows.reshape(-1, words), parents
 
     def levels(self) -> Iterator[Iterator[Rows]]:
         """The states of each saved level, in pieces."""
         for first, last in pairwise([0, *(self.saved.ends if self.saved else ())]):
             yield (self.read(at, min(at + CHUNK, last))[0] for at in range(first, last, CHUNK))
 
-    def known(self) -> SearchCounters:
+    def counters(self) -> SearchCounters:
         """The counters and witnesses at the end of the last saved level."""
-        s = self.saved or SavedLevels()
+        saved = self.saved or SavedLevels()
         witnesses = {
             which: ([int(w) for w in self.read(state, state + 1)[0][0]], at)
-            for which, (state, at) in s.witnesses.items()
+            for which, (state, at) in saved.witnesses.items()
         }
-        return SearchCounters(s.transitions, s.stats, s.cut, s.outside, witnesses)
+        return SearchCounters(saved.transitions, saved.stats, saved.cut, saved.outside, witnesses)
 
     # -- writing
 
     def due(self) -> bool:
         """Is it time to save?"""
         self._raise_errors()
-        return not self._todo and time.perf_counter() - self._last > self._pause
+        return not self._pending and time.perf_counter() - self._last > self._pause
 
     def add(
         self, parts: list[Partition], ends: list[int], witnesses: dict[int, tuple[int, int]]
@@ -399,11 +389,8 @@ class Checkpoint:
         for which, (state, depth) in witnesses.items():
             # its state is in the level just written, or there is one partition
             if which not in self.witnesses:
-                number = (
-                    state
-                    if len(parts) == 1
-                    else self._numbers[state % len(parts)].of(state // len(parts))
-                )
+                local, owner = divmod(state, len(parts))
+                number = self._numbers[owner].of(local) if len(parts) > 1 else state
                 self.witnesses = {**self.witnesses, which: (number, depth)}
 
     def take(
@@ -420,36 +407,32 @@ class Checkpoint:
             yield rows, parents
 
     def renumber(self, new_ids: Ids, first: int, last: int, parts: int) -> None:
-        """Records that the only partition was split into `parts`. new_ids: the new id of each
-        state, by its old one. The latest level has the old ids first..last-1.
+        """Records that the only partition was split into `parts`.
+
+        new_ids: the new id of each state, by its old one.
+        first, last: the range of old ids of the latest level.
         """
         latest = new_ids[first:last]
         owners = latest % parts
-        places = latest // parts
+        local_numbers = latest // parts
         self._numbers = []
-        for me in range(parts):
-            mine = np.flatnonzero(owners == me)
-            self._numbers.append(
-                StateNumbering(
-                    int(places[mine[0]]) if len(mine) else 0, 0, (first + mine).astype(np.uint32)
-                )
-            )
+        for owner in range(parts):
+            owned = np.flatnonzero(owners == owner)
+            first_local = int(local_numbers[owned[0]]) if len(owned) else 0
+            self._numbers.append(StateNumbering(first_local, 0, (first + owned).astype(np.uint32)))
 
     def _append_renumbered(self, rows: Rows, parents: Ids, numbers: list[StateNumbering]) -> None:
-        """Like `_append`, but translates the ids of parents, which are in the previous level, to
-        their saved numbers.
-        """
-        n = len(numbers)
-        places = parents // np.uint32(n)
-        owners = parents - places * np.uint32(n)
-        renumbered = (
-            places
-            + np.array([(one.start - one.first) % (1 << 32) for one in numbers], np.uint32)[owners]
-        )
-        for me, one in enumerate(numbers):
-            if one.listed is not None:
-                mine = owners == me
-                renumbered[mine] = one.listed[places[mine] - np.uint32(one.first)]
+        """Like `_append`, but translates the ids of the parents to their saved numbers."""
+        n = np.uint32(len(numbers))
+        local_numbers = parents // n
+        owners = parents - local_numbers * n
+        offsets = np.array([(x.start - x.first) % (1 << 32) for x in numbers], np.uint32)
+        renumbered = local_numbers + offsets[owners]
+        for owner, numbering in enumerate(numbers):
+            if numbering.listed is not None:
+                owned = owners == owner
+                positions = local_numbers[owned] - np.uint32(numbering.first)
+                renumbered[owned] = numbering.listed[positions]
         self._append(rows, renumbered)
 
     def _append(self, rows: Rows, parents: Ids) -> None:
@@ -458,13 +441,18 @@ class Checkpoint:
             file.write(data)
             self._checksums[name] = zlib.crc32(data, self._checksums[name])
 
-    def commit(self, ends: list[int], known: SearchCounters) -> None:
+    def commit(self, ends: list[int], counters: SearchCounters) -> None:
         """Makes the written levels valid, with the counters at the end of the last one.
 
         Raises OSError.
         """
         saved = SavedLevels(
-            list(ends), known.transitions, known.stats, known.cut, known.outside, self.witnesses
+            list(ends),
+            counters.transitions,
+            counters.stats,
+            counters.cut,
+            counters.outside,
+            self.witnesses,
         )
         self._in_background(self._commit, saved)
 
@@ -473,19 +461,20 @@ class Checkpoint:
         for file in self._files:
             file.flush()
             flush(file.fileno())
-        while self._new:
+        while self._replacements:
             self.committed = False
             self.folder.file.unlink(missing_ok=True)
-            os.replace(name := self._new.pop(), name.with_suffix(""))
+            replacement = self._replacements.pop()
+            os.replace(replacement, replacement.with_suffix(""))
         saved.checksums = dict(self._checksums)
-        self.folder.write(FORMAT, self.places, vars(saved))
+        self.folder.write(FORMAT, self.layout_hash, vars(saved))
         self.committed = True
         self._last = time.perf_counter()
         self._pause = max(FIRST_SAVE_SECONDS, self._last - began)
 
     def _in_background(self, work: Callable[..., None], *args: Any) -> None:
         self._raise_errors()
-        self._todo.append(self._writer.submit(self._unless_broken, work, *args))
+        self._pending.append(self._writer.submit(self._unless_broken, work, *args))
 
     def _unless_broken(self, work: Callable[..., None], *args: Any) -> None:
         """Skips all work after an error, since it would build on data that was not written."""
@@ -495,8 +484,8 @@ class Checkpoint:
             self._broken = False
 
     def _raise_errors(self) -> None:
-        while self._todo and self._todo[0].done():
-            self._todo.popleft().result()
+        while self._pending and self._pending[0].done():
+            self._pending.popleft().result()
 
     def close(self) -> None:
         """Waits until everything is written."""
@@ -504,11 +493,11 @@ class Checkpoint:
         for file in self._files:
             with suppress(OSError):  # data that could not be written was not committed either
                 file.close()
-        for name in self._new:
+        for name in self._replacements:
             name.unlink(missing_ok=True)
 
 
-def _setting_text(name: str, value: Any) -> str:
+def _format_setting(name: str, value: Any) -> str:
     return f"{name} = {str(value).lower() if isinstance(value, bool) else value}"
 
 

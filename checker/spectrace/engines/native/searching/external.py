@@ -1,9 +1,9 @@
 """The search from disk, for states that do not fit into memory.
 
 Each finished level is sorted and stored in blocks (levels.py). Threads read the last level in
-chunks. Each inserts successors into its own partition, which holds nothing else, and writes them
-sorted to a file when its memory is full. At the end of
-the level all these lists are merged, and states of earlier levels are dropped.
+chunks. Each inserts the successors into its own partition, and writes them to a file as a sorted
+*run* when its memory is full. At the end of the level all runs are merged, and the states of
+earlier levels are dropped.
 
 Invariant: counts, events and paths are those of a search in memory. A path is found backwards,
 level by level.
@@ -74,12 +74,12 @@ class SearchClock:
 class LimitReached(Exception):
     """A limit was reached in the middle of a level."""
 
-    def __init__(self, why: str) -> None:
-        self.why = why
+    def __init__(self, kind: str) -> None:
+        self.kind = kind
 
 
 class MemoryRun:
-    """A sorted list of states."""
+    """A sorted list of states in memory."""
 
     def __init__(self, rows: Rows) -> None:
         self.rows = rows
@@ -90,8 +90,8 @@ class MemoryRun:
 
     def split(self, bounds: Rows) -> list[Callable[[], Rows]]:
         """Splits the list at the bounds; returns a reader for each range."""
-        places = [0, *(count_less(self.rows, bound) for bound in bounds), len(self.rows)]
-        return [partial(self.rows.__getitem__, slice(a, b)) for a, b in pairwise(places)]
+        positions = [0, *(count_less(self.rows, bound) for bound in bounds), len(self.rows)]
+        return [partial(self.rows.__getitem__, slice(a, b)) for a, b in pairwise(positions)]
 
 
 class FileRun:
@@ -112,18 +112,17 @@ class FileRun:
         first = 0 if low is None else max(0, count_less(self.firsts, low) - 1)
         last = len(self.firsts) if high is None else count_less(self.firsts, high)
         rows = self.file.rows(self.index[first:last])
-        return rows[
-            0 if low is None else count_less(rows, low) : None
-            if high is None
-            else count_less(rows, high)
-        ]
+        start = 0 if low is None else count_less(rows, low)
+        end = len(rows) if high is None else count_less(rows, high)
+        return rows[start:end]
 
 
 class DiskSearch(StateStore):
     """A search from disk. Call `run` once; then the states can be read until `close`.
 
-    memory: its limit in bytes. known: the counters and witnesses from before the last level was
-    expanded. better: as for `Search`.
+    memory: its limit in bytes.
+    counters: the counters and witnesses from before the last level was expanded.
+    upgrade: as for `MemorySearch`.
     """
 
     def __init__(
@@ -133,20 +132,16 @@ class DiskSearch(StateStore):
         threads: int,
         memory: int,
         levels: DiskLevels,
-        known: SearchCounters,
+        counters: SearchCounters,
         clock: SearchClock,
         progress: Callable[[Progress], None] | None = None,
-        better: tuple[float, Callable[[], Kernel]] | None = None,
+        upgrade: tuple[float, Callable[[], Kernel]] | None = None,
     ) -> None:
-        super().__init__(kernel, int(SUCCESSOR_SHARE * memory))
-        threads = max(
-            1,
-            min(
-                threads,
-                int(SUCCESSOR_SHARE * memory) // (BUFFER_FACTOR * self._parts[0].buffer_bytes),
-            ),
-        )
-        self._share = self._parts[0].memory = int(SUCCESSOR_SHARE * memory) // threads
+        successor_memory = int(SUCCESSOR_SHARE * memory)
+        super().__init__(kernel, successor_memory)
+        max_threads = successor_memory // (BUFFER_FACTOR * self._parts[0].buffer_bytes)
+        threads = max(1, min(threads, max_threads))
+        self._partition_memory = self._parts[0].memory = successor_memory // threads
         self.limits = limits
         self.threads = threads
         self.levels = levels
@@ -154,36 +149,37 @@ class DiskSearch(StateStore):
         self.clock = clock
         self._end = clock.end
         self._cpu = clock.cpu
-        self.better = better
+        self.upgrade = upgrade
         self._parts += [
-            Partition(kernel, 0, 1, self._share, halt=self._halt.cell) for _ in range(threads - 1)
+            Partition(kernel, 0, 1, self._partition_memory, halt=self._halt.cell)
+            for _ in range(threads - 1)
         ]
         words = kernel.words
         rows = block_rows(kernel.words)
-        self._blocks = max(1, min(CHUNK, self._share // (256 * words)) // rows)  # blocks in a chunk
+        chunk_rows = min(CHUNK, self._partition_memory // (256 * words))
+        self._blocks = max(1, chunk_rows // rows)  # blocks in a chunk
         self._chunk = self._blocks * rows
-        self._merge_rows = max(
-            rows,
-            min(MERGE_STATES, int(memory - SUCCESSOR_SHARE * memory) // threads // (64 * words)),
-        )
+        merge_memory = int(memory - SUCCESSOR_SHARE * memory) // threads
+        self._merge_rows = max(rows, min(MERGE_STATES, merge_memory // (64 * words)))
         self._runs = BlockFile(levels.folder.path / "runs", words, 0, levels.folder.spare)
         self._run_indices: list[Index] = []
         # counters at the start, and after the last finished level
-        self._before = known
-        self._known = known
-        self._found = Findings(kernel.stop, kernel.watch)
+        self._at_start = counters
+        self._at_level_end = counters
+        self._findings = Findings(kernel.stop, kernel.watch)
         self._rows_by_id: list[tuple[Rows, int]] = []  # states that have an id, with their depths
         witnesses = {
             which: (self._new_id(row, depth), depth)
-            for which, (row, depth) in known.witnesses.items()
+            for which, (row, depth) in counters.witnesses.items()
         }
-        self._found.restore(witnesses)
+        self._findings.restore(witnesses)
         # the least state for each event in this level
         self._event_rows: dict[int, tuple[int, ...]] = {}
         self._lock = threading.Lock()
         self._pool = ThreadPoolExecutor(threads)
-        self._todo: Iterator[Index] = iter(())
-        self._left = self._merged = 0  # states of this level still to expand; new states found
+        self._chunks: Iterator[Index] = iter(())
+        self._unexpanded = 0  # states of this level that are still to be expanded
+        self._merged = 0  # new states found in this level
         self._exhausted = False
         self._peak = 0
         self._reported = time.perf_counter()
@@ -191,33 +187,34 @@ class DiskSearch(StateStore):
     # -- running
 
     def take(self, levels: Iterable[Iterable[Rows]]) -> str | None:
-        """Stores the first levels. Their rows may be sorted in place. Returns the limit or
-        interrupt that stopped it, or None.
+        """Stores the first levels, and may sort their rows in place.
+
+        Returns the limit or interrupt that stopped it, or None.
         """
         with self._halt(self._end):
-            return self._unless_stopped(partial(self._take, levels))
+            return self._catch_limits(partial(self._take, levels))
 
     def run(self) -> SearchOutcome:
-        """Explore. Never raises for a limit or Ctrl-C: the outcome says what stopped it."""
+        """Explores. Never raises for a limit or Ctrl-C: the outcome says what stopped it."""
         with self._halt(self._end):
-            stopped = self._unless_stopped(self._search)
+            stopped = self._catch_limits(self._explore_levels)
         if stopped not in ("done", "event"):
             self._collect_events(len(self.levels.sizes) - 1)
             self._save()
-        self._runs.cut()
-        return self._outcome(stopped)
+        self._runs.truncate()
+        return self._make_outcome(stopped)
 
-    def _unless_stopped(self, work: Callable[[], str | None]) -> str | None:
+    def _catch_limits(self, work: Callable[[], str | None]) -> str | None:
         try:
             return work()
         except LimitReached as limit:
-            return limit.why
+            return limit.kind
         except KeyboardInterrupt:
             return "interrupt"
         except OSError:
             return "disk"
 
-    def _search(self) -> str:
+    def _explore_levels(self) -> str:
         for part in self._parts:
             part.recent[:] = self.levels.file.rows(self.levels.level(0)[:1])[0]  # any known state
             part.clear(self._chunk, FIRST_BITS)
@@ -227,9 +224,9 @@ class DiskSearch(StateStore):
                 return "depth"
             if self.limits.max_states is not None and self.levels.distinct > self.limits.max_states:
                 return "states"
-            self._improve()
+            self._upgrade_if_due()
             self._expand(level)
-            index = self._merge(self._lists())
+            index = self._merge(self._take_runs())
             if stopped := self._end_level(level, index):
                 return stopped
 
@@ -238,23 +235,23 @@ class DiskSearch(StateStore):
         self._exhausted = not len(index)
         if len(index):
             self.levels.add(index)
-        self._known = self._current_counters()
+        self._at_level_end = self._current_counters()
         for part in self._parts:
             part.clear(self._chunk, FIRST_BITS)
-        if self._found.events:
+        if self._findings.events:
             return "event"
         if self._exhausted:
             return "done"
         if self.levels.due():
-            self.levels.commit(vars(self._known))
+            self.levels.commit(vars(self._at_level_end))
         return None
 
     def _save(self) -> None:
         """Saves the finished levels. Temporary data is removed first, in case the disk is full."""
         try:
-            self._runs.cut()
-            self.levels.tidy()
-            self.levels.commit(vars(self._known))
+            self._runs.truncate()
+            self.levels.drop_unfinished()
+            self.levels.commit(vars(self._at_level_end))
         except OSError:  # what was saved before is still valid
             pass
 
@@ -263,35 +260,36 @@ class DiskSearch(StateStore):
     def _expand(self, level: int) -> None:
         """Finds the successors of all states of a level."""
         index = self.levels.level(level)
-        self._left = self.levels.sizes[level]
+        self._unexpanded = self.levels.sizes[level]
         self._merged = 0
-        self._todo = (index[i : i + self._blocks] for i in range(0, len(index), self._blocks))
+        self._chunks = (index[i : i + self._blocks] for i in range(0, len(index), self._blocks))
         for part in self._parts:
-            part.put(DEPTH=level, LAST=level, WANT=self._found.want)
-        self._each(self._work, self._parts if self._left >= PARALLEL_LEVEL else self._parts[:1])
+            part.put(DEPTH=level, LAST=level, WANT=self._findings.want)
+        self._run_in_pool(
+            self._expand_chunks,
+            self._parts if self._unexpanded >= PARALLEL_LEVEL else self._parts[:1],
+        )
 
-    def _each(self, work: Callable[[Any], Any], items: Iterable[Any]) -> list[Any]:
-        """Calls a function for each item in the thread pool, while the calling thread reports
-        progress.
-        """
-        todo = [self._pool.submit(work, item) for item in items]
-        while wait(todo, PROGRESS_SECONDS).not_done:
-            self._report()
-        return [one.result() for one in todo]
+    def _run_in_pool(self, work: Callable[[Any], Any], items: Iterable[Any]) -> list[Any]:
+        """Calls a function for each item in the thread pool, and reports progress meanwhile."""
+        futures = [self._pool.submit(work, item) for item in items]
+        while wait(futures, PROGRESS_SECONDS).not_done:
+            self._report_progress()
+        return [future.result() for future in futures]
 
     def _next_chunk(self) -> Index | None:
         """The next chunk of the level."""
         with self._lock:
-            return next(self._todo, None)
+            return next(self._chunks, None)
 
-    def _work(self, part: Partition) -> None:
+    def _expand_chunks(self, part: Partition) -> None:
         """Expands chunks until none is left."""
         try:
             while (chunk := self._next_chunk()) is not None:
                 self._explore(part, self.levels.file.read(chunk, part.arena.address))
             sort(part.rows()[self._chunk :])
         except BaseException:
-            self._todo = iter(())  # the other threads can stop
+            self._chunks = iter(())  # the other threads can stop
             raise
 
     def _explore(self, part: Partition, n: int) -> None:
@@ -299,13 +297,13 @@ class DiskSearch(StateStore):
         part.put(SOURCE=0, END=n)
         while (status := part.explore(SLICE_TRANSITIONS)) != k.LEVEL_DONE:
             if status == k.ARENA_FULL:
-                self._write(part)
+                self._spill(part)
             elif status == k.BUFFER_FULL and not part.enlarge():
                 raise LimitReached("memory")
             self._check_halt()
         self._take_events(part)
         with self._lock:
-            self._left -= n
+            self._unexpanded -= n
 
     def _check_halt(self) -> None:
         """Raises LimitReached if the search has to end."""
@@ -316,12 +314,12 @@ class DiskSearch(StateStore):
 
     def _take_events(self, part: Partition) -> None:
         """Keeps the events that the kernels recorded, before their rows are overwritten."""
-        for place, state in part.take_events().items():
+        for index, state in part.take_events().items():
             row = tuple(int(word) for word in part.rows()[state])
             with self._lock:
-                self._event_rows[place] = min(row, self._event_rows.get(place, row))
+                self._event_rows[index] = min(row, self._event_rows.get(index, row))
 
-    def _write(self, part: Partition) -> None:
+    def _spill(self, part: Partition) -> None:
         """Writes the successors in a partition to the file, and empties the partition."""
         self._take_events(part)
         rows = part.rows()[self._chunk :]
@@ -332,46 +330,42 @@ class DiskSearch(StateStore):
         part.clear(self._chunk, part.bits)
 
     def _put(self, file: BlockFile, rows: Rows) -> Index:
-        return np.concatenate(
-            [
-                file.put(rows[i : i + self._merge_rows])
-                for i in range(0, len(rows), self._merge_rows)
-            ]
-        )
+        step = self._merge_rows
+        return np.concatenate([file.put(rows[i : i + step]) for i in range(0, len(rows), step)])
 
     # -- merging
 
-    def _lists(self) -> list[MemoryRun | FileRun]:
+    def _take_runs(self) -> list[MemoryRun | FileRun]:
         """The sorted lists of all successors."""
-        lists: list[MemoryRun | FileRun] = [
+        runs: list[MemoryRun | FileRun] = [
             FileRun(self._runs, index) for index in self._run_indices
         ]
         self._run_indices = []
-        return lists + [MemoryRun(part.rows()[self._chunk :]) for part in self._parts]
+        return runs + [MemoryRun(part.rows()[self._chunk :]) for part in self._parts]
 
-    def _merge(self, lists: list[MemoryRun | FileRun]) -> Index:
+    def _merge(self, runs: list[MemoryRun | FileRun]) -> Index:
         """Adds the new states of these lists to the file; returns the index of their blocks."""
-        indices = self._in_ranges(lists, self._store_new)
-        self._runs.cut()
+        indices = self._in_ranges(runs, self._store_new)
+        self._runs.truncate()
         return np.concatenate(indices)
 
     def _in_ranges(
         self,
-        lists: list[MemoryRun | FileRun],
+        runs: list[MemoryRun | FileRun],
         work: Callable[[tuple[Callable[[], Rows], ...]], Any],
     ) -> list[Any]:
         """Splits the sorted lists into common key ranges, and calls `work` for each range."""
-        self._note_peak()
-        distance = self.levels.file.most
-        samples = np.concatenate([one.samples(distance) for one in lists])
+        self._update_peak()
+        distance = self.levels.file.block_rows
+        samples = np.concatenate([run.samples(distance) for run in runs])
         sort(samples)
         bounds = samples[self._merge_rows // distance :: self._merge_rows // distance]
-        return self._each(work, zip(*(one.split(bounds) for one in lists), strict=True))
+        return self._run_in_pool(work, zip(*(run.split(bounds) for run in runs), strict=True))
 
-    def _store_new(self, share: tuple[Callable[[], Rows], ...]) -> Index:
+    def _store_new(self, readers: tuple[Callable[[], Rows], ...]) -> Index:
         self._check_halt()
         file = self.levels.file
-        rows = merge_rows((read() for read in share), file.words)
+        rows = merge_rows((read() for read in readers), file.words)
         if len(rows):
             marks = np.zeros(len(rows), np.uint8)
             file.mark(self.levels.index, rows, marks)
@@ -389,7 +383,7 @@ class DiskSearch(StateStore):
                     continue
                 sort(rows)
                 self._run_indices.append(self._put(self._runs, rows))
-            self.levels.add(self._merge(self._lists()))
+            self.levels.add(self._merge(self._take_runs()))
             del pieces, rows  # so that their memory can be freed
 
     # -- what was found
@@ -398,9 +392,10 @@ class DiskSearch(StateStore):
         """Turns what the kernels recorded in this level into events and witnesses."""
         for part in self._parts:
             self._take_events(part)
-        for place, row in sorted(self._event_rows.items()):
-            new = place < k.STEPS  # a predicate of a state that was found in this level
-            self._found.add(place, self._new_id(row, level + int(new)), level)
+        for index, row in sorted(self._event_rows.items()):
+            # A predicate is evaluated in a successor; the other events name their source.
+            depth = level + 1 if index < k.STEPS else level
+            self._findings.add(index, self._new_id(row, depth), level)
         self._event_rows = {}
 
     def _new_id(self, row: Iterable[int], depth: int) -> int:
@@ -409,10 +404,10 @@ class DiskSearch(StateStore):
 
     def _current_counters(self) -> SearchCounters:
         parts = self._parts
-        before = self._before
+        before = self._at_start
         witnesses = {
             which: ([int(w) for w in self._rows_by_id[i][0]], depth)
-            for which, (i, depth) in self._found.witnesses.items()
+            for which, (i, depth) in self._findings.witnesses.items()
         }
         return SearchCounters(
             before.transitions + sum(part.transitions for part in parts),
@@ -422,13 +417,13 @@ class DiskSearch(StateStore):
             witnesses,
         )
 
-    def _outcome(self, stopped: str | None) -> SearchOutcome:
-        self._note_peak()
+    def _make_outcome(self, stopped: str | None) -> SearchOutcome:
+        self._update_peak()
         now = self._current_counters()
         distinct = self.levels.distinct
-        most = self.limits.max_states
+        max_states = self.limits.max_states
         return SearchOutcome(
-            distinct=distinct if most is None else min(distinct, most),
+            distinct=distinct if max_states is None else min(distinct, max_states),
             transitions=now.transitions,
             cut=now.cut,
             outside=now.outside,
@@ -436,24 +431,24 @@ class DiskSearch(StateStore):
             stats=np.array(now.stats, np.int64),
             exhausted=self._exhausted,
             stopped_by=None if stopped == "done" else stopped,
-            events=self._found.events,
-            witnesses=self._found.witnesses,
+            events=self._findings.events,
+            witnesses=self._findings.witnesses,
             seconds=time.perf_counter() - self.clock.began,
             cpu_seconds=time.process_time() - self.clock.cpu,
             peak_memory_bytes=self._peak,
             bytes_per_state=self.levels.used_bytes / max(1, distinct),
         )
 
-    def _note_peak(self) -> None:
+    def _update_peak(self) -> None:
         self._peak = max(self._peak, self.used_bytes)
 
-    def _report(self) -> None:
+    def _report_progress(self) -> None:
         now = time.perf_counter()
         if self.progress and now - self._reported >= PROGRESS_SECONDS:
             self._reported = now
             sizes = self.levels.sizes
             depth = max(0, len(self.levels.sizes) - 1)
-            transitions = self._before.transitions + sum(part.transitions for part in self._parts)
+            transitions = self._at_start.transitions + sum(part.transitions for part in self._parts)
             states = self.levels.distinct + self._merged
             seconds = now - self.clock.began
             disk = self.levels.used_bytes + self._runs.size
@@ -461,7 +456,7 @@ class DiskSearch(StateStore):
                 Progress(
                     states,
                     transitions,
-                    self._left,
+                    self._unexpanded,
                     depth,
                     seconds,
                     self.used_bytes,
@@ -497,7 +492,11 @@ class DiskSearch(StateStore):
 
         self._halt.clear()
         return path_backwards(
-            self.kernel, self._share, self.levels.sizes, *self._rows_by_id[state_id], least
+            self.kernel,
+            self._partition_memory,
+            self.levels.sizes,
+            *self._rows_by_id[state_id],
+            least,
         )
 
     def row(self, state_id: int) -> Rows:
@@ -515,9 +514,8 @@ class DiskSearch(StateStore):
                 index[i : i + self._blocks]
                 for i in range(first, min(len(index), first + size), self._blocks)
             ]
-            for predecessor in self._pool.map(
-                partial(self._predecessor_in_chunk, row), self._parts, chunks
-            ):
+            scan = partial(self._predecessor_in_chunk, row)
+            for predecessor in self._pool.map(scan, self._parts, chunks):
                 if predecessor is not None:
                     return predecessor
         return None
@@ -558,9 +556,8 @@ class DiskSearch(StateStore):
             for i in range(0, len(self.levels.index), self._blocks):
                 if hit & want == want:
                     break
-                n = self.levels.file.read(
-                    self.levels.index[i : i + self._blocks], part.arena.address
-                )
+                chunk = self.levels.index[i : i + self._blocks]
+                n = self.levels.file.read(chunk, part.arena.address)
                 hit |= KERNELS.sweep(part.p, check_address, want & ~hit, 0, n)
                 self.check_halt(True)
         return hit

@@ -1,5 +1,4 @@
-"""The finished levels of a search that has ended, for a later search that continues from them with
-another state layout.
+"""The finished levels of a search, for a later one that continues with another state layout.
 
 States are numbered as in a checkpoint: level by level, and within a level partition by partition.
 """
@@ -32,41 +31,40 @@ class CarryFailed(Exception):
 
 
 class FinishedLevels:
-    """The rows and parents of the partitions of a search, without their hash tables."""
+    """The rows and parents of the partitions of a search, without their hash tables.
+
+    ends: for each level, how many states each partition has at its end.
+    counters: its witnesses name states by their ids, and its own `ends` is ignored.
+    durations: the wall-clock and CPU seconds of the search.
+    """
 
     def __init__(
         self,
         parts: list[Partition],
         ends: list[list[int]],
-        known: SavedLevels,
-        took: tuple[float, float],
+        counters: SavedLevels,
+        durations: tuple[float, float],
     ) -> None:
-        """ends[level][p]: how many states partition p has at the end of that level. known: the
-        counters and the witnesses, whose states are given by their ids; its own `ends` is ignored.
-        took: the wall-clock and CPU seconds of the search.
-        """
-        self.took = took
+        self.durations = durations
         self.rows = [part.rows() for part in parts]
         self.parents = [part.parent_ids() for part in parts]
         self.ends = ends
         witnesses = {
-            which: (self._number(state), depth) for which, (state, depth) in known.witnesses.items()
+            which: (self._global_number(state), depth)
+            for which, (state, depth) in counters.witnesses.items()
         }
         self.saved = SavedLevels(
             list(map(sum, ends)),
-            known.transitions,
-            known.stats,
-            known.cut,
-            known.outside,
+            counters.transitions,
+            counters.stats,
+            counters.cut,
+            counters.outside,
             witnesses,
         )
 
     @property
     def used_bytes(self) -> int:
-        return sum(
-            rows.nbytes + parents.nbytes
-            for rows, parents in zip(self.rows, self.parents, strict=True)
-        )
+        return sum(array.nbytes for array in (*self.rows, *self.parents))
 
     def close(self) -> None:
         """Frees the memory, even if this object is still referenced."""
@@ -74,21 +72,17 @@ class FinishedLevels:
         self.parents = []
 
     def _offsets(self, level: int) -> list[int]:
-        """For each partition, what to add to the local number of a state in this level to get its
-        global number.
-        """
+        """For each partition, the global minus the local number of its states in this level."""
         lasts = self.ends[level]
         firsts = self.ends[level - 1] if level else [0] * len(self.rows)
         return [sum(lasts[:me]) + sum(firsts[me + 1 :]) for me in range(len(lasts))]
 
-    def _number(self, state: int) -> int:
-        place, me = divmod(state, len(self.rows))
-        return place + self._offsets(bisect_right(self.ends, place, key=itemgetter(me)))[me]
+    def _global_number(self, state: int) -> int:
+        local, me = divmod(state, len(self.rows))
+        return local + self._offsets(bisect_right(self.ends, local, key=itemgetter(me)))[me]
 
-    def pieces(self, most: int) -> Iterator[tuple[Rows, Ids]]:
-        """All rows in the order of their numbers, with the numbers of their parents; in chunks of
-        at most `most` rows.
-        """
+    def pieces(self, max_rows: int) -> Iterator[tuple[Rows, Ids]]:
+        """All rows in the order of their numbers, with the numbers of their parents, in chunks."""
         n = len(self.rows)
         # with one partition, ids need no renumbering
         spans = self.ends if n > 1 else self.ends[-1:]
@@ -97,34 +91,32 @@ class FinishedLevels:
             for rows, parents, first, last in zip(
                 self.rows, self.parents, firsts, lasts, strict=True
             ):
-                for at in range(first, last, most):
-                    chunk = slice(at, min(last, at + most))
+                for at in range(first, last, max_rows):
+                    chunk = slice(at, min(last, at + max_rows))
                     ids = parents[chunk]
-                    yield (
-                        rows[chunk],
-                        ids
-                        if offsets is None
-                        else ids // np.uint32(n) + offsets[ids % np.uint32(n)],
-                    )
+                    if offsets is not None:
+                        ids = ids // np.uint32(n) + offsets[ids % np.uint32(n)]
+                    yield rows[chunk], ids
 
 
 @dataclass
 class CarriedLevels:
-    """Finished levels, and the code that converts them. saved: their counters, with witnesses
-    under the new predicate numbers.
-
-    convert: the address of a function (rows, n, out, canonical, plan, halt). It writes n rows to
-    `out` in the new layout, and calls `canonical(row, row, plan)` on each unless `canonical` is 0.
-    It returns n, or the number written so far if a value does not fit its new type or the cell
-    `halt` is set. code: keeps that function alive.
-    """
+    """Finished levels, and the machine code that converts them to the new layout."""
 
     levels: FinishedLevels
     saved: SavedLevels
+    """Their counters, with the witnesses under the new predicate numbers."""
     convert: int
-    code: object
+    """The address of a function (rows, n, out, canonical, plan, halt).
 
-    def fit(self, words: int, memory: int) -> bool:
+    It writes n rows to `out` in the new layout, and calls `canonical(row, row, plan)` on each
+    unless `canonical` is 0. It returns n, or the number written so far if a value does not fit its
+    new type or the flag `halt` is set.
+    """
+    code: object
+    """Keeps that function alive."""
+
+    def fits(self, words: int, memory: int) -> bool:
         """Do the old rows, and new ones of `words` words, fit into `memory` bytes together?"""
         return self.levels.used_bytes + self.saved.ends[-1] * (8 * words + OVERHEAD_BYTES) < memory
 
@@ -138,27 +130,21 @@ class CarriedLevels:
 
         def convert_rows(part: Partition, rows: Rows, out: Rows) -> bool:
             canonical = int(part.p[k.CANON]), int(part.p[k.PLAN])
-            return bool(
-                convert(
-                    address_of(rows), len(rows), address_of(out), *canonical, address_of(part.halt)
-                )
-                == len(rows)
-            )
+            halt = address_of(part.halt)
+            written: int = convert(address_of(rows), len(rows), address_of(out), *canonical, halt)
+            return written == len(rows)
 
         with ThreadPoolExecutor(len(parts)) as pool:
             for rows, parents in self.levels.pieces(max(1, PIECE_BYTES // (8 * words))):
-                out, n = (
-                    np.empty((len(rows), words), np.uint64),
-                    1 if len(rows) < 256 * len(parts) else len(parts),
-                )
-                whole = list(
-                    (pool.map if n > 1 else map)(
-                        convert_rows, parts, np.array_split(rows, n), np.array_split(out, n)
-                    )
-                )
+                out = np.empty((len(rows), words), np.uint64)
+                threads = 1 if len(rows) < 256 * len(parts) else len(parts)
+                run_all = pool.map if threads > 1 else map
+                sources = np.array_split(rows, threads)
+                targets = np.array_split(out, threads)
+                completed = list(run_all(convert_rows, parts, sources, targets))
                 if parts[0].halt[0]:
                     return
-                if not all(whole):
+                if not all(completed):
                     raise CarryFailed
                 yield out, parents
 

@@ -21,8 +21,10 @@ from numpy.typing import NDArray
 
 
 class HaltFlag:
-    """A context manager that sets the cells at a deadline (in `time.perf_counter`) or on Ctrl-C. A
-    second Ctrl-C raises KeyboardInterrupt.
+    """A context manager that sets the cells at a deadline or on Ctrl-C.
+
+    Use it as `with flag(end)`, where `end` is a time of `time.perf_counter`, or None. A second
+    Ctrl-C raises KeyboardInterrupt.
     """
 
     def __init__(self) -> None:
@@ -79,9 +81,10 @@ class HaltFlag:
         return self.handled or self.signalled
 
     def _listen(self) -> None:
-        """Makes Ctrl-C set a flag instead of raising in the middle of an update. The signal also
-        writes a byte to a pipe, which wakes the watching thread while this one runs machine
-        code.
+        """Makes Ctrl-C set a flag instead of raising in the middle of an update.
+
+        The signal also writes a byte to a pipe, which wakes the watching thread while this one
+        runs machine code.
         """
         if (
             threading.current_thread() is threading.main_thread()
@@ -98,12 +101,12 @@ class HaltFlag:
 
     def _watch(self) -> None:
         while True:
-            rest = None if self._end is None else max(0.0, self._end - time.perf_counter())
-            ready, _, _ = select.select([self._read], [], [], rest)
-            got = os.read(self._read, 64) if ready else b""
-            if b"\0" in got:
+            timeout = None if self._end is None else max(0.0, self._end - time.perf_counter())
+            ready, _, _ = select.select([self._read], [], [], timeout)
+            signals = os.read(self._read, 64) if ready else b""
+            if b"\0" in signals:
                 return
-            if not ready or signal.SIGINT in got:
+            if not ready or signal.SIGINT in signals:
                 self.signalled = bool(ready)
                 self._set(1)
                 self._end = None

@@ -32,20 +32,25 @@ FIRST_BLOCKS = 1 << 10  # initial capacity of the index
 
 
 class DiskLevels:
-    """Levels in an open folder. sizes: the number of states in each. places: a hash of the state
-    layout. saved: what `commit` wrote there before, if anything.
+    """The levels in an open folder. `sizes` has the number of states in each.
+
+    saved: what `commit` wrote there before, if anything.
     """
 
     def __init__(
-        self, folder: SearchFolder, words: int, places: str, saved: dict[str, Any] | None = None
+        self,
+        folder: SearchFolder,
+        words: int,
+        layout_hash: str,
+        saved: dict[str, Any] | None = None,
     ) -> None:
         self.folder = folder
         self.words = words
-        self.places = places
+        self.layout_hash = layout_hash
         self.sizes: list[int] = list(saved["sizes"]) if saved else []
         # number of blocks up to the end of each level
         self._ends: list[int] = list(saved["blocks"]) if saved else []
-        self._count = self._saved = self._ends[-1] if saved else 0
+        self._count = self._committed_count = self._ends[-1] if saved else 0
         self._index = np.empty((FIRST_BLOCKS + self._count, 2 * words + 3), np.uint64)
         folder.path.mkdir(parents=True, exist_ok=True)
         self._bytes = saved["bytes"] if saved else 0  # size of the finished levels in the file
@@ -122,8 +127,10 @@ class DiskLevels:
     def commit(self, search: dict[str, Any]) -> None:
         """Writes a checkpoint with all levels and the search's own data. Raises OSError."""
         began = time.perf_counter()
-        new = self._index[self._saved : self._count]
-        write(self._index_file, without_checksums(new), self._saved * self._index[0].nbytes)
+        new = self._index[self._committed_count : self._count]
+        write(
+            self._index_file, without_checksums(new), self._committed_count * self._index[0].nbytes
+        )
         flush(self.file.descriptor)
         flush(self._index_file)
         self.file.verify(new)
@@ -131,24 +138,24 @@ class DiskLevels:
             self.file.path, self._committed_bytes, self._bytes, self._file_checksum
         )
         self._committed_bytes = self._bytes
-        self._saved = self._count
+        self._committed_count = self._count
         checksums = {"index": self._index_checksums, "sorted": self._file_checksum}
-        known = {
+        extent = {
             "sizes": self.sizes,
             "blocks": self._ends,
             "bytes": self._bytes,
             "checksums": checksums,
         }
-        self.folder.write(SORTED, self.places, {**known, **search})
+        self.folder.write(SORTED, self.layout_hash, {**extent, **search})
         self.committed = True
         for name in ("states", "parents"):  # left by the in-memory search that this one continues
             (self.folder.path / name).unlink(missing_ok=True)
         self._last = time.perf_counter()
         self._pause = (self._last - began) / SYNC_SHARE
 
-    def tidy(self) -> None:
+    def drop_unfinished(self) -> None:
         """Removes what belongs to no finished level."""
-        self.file.cut(self._bytes)
+        self.file.truncate(self._bytes)
 
     def close(self) -> None:
         self.file.close()

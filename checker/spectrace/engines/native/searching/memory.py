@@ -20,11 +20,12 @@ UNLIMITED = 1 << 62  # cgroup v1 reports "no limit" as a number above this
 
 
 class Region:
-    """A zeroed array of bytes that grows. Where the system can reserve address space it never
-    moves; else it is copied.
+    """A zeroed array of bytes that can grow.
 
-    `reserve`: its greatest size in bytes. `address` may change only in `grow`, and only if address
-    space cannot be reserved. `scattered`: accesses are random, so huge pages pay once it is large.
+    It never moves if the system can reserve address space. Otherwise `grow` copies it.
+
+    reserve: its greatest size in bytes.
+    scattered: accesses are random, so huge pages pay off once it is large.
     """
 
     def __init__(self, reserve: int, size: int = 0, scattered: bool = False) -> None:
@@ -46,7 +47,7 @@ class Region:
         return int(self._bytes.ctypes.data)
 
     def grow(self, size: int) -> None:
-        """Make the first `size` bytes usable. Raises MemoryError beyond the reservation."""
+        """Makes the first `size` bytes usable. Raises MemoryError beyond the reservation."""
         if size > self.reserved:
             raise MemoryError(f"{size} bytes wanted of {self.reserved} reserved")
         if self._map is None and size > self.size:
@@ -56,11 +57,9 @@ class Region:
         self.size = max(self.size, size)
 
     def view(self, dtype: Any, count: int) -> NDArray[Any]:
-        """The first `count` items as an array; it keeps the memory alive, and is stale after a
-        copying `grow`.
-        """
-        of: NDArray[Any] = self._bytes[: count * np.dtype(dtype).itemsize].view(dtype)
-        return of
+        """The first `count` items as an array, which is stale after a `grow` that copies."""
+        items: NDArray[Any] = self._bytes[: count * np.dtype(dtype).itemsize].view(dtype)
+        return items
 
 
 def _allocate_aligned(size: int) -> NDArray[np.uint8]:
@@ -91,9 +90,7 @@ def _reserve(size: int, huge_pages: bool) -> mmap.mmap | None:
 
 
 def available_memory() -> int:
-    """The bytes that this process may still allocate: the machine's free memory, or less if a
-    cgroup limits it.
-    """
+    """The bytes that this process may still allocate, on this machine and in its cgroups."""
     return max(0, min([_machine_memory(), *_group_memory()]))
 
 
@@ -123,7 +120,7 @@ def _group_memory() -> list[int]:
         lines = Path("/proc/self/cgroup").read_text().splitlines()
     except OSError:
         return []
-    capacities = []
+    free_bytes = []
     for line in lines:
         _, controllers, path = line.split(":", 2)
         if controllers not in ("", "memory"):
@@ -133,19 +130,19 @@ def _group_memory() -> list[int]:
         for group in (folder, *folder.parents):
             free = _free_in_group(group, *names)
             if free is not None:
-                capacities.append(free)
+                free_bytes.append(free)
             if str(group) == root:
                 break
-    return capacities
+    return free_bytes
 
 
 def _free_in_group(group: Path, limit: str, usage: str, reclaimable: str) -> int | None:
     try:
-        if (most := int((group / limit).read_text())) >= UNLIMITED:
+        if (max_bytes := int((group / limit).read_text())) >= UNLIMITED:
             return None
         used = int((group / usage).read_text())
         stat = dict(line.split() for line in (group / "memory.stat").read_text().splitlines())
-        return most - used + int(stat.get(reclaimable, 0))
+        return max_bytes - used + int(stat.get(reclaimable, 0))
     except (OSError, ValueError):  # no such group, or its limit is "max"
         return None
 

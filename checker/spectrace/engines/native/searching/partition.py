@@ -41,43 +41,49 @@ INDICES = {name.lower(): index for index, name in enumerate(k.FIELDS)}
 
 @dataclass(frozen=True)
 class Kernel:
-    """A compiled spec: the addresses of its C functions (0: absent), its sizes, and what the search
-    is to look for.
-
-    stop, watch: masks of predicates; a `stop` predicate ends the search, a `watch` predicate has
-    its first witness recorded. touched: a function that says which predicates may differ between
-    two rows.
-    successors, screen: `expand` and `check` with a memo as last argument (codegen/memos.py). The
-    first may leave out successors that equal their source, and writes their number to word 0 of the
-    memo.
-    suspects: a function that says for which of some rows `screen` has to be called.
-    sorts: the sizes of the symmetric sorts; empty: no symmetry. faults: the number of fault sites.
-    forget: the address of the tables for kernels/forget.py.
-    halts: addresses of cells that make the functions return at once (see halt.py).
-    compared: rows with the same first `compared` words are one state; this needs a single
-    partition. 0: all words.
-    """
+    """A compiled spec as the search sees it. A function is given by its address; 0 if absent."""
 
     words: int
+    """The length of a row."""
     actions: int
+    """The number of actions."""
     expand: int
+    """The function that writes the successors of a row."""
     initial: int
+    """The function that writes the initial rows."""
     check: int
+    """The function that evaluates the predicates of a row, as a mask."""
     stop: int
+    """The mask of the predicates that end the search."""
     watch: int
+    """The mask of the predicates whose first witness is recorded."""
     sorts: tuple[int, ...] = ()
+    """The sizes of the symmetric sorts; empty without symmetry."""
     refine: int = 0
+    """With `permute` and `key`, the functions that kernels/canon.py needs."""
     permute: int = 0
     key: int = 0
     forget: int = 0
+    """The address of the tables for kernels/forget.py."""
     touched: int = 0
+    """The function that returns the predicates that may differ between two rows."""
     check_deadlock: bool = True
     faults: int = 0
+    """The number of error sites."""
     halts: tuple[int, ...] = ()
+    """The addresses of the flags that make the functions return at once (halt.py)."""
     successors: int = 0
+    """`expand` with a memo as its last argument (codegen/memos.py). It may leave out successors
+    that equal their source, and writes their number to word 0 of the memo.
+    """
     screen: int = 0
+    """`check` with a memo as its last argument."""
     compared: int = 0
+    """Rows that agree in this many leading words are one state; 0 for all words. Any other value
+    needs a single partition.
+    """
     suspects: int = 0
+    """The function that selects the rows for which `screen` has to be called."""
 
     @property
     def merges(self) -> bool:
@@ -131,7 +137,7 @@ class Partition:
             COMPARED=kernel.compared or kernel.words,
             BATCH_ROWS=self.batch,
         )
-        self._use(kernel)
+        self._set_functions(kernel)
         self.put(DEADLOCK=kernel.check_deadlock, QUOTA=NO_LIMIT, BITS=FIRST_BITS, LAST=NO_LIMIT)
         self.put(
             STATS=address_of(self.stats),
@@ -160,17 +166,17 @@ class Partition:
     def put(self, **fields: int) -> None:
         # the memo covers only the predicates wanted so far
         if fields.get("WANT", 0) & ~int(self.p[k.WANT]):
-            self._new_memo()
+            self._reset_memo()
         for name, value in fields.items():
             self.p[getattr(k, name)] = value
 
     def use(self, kernel: Kernel) -> None:
         """Switches to other versions of the spec's functions, such as optimised ones."""
-        self._use(kernel)
+        self._set_functions(kernel)
         if kernel.merges:
             self.plan.use(kernel.refine, kernel.permute, kernel.key)
 
-    def _use(self, kernel: Kernel) -> None:
+    def _set_functions(self, kernel: Kernel) -> None:
         """Sets the spec's functions.
 
         `touched` needs the rows before canonisation, so it is not used where rows are merged.
@@ -183,9 +189,9 @@ class Partition:
             SCREEN=kernel.screen or kernel.check,
             SUSPECTS=kernel.suspects,
         )
-        self._new_memo()
+        self._reset_memo()
 
-    def _new_memo(self) -> None:
+    def _reset_memo(self) -> None:
         size = 8 * k.MEMO_WORDS + k.FILTER_MEMO_BYTES
         self.memo = Region(size, size)
         self.put(MEMO=self.memo.address)
@@ -199,9 +205,7 @@ class Partition:
     # -- memory
 
     def make_lanes(self, parts: int, cap: int = 0) -> None:
-        """Allocates an empty outgoing buffer (lane) for each partition; the lane to itself is the
-        batch.
-        """
+        """Allocates an empty lane to each partition. The lane to this one is the batch."""
         self.lanes = np.zeros((parts, k.LANE_WORDS), np.int64)
         capacity = max(LANE_BYTES // self._row_bytes, 2 * (self.batch + cap))
         capacities = [self.batch + cap if cap and t == self.me else capacity for t in range(parts)]
@@ -209,7 +213,7 @@ class Partition:
         self.lane_parents = [np.zeros(n + k.PARENTS_AT_ONCE, np.uint32) for n in capacities]
         for t in range(parts):
             self.lanes[t] = address_of(self.lane_rows[t]), address_of(self.lane_parents[t]), 0
-        self.put(LANES=address_of(self.lanes), LANE_ROOM=capacity)
+        self.put(LANES=address_of(self.lanes), LANE_CAPACITY=capacity)
 
     def make_buffers(self, cap: int) -> None:
         """Buffers for states of up to `cap` successors.
@@ -241,9 +245,7 @@ class Partition:
 
     @property
     def buffer_bytes(self) -> int:
-        lanes = sum(rows.nbytes for rows in self.lane_rows) + sum(
-            ids.nbytes for ids in self.lane_parents
-        )
+        lanes = sum(array.nbytes for array in (*self.lane_rows, *self.lane_parents))
         return self.out.nbytes + self.hashes.nbytes + self.recent.nbytes + lanes
 
     @property
@@ -264,9 +266,7 @@ class Partition:
         return max(0, min(memory // self._row_bytes, MAX_IDS // self.parts))
 
     def _resize(self, load: float = MAX_LOAD) -> None:
-        """Resizes the arena and the parents for the current table, and updates the fields with
-        their addresses.
-        """
+        """Resizes the arena and the parents to match the table, and updates their addresses."""
         capacity = self._capacity_for(self.bits, load)
         self.arena.grow(capacity * 8 * self.words)
         self.parents.grow(capacity * 4)
@@ -275,22 +275,20 @@ class Partition:
             ARENA=self.arena.address,
             PARENTS=self.parents.address,
             TABLE=self.table.address,
-            ROOM=capacity,
+            CAPACITY=capacity,
         )
 
     def grow(self, rows: int) -> bool:
-        """Make space for `rows` more; False if the memory or the range of state numbers does not
-        allow that.
-        """
+        """Makes space for more rows; False if the memory or the range of ids is exhausted."""
         want = self.count + rows
-        while self.room < want and self._may_double(want):
+        while self.capacity < want and self._may_double(want):
             self.table.grow(2 * k.GROUP_BYTES << self.bits)
             self.put(TABLE=self.table.address)
             self._double_table()
             self._resize()
-        if self.room < want:
+        if self.capacity < want:
             self._resize(MAX_LAST_LOAD)
-        return self.room >= want
+        return self.capacity >= want
 
     def clear(self, first: int, bits: int) -> None:
         """Drops all rows; new ones are stored from index `first` on.
@@ -312,9 +310,7 @@ class Partition:
             held = np.zeros(need, np.uint64)
 
     def _may_double(self, want: int) -> bool:
-        """Is a table of twice the size possible, and does it hold more rows than this one when
-        full?
-        """
+        """Does a table of twice the size fit, and would it hold more rows than this one?"""
         rows = self._max_rows(self.bits + 1)
         return (
             self.bits < MAX_BITS
@@ -325,32 +321,30 @@ class Partition:
     # -- phases: each returns the kernel's code (ARENA_FULL only if the partition cannot grow)
 
     def explore(self, budget: int) -> int:
-        """Expand states until the level ends, the kernel needs something, or after `budget`
-        transitions.
-        """
+        """Expands states until the level ends, a buffer is full, or `budget` transitions pass."""
         self.put(BUDGET=budget)
         before = self.event_states.copy(), self.has_event
         while (status := KERNELS.explore(self.p)) == k.ARENA_FULL:
             if not self.grow(self.batch + self.cap):
                 break
-        return self._unless_halted(status, *before)
+        return self._drop_events_if_halted(status, *before)
 
     def absorb(self, lane: int) -> int:
-        """Insert the rows of the lane at this address."""
+        """Inserts the rows of the lane at this address."""
         before = self.event_states.copy(), self.has_event
         while (status := KERNELS.absorb(self.p, lane)) == k.ARENA_FULL:
             if not self.grow(self.batch):
                 break
-        return self._unless_halted(status, *before)
+        return self._drop_events_if_halted(status, *before)
 
-    def _unless_halted(self, status: int, event_states: Rows, has_event: int) -> int:
+    def _drop_events_if_halted(self, status: int, event_states: Rows, has_event: int) -> int:
         """Returns `status`. If the spec's functions were halted, the events of this call are
         invalid, so the earlier `event_states` and `has_event` are restored.
         """
         if self.halt[0]:
             self.event_states[:] = event_states
             self.put(HAS_EVENT=has_event)
-            self._new_memo()
+            self._reset_memo()
         return status
 
     def lane_to(self, part: int) -> int:
@@ -360,9 +354,7 @@ class Partition:
 
     @property
     def counters(self) -> Cells:
-        """The number of all transitions, of those that the bound cut, and of those of each
-        action.
-        """
+        """The numbers of transitions: all, those that the bound cut, and those of each action."""
         return np.array([self.transitions, self.event[0], *self.stats], np.int64)
 
     def rows(self) -> Rows:
@@ -377,18 +369,16 @@ class Partition:
         self.put(ENDED=0)
         return ends
 
-    def put_event(self, place: int, state: int) -> None:
-        self.event_states[place] = state + 1
+    def put_event(self, index: int, state: int) -> None:
+        self.event_states[index] = state + 1
         self.put(HAS_EVENT=1)
 
     def take_events(self) -> dict[int, int]:
-        """The events recorded since the last call: index in EVENT_STATES -> local number of the
-        state.
-        """
+        """The new events: for each index in EVENT_STATES, the local number of the state."""
         if not self.has_event:
             return {}
-        places = np.flatnonzero(self.event_states)
-        events = {int(place): int(self.event_states[place]) - 1 for place in places}
-        self.event_states[places] = 0
+        indices = np.flatnonzero(self.event_states)
+        events = {int(index): int(self.event_states[index]) - 1 for index in indices}
+        self.event_states[indices] = 0
         self.put(HAS_EVENT=0)
         return events

@@ -1,6 +1,4 @@
-"""The input of kernels/canon.py: the functions of a spec, the sizes of its sorts, and scratch
-memory.
-"""
+"""The input of kernels/canon.py: the functions of a spec, its sorts, and scratch memory."""
 
 from collections.abc import Sequence
 
@@ -16,8 +14,10 @@ LIST_MASK_WORDS = 64
 
 
 class CanonicalPlan:
-    """What `canonical` needs: the functions of the spec (addresses; 0 if absent), the sizes of the
-    sorts, scratch. `forget`: the address of the tables for kernels/forget.py.
+    """The data that the kernel `canonical` needs.
+
+    refine, permute, key: the addresses of the spec's functions; 0 if absent.
+    forget: the address of the tables for kernels/forget.py.
 
     Raises ValueError if the sorts cannot be canonicalised with the functions given.
     """
@@ -35,6 +35,7 @@ class CanonicalPlan:
             raise ValueError("symmetry needs permute, and key or refine")
         n = sum(sorts)
         rows = sum(sorts) + 1
+        # the words of each array, in the order of kernels/plan_fields.py
         sizes = [0] * OFFSETS + [len(sorts) + 1, n, n, n, words, n]
         sizes += [
             LEAVES * words,

@@ -1,6 +1,5 @@
-"""The native search: breadth first over the states of a compiled spec.
+"""The breadth-first search in memory.
 
-It knows a spec only as addresses of C functions (`Kernel`).
 Invariant: the `SearchOutcome` is the same for any number of threads, unless a limit ended a level
 early. Events are handled at the end of a level, and of equal events the one with the least row is
 reported.
@@ -68,22 +67,25 @@ _LIMITS = {k.ARENA_FULL: "memory", k.STATE_LIMIT: "states"}
 
 @dataclass
 class SearchOutcome:
-    """The result of a search. `stopped_by` is None, "event", "states", "depth", "memory", "time",
-    "disk" or "interrupt".
-
-    After a limit, `events` may contain events of the unfinished level.
-    """
+    """The result of a search, in terms of state ids and predicate numbers."""
 
     distinct: int
     transitions: int
     cut: int
-    outside: int  # initial states that the bound excludes
+    """The number of transitions that the bound left out."""
+    outside: int
+    """The number of initial states that the bound left out."""
     depth: int
     stats: Cells
+    """The number of transitions of each action."""
     exhausted: bool
+    """Did the last level add no state?"""
     stopped_by: str | None
+    """None, "event", "states", "depth", "memory", "time", "disk" or "interrupt"."""
     events: list[SearchEvent]
+    """After a limit, these may be events of the unfinished level."""
     witnesses: dict[int, tuple[int, int]]
+    """For each watched predicate that was true, the id of a state and its depth."""
     seconds: float
     cpu_seconds: float
     peak_memory_bytes: int
@@ -105,9 +107,9 @@ def _enlarge_buffers(part: Partition) -> int:
 
 def memory_budget(limits: Limits) -> int:
     """How many bytes a search may use."""
-    return (
-        int(available_memory() * MEMORY_SHARE) if limits.max_memory is None else limits.max_memory
-    )
+    if limits.max_memory is not None:
+        return limits.max_memory
+    return int(available_memory() * MEMORY_SHARE)
 
 
 def narrow_levels(sizes: list[int]) -> int:
@@ -123,14 +125,16 @@ def path_backwards(
     depth: int,
     least: Callable[[int, Rows], Rows],
 ) -> Rows:
-    """The same path to a row as `Search.path`, for searches without parents. sizes: the number of
-    states in each level. least(level, row): finds the least predecessor of a row in that level.
+    """The same path to a row as `MemorySearch.path`, for searches that store no parents.
+
+    sizes: the number of states in each level.
+    least: given a level and a row, returns the least predecessor of the row in that level.
     """
     path = [row]
     narrow = min(depth, narrow_levels(sizes))
     for level in reversed(range(narrow, depth)):
         path.append(least(level, path[-1]))
-    if (first := _first_path(kernel, memory, path[-1], narrow)) is not None:
+    if (first := _retrace_path(kernel, memory, path[-1], narrow)) is not None:
         path[-1:] = first[::-1]
     else:  # even the narrow levels do not fit
         for level in reversed(range(narrow)):
@@ -138,21 +142,25 @@ def path_backwards(
     return np.array(path[::-1], np.uint64).reshape(-1, kernel.words)
 
 
-def _first_path(kernel: Kernel, memory: int, row: Rows, depth: int) -> Rows | None:
-    """The path to a row at this depth, found by a new search; None if that does not fit into
-    memory.
-    """
-    again = MemorySearch(kernel, Limits(max_depth=depth, max_memory=memory))
-    if again.run().stopped_by == "interrupt":
+def _retrace_path(kernel: Kernel, memory: int, row: Rows, depth: int) -> Rows | None:
+    """The path to a row at this depth, found by a new search; None if memory runs out."""
+    search = MemorySearch(kernel, Limits(max_depth=depth, max_memory=memory))
+    if search.run().stopped_by == "interrupt":
         raise KeyboardInterrupt
-    state_id = again.find(row)
-    path = None if state_id is None else again.path(state_id)
-    again.close()
+    state_id = search.find(row)
+    path = None if state_id is None else search.path(state_id)
+    search.close()
     return path
 
 
 class MemorySearch(StateStore):
-    """One search. Call `run` once; then the states can be read until `close`."""
+    """One search. Call `run` once; then the states can be read until `close`.
+
+    upgrade: (seconds, function). After this CPU time per thread, the function is called to get a
+        faster kernel.
+    checkpoint: where finished levels are saved. If it has some, the search resumes from them.
+    carried: the levels of an earlier search to continue from, if they fit into memory.
+    """
 
     def __init__(
         self,
@@ -160,21 +168,16 @@ class MemorySearch(StateStore):
         limits: Limits,
         threads: int = 1,
         progress: Callable[[Progress], None] | None = None,
-        better: tuple[float, Callable[[], Kernel]] | None = None,
+        upgrade: tuple[float, Callable[[], Kernel]] | None = None,
         checkpoint: Checkpoint | None = None,
         carried: CarriedLevels | None = None,
     ) -> None:
-        """better: (seconds, function); after this CPU time per thread, the function is called to
-        get a faster kernel. checkpoint: where finished levels are saved; if it has some already,
-        the search resumes from them.
-        carried: levels of an earlier search to continue from, if the memory allows it.
-        """
         if threads < 1:
             raise ValueError("a search needs a thread")
         self.memory = memory_budget(limits)
         if carried and limits.max_memory is None:  # their memory will be freed
             self.memory += int(carried.levels.used_bytes * MEMORY_SHARE)
-        self._carried = carried if carried and carried.fit(kernel.words, self.memory) else None
+        self._carried = carried if carried and carried.fits(kernel.words, self.memory) else None
         if carried and not self._carried:
             carried.levels.close()
         self.carried_states = 0  # states taken over from an earlier search
@@ -184,9 +187,9 @@ class MemorySearch(StateStore):
         self.progress = progress
         KERNELS.load()  # now, not within the time limit
         TABLE_KERNELS.load()
-        self.better = better
+        self.upgrade = upgrade
         self._checkpoint = checkpoint
-        self._found = Findings(kernel.stop, kernel.watch)
+        self._findings = Findings(kernel.stop, kernel.watch)
         self._exhausted = False
         self._outside = 0  # initial states that the bound excludes
         # counters of the partition that was split
@@ -200,7 +203,7 @@ class MemorySearch(StateStore):
     # -- running
 
     def run(self) -> SearchOutcome:
-        """Explore. Never raises for a limit or Ctrl-C: the outcome says what stopped it.
+        """Explores. Never raises for a limit or Ctrl-C: the outcome says what stopped it.
 
         Raises CarryFailed.
         """
@@ -210,7 +213,7 @@ class MemorySearch(StateStore):
         self._end = None if limit is None else self._began + limit
         with self._halt(self._end):
             try:
-                stopped = self._start() or self._levels()
+                stopped = self._start() or self._explore_levels()
             except KeyboardInterrupt:
                 stopped = "interrupt"
             except OSError:
@@ -224,12 +227,12 @@ class MemorySearch(StateStore):
             if stopped != "disk":
                 self._save_all()
             self._collect_events(self._depth if self._ends else -1)
-        self._took = time.perf_counter() - self._began, time.process_time() - self._cpu
-        return self._outcome(stopped, *self._took)
+        self._durations = time.perf_counter() - self._began, time.process_time() - self._cpu
+        return self._make_outcome(stopped, *self._durations)
 
-    def _outcome(self, stopped: str, seconds: float, cpu_seconds: float) -> SearchOutcome:
-        self._note_peak()
-        totals = self._totals()
+    def _make_outcome(self, stopped: str, seconds: float, cpu_seconds: float) -> SearchOutcome:
+        self._update_peak()
+        totals = self._sum_totals()
         distinct = self._distinct
         stored = sum(part.used_bytes - part.buffer_bytes for part in self._parts)
         return SearchOutcome(
@@ -241,8 +244,8 @@ class MemorySearch(StateStore):
             stats=totals.stats,
             exhausted=self._exhausted,
             stopped_by=None if stopped == "done" else stopped,
-            events=self._found.events,
-            witnesses=self._found.witnesses,
+            events=self._findings.events,
+            witnesses=self._findings.witnesses,
             seconds=seconds,
             cpu_seconds=cpu_seconds,
             peak_memory_bytes=self._peak,
@@ -261,18 +264,18 @@ class MemorySearch(StateStore):
             self._carried = None
             return self._carry(carried)
         part = self._parts[0]
-        rows, event = self._initial()
+        rows, event = self._generate_initial()
         if rows is None:
             return self._halt_reason() or "memory"
-        part.put(WANT=self._found.want, LAST=self._last_level, QUOTA=self._quota(part))
+        part.put(WANT=self._findings.want, LAST=self._last_level, QUOTA=self._quota(part))
         self._outside = int(event[0])
         if event[1]:
-            self._found.events.append(SearchEvent("fault", int(event[1]) - 1, -1, 0))
+            self._findings.events.append(SearchEvent("fault", int(event[1]) - 1, -1, 0))
         parents = np.full(len(rows), k.NO_PARENT, np.uint32)
         lane = np.array([address_of(rows), address_of(parents), len(rows)], np.int64)
         if (status := part.absorb(address_of(lane))) != k.RUNNING:
             return _LIMITS.get(status) or self._halt_reason()
-        # a known state; a row of zeros might be a new state
+        # Fill the cache with a stored state, since a row of zeros might be a new one.
         part.recent[:] = rows[0] if len(rows) else 0
         return self._end_level(-1)
 
@@ -281,12 +284,11 @@ class MemorySearch(StateStore):
 
         Raises CheckpointError if another version has stored them differently.
         """
-        rows, _ = self._initial()
+        rows, _ = self._generate_initial()
         if rows is None:
             return self._halt_reason() or "memory"
-        if not np.array_equal(
-            np.unique(rows, axis=0), np.unique(checkpoint.read(0, saved.ends[0])[0], axis=0)
-        ):
+        saved_rows, _ = checkpoint.read(0, saved.ends[0])
+        if not np.array_equal(np.unique(rows, axis=0), np.unique(saved_rows, axis=0)):
             raise CheckpointError(
                 f"{checkpoint.folder.path} was saved by a version that stores states in another way"
             )
@@ -297,44 +299,41 @@ class MemorySearch(StateStore):
         return self._fill(pieces) or self._resume(saved)
 
     def _carry(self, carried: CarriedLevels) -> str | None:
-        """Loads the states of a search with smaller capacities, directly into several partitions if
-        these will be needed.
+        """Loads the states of a search with smaller capacities.
+
+        They go directly into several partitions if the search would split anyway.
         """
         saved = carried.saved
         old = self._parts[0]
-        self._began -= carried.levels.took[0]  # the time of the earlier search counts
-        self._cpu -= carried.levels.took[1]
-        self._improve()
-        shared = self.threads > 1 and any(
-            b - a >= PARALLEL_LEVEL for a, b in pairwise([0, *saved.ends])
-        )
-        parts = self._new_parts() if shared else self._parts
+        self._began -= carried.levels.durations[0]  # the time of the earlier search counts
+        self._cpu -= carried.levels.durations[1]
+        self._upgrade_if_due()
+        widest = max(end - start for start, end in pairwise([0, *saved.ends]))
+        is_parallel = self.threads > 1 and widest >= PARALLEL_LEVEL
+        parts = self._make_partitions() if is_parallel else self._parts
         pieces = carried.pieces(parts)
         if self._checkpoint:
             pieces = self._checkpoint.take(pieces, saved.witnesses)
-        new_ids = np.zeros(saved.ends[-1] if shared else 0, np.uint32)
-        stopped = (
-            self._distribute(pieces, parts, new_ids) if shared else self._fill(pieces)
-        ) or self._halt_reason()
+        new_ids = np.zeros(saved.ends[-1] if is_parallel else 0, np.uint32)
+        stopped = self._distribute(pieces, parts, new_ids) if is_parallel else self._fill(pieces)
+        stopped = stopped or self._halt_reason()
         if stopped == "memory":
             raise CarryFailed
         if stopped:
             return stopped
         stopped = self._resume(saved)
-        if shared:
+        if is_parallel:
             old.recent[:] = next(part.rows()[0] for part in parts if part.count)
             self._adopt(old, parts, new_ids)
         self.carried_states = saved.ends[-1]
-        self._note_peak(carried.levels.used_bytes)
+        self._update_peak(carried.levels.used_bytes)
         carried.levels.close()
         if self._checkpoint:
-            self._checkpoint.commit(self._ends, self.known())
+            self._checkpoint.commit(self._ends, self.counters())
         return stopped
 
     def _fill(self, pieces: Iterable[tuple[Rows, Ids]]) -> str | None:
-        """Puts states and their parents into the only partition, without checking their properties
-        again.
-        """
+        """Puts states and their parents into the only partition, without checking properties."""
         part = self._parts[0]
         part.put(WANT=0)
         for rows, parents in pieces:
@@ -352,10 +351,10 @@ class MemorySearch(StateStore):
         end = saved.ends[-1]
         self._ends = list(saved.ends)
         self._outside = saved.outside
-        self._found.restore(saved.witnesses)
+        self._findings.restore(saved.witnesses)
         self._base_totals = _Totals(saved.transitions, np.array(saved.stats, np.int64), saved.cut)
         part.put(
-            WANT=self._found.want,
+            WANT=self._findings.want,
             SOURCE=first,
             END=end,
             DEPTH=len(saved.ends) - 1,
@@ -370,32 +369,36 @@ class MemorySearch(StateStore):
 
     def _save(self) -> None:
         """At the end of a level, saves the finished levels if a checkpoint is due."""
-        c = self._checkpoint
-        if c and ((due := c.due()) or len(self._parts) > 1):
-            c.add(self._parts, self._ends, self._found.witnesses)
-            if due:
-                c.commit(self._ends, self.known())
+        checkpoint = self._checkpoint
+        if not checkpoint:
+            return
+        is_due = checkpoint.due()
+        if is_due or len(self._parts) > 1:
+            checkpoint.add(self._parts, self._ends, self._findings.witnesses)
+        if is_due:
+            checkpoint.commit(self._ends, self.counters())
 
     def _save_all(self) -> None:
         """Saves all finished levels, when the search is stopped in the middle of another one."""
         if self._checkpoint and self._ends:
             with suppress(OSError):  # what was saved before is still valid
                 if len(self._parts) == 1:  # else this was done at the end of each level
-                    self._checkpoint.add(self._parts, self._ends, self._found.witnesses)
-                self._checkpoint.commit(self._ends, self.known())
+                    self._checkpoint.add(self._parts, self._ends, self._findings.witnesses)
+                self._checkpoint.commit(self._ends, self.counters())
 
     def initial_states(self) -> Rows | None:
-        """The initial states within the bound, without a search; None if they are too many, or if
-        making one faults.
+        """The initial states within the bound, without a search.
+
+        None if they are too many, or if there is an evaluation error in one.
         """
         self._end = None
-        rows, event = self._initial()
+        rows, event = self._generate_initial()
         return None if event[1] else rows
 
-    def _initial(self) -> tuple[Rows | None, Cells]:
-        """The canonical initial states, maybe with duplicates, and the event array of the spec's
-        code. If there are more than max_states, only some of them; None if time or memory ran
-        out.
+    def _generate_initial(self) -> tuple[Rows | None, Cells]:
+        """The canonical initial states, possibly with duplicates, and the array of events.
+
+        Beyond max_states only some are returned; None if time or memory ran out.
         """
         call = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 5)(self.kernel.initial)
         stats = np.zeros_like(self._parts[0].stats)
@@ -407,7 +410,7 @@ class MemorySearch(StateStore):
             n = call(0, address_of(rows), cap, address_of(stats), address_of(event))
             if self._halt_reason():
                 return None, event
-            if n <= cap or self._too_many(rows[:cap]):
+            if n <= cap or self._exceeds_state_limit(rows[:cap]):
                 return self._canonical(rows[: min(n, cap)]), event
             # with many states, the function may return before it has counted all
             cap = max(n, 8 * cap)
@@ -415,41 +418,37 @@ class MemorySearch(StateStore):
                 return None, event
             cap = min(cap, max(n, self.memory // (16 * words)))
 
-    def _too_many(self, rows: Rows) -> bool:
+    def _exceeds_state_limit(self, rows: Rows) -> bool:
         """Are these more than max_states different states?"""
-        most = self.limits.max_states
+        max_states = self.limits.max_states
+        if max_states is None or len(rows) <= max_states:
+            return False
         words = self.kernel.compared or self.kernel.words
-        return (
-            most is not None
-            and len(rows) > most
-            and len(np.unique(self._canonical(rows)[:, :words], axis=0)) > most
-        )
+        return len(np.unique(self._canonical(rows)[:, :words], axis=0)) > max_states
 
-    def _levels(self) -> str:
+    def _explore_levels(self) -> str:
         while True:
             if self.threads > 1 and len(self._parts) == 1 and self._frontier >= PARALLEL_LEVEL:
                 self._split()
-            status = self._round() if len(self._parts) == 1 else self._shared_round()
-            stopped = _LIMITS.get(status) or (
-                self._end_level(self._depth) if status == k.LEVEL_DONE else None
-            )
-            stopped = stopped or self._halt_reason()
+            status = self._run_round() if len(self._parts) == 1 else self._run_parallel_round()
+            stopped = self._end_level(self._depth) if status == k.LEVEL_DONE else None
+            stopped = _LIMITS.get(status) or stopped or self._halt_reason()
             if stopped:
                 return stopped
-            self._improve()
-            self._report()
+            self._upgrade_if_due()
+            self._report_progress()
 
     def _halt_reason(self) -> str | None:
         if self._halt.interrupted:
             return "interrupt"
         return "time" if self._end is not None and time.perf_counter() >= self._end else None
 
-    def _report(self) -> None:
+    def _report_progress(self) -> None:
         now = time.perf_counter()
         if self.progress and now - self._reported >= PROGRESS_SECONDS:
             self._reported = now
             used = sum(part.used_bytes for part in self._parts)
-            totals = self._totals()
+            totals = self._sum_totals()
             seconds = now - self._began
             levels = tuple(b - a for a, b in pairwise(self._ends[-1 - REPORTED_LEVELS :]))
             self.progress(
@@ -467,7 +466,7 @@ class MemorySearch(StateStore):
     # -- the end of a level
 
     def _end_level(self, level: int) -> str | None:
-        """Handle the events of the level, and start the next one.
+        """Handles the events of the level, and starts the next one.
 
         Returns what stopped the search, or None.
         """
@@ -476,7 +475,7 @@ class MemorySearch(StateStore):
         self._exhausted = distinct == (self._ends[-1] if self._ends else 0)
         if not self._exhausted:
             self._ends.append(distinct)
-        if self._found.events:
+        if self._findings.events:
             return "event"
         if self._exhausted:
             return "done"
@@ -490,21 +489,21 @@ class MemorySearch(StateStore):
         return "depth" if last else None
 
     def _collect_events(self, level: int) -> None:
-        """Turn the events that the kernels recorded in `level` into events and witnesses."""
-        by_place: dict[int, list[tuple[tuple[int, ...], int]]] = {}
+        """Turns the events that the kernels recorded in `level` into events and witnesses."""
+        by_index: dict[int, list[tuple[tuple[int, ...], int]]] = {}
         for part in self._parts:
-            for place, state in part.take_events().items():
+            for index, state in part.take_events().items():
                 row = tuple(int(word) for word in part.rows()[state])
-                by_place.setdefault(place, []).append((row, state * len(self._parts) + part.me))
-        for place, candidates in sorted(by_place.items()):
-            self._found.add(place, min(candidates)[1], level)
+                by_index.setdefault(index, []).append((row, state * len(self._parts) + part.me))
+        for index, candidates in sorted(by_index.items()):
+            self._findings.add(index, min(candidates)[1], level)
         for part in self._parts:
-            part.put(WANT=self._found.want)
+            part.put(WANT=self._findings.want)
 
     # -- rounds: each returns LEVEL_DONE (the level is finished), BUDGET_SPENT (it is not), or the
     # code of a limit
 
-    def _round(self) -> int:
+    def _run_round(self) -> int:
         """With one partition, a kernel may finish several levels."""
         part = self._parts[0]
         part.put(QUOTA=self._quota(part))
@@ -514,10 +513,10 @@ class MemorySearch(StateStore):
         self._ends += part.take_ends()
         return _enlarge_buffers(part) if status == k.BUFFER_FULL else status
 
-    def _shared_round(self) -> int:
+    def _run_parallel_round(self) -> int:
         """With several partitions: expand states, then empty the lanes."""
-        statuses = self._each(self._explore)
-        statuses += self._each(self._absorb)
+        statuses = self._run_phase(self._explore)
+        statuses += self._run_phase(self._absorb)
         statuses += [
             _enlarge_buffers(part)
             for part, status in zip(self._parts, statuses)
@@ -529,13 +528,13 @@ class MemorySearch(StateStore):
         return k.LEVEL_DONE if self._frontier == 0 else k.BUDGET_SPENT
 
     def _absorb(self, part: Partition) -> int:
-        """Insert the states in the lanes from other partitions."""
+        """Inserts the states in the lanes from other partitions."""
         return max(
             part.absorb(other.lane_to(part.me)) for other in self._parts if other is not part
         )
 
     def _explore(self, part: Partition) -> int:
-        """Expand up to ROUND_TRANSITIONS transitions, in slices.
+        """Expands up to ROUND_TRANSITIONS transitions, in slices.
 
         With one thread each slice is a round. With several threads the length of a round must not
         depend on time, because that would make the order of the states vary from run to run.
@@ -557,10 +556,8 @@ class MemorySearch(StateStore):
         elif seconds < SLICE_SECONDS / 2 and budget == self._slice:
             self._slice = min(1 << 24, budget * 2)
 
-    def _each(self, phase: Callable[[Partition], int]) -> list[int]:
-        """Runs a phase for every partition: in threads, or one by one near max_states and in narrow
-        levels.
-        """
+    def _run_phase(self, phase: Callable[[Partition], int]) -> list[int]:
+        """Runs a phase for every partition: in threads, except near max_states or a level's end."""
         near_limit = self._near_state_limit()
         if near_limit or self._frontier < PARALLEL_LEVEL // 4:
             return [phase(self._with_quota(part, near_limit)) for part in self._parts]
@@ -575,8 +572,10 @@ class MemorySearch(StateStore):
 
     def _near_state_limit(self) -> bool:
         """Might this round reach max_states?"""
-        most = sum(ROUND_TRANSITIONS + k.BATCH_WORK + part.cap for part in self._parts)
-        return self.limits.max_states is not None and self._distinct + most > self.limits.max_states
+        if self.limits.max_states is None:
+            return False
+        max_new = sum(ROUND_TRANSITIONS + k.BATCH_WORK + part.cap for part in self._parts)
+        return self._distinct + max_new > self.limits.max_states
 
     def _with_quota(self, part: Partition, near_limit: bool) -> Partition:
         part.put(QUOTA=self._quota(part) if near_limit else NO_LIMIT)
@@ -589,14 +588,14 @@ class MemorySearch(StateStore):
         return part.count + max(0, self.limits.max_states - self._distinct)
 
     def _split(self) -> None:
-        """Split the only partition into one for each thread. The ids of states change."""
+        """Splits the only partition into one for each thread. The ids of states change."""
         (old,) = self._parts
         if old.used_bytes > self.memory // 4:  # not enough memory for both
             self.threads = 1
             return
         if self._checkpoint:
-            self._checkpoint.add(self._parts, self._ends, self._found.witnesses)
-        parts = self._new_parts()
+            self._checkpoint.add(self._parts, self._ends, self._findings.witnesses)
+        parts = self._make_partitions()
         new_ids = np.zeros(old.count, np.uint32)
         if self._distribute([(old.rows(), old.parent_ids())], parts, new_ids):
             self.threads = 1
@@ -604,7 +603,7 @@ class MemorySearch(StateStore):
             return
         self._adopt(old, parts, new_ids)
 
-    def _new_parts(self) -> list[Partition]:
+    def _make_partitions(self) -> list[Partition]:
         n = self.threads
         arenas = np.zeros(self.threads, np.int64)
         return [
@@ -615,8 +614,10 @@ class MemorySearch(StateStore):
     def _distribute(
         self, pieces: Iterable[tuple[Rows, Ids]], parts: list[Partition], new_ids: Ids
     ) -> str | None:
-        """Distributes states to new partitions; parents are given as positions in `pieces`. Writes
-        the ids to `new_ids`. Returns what stopped it, or None.
+        """Distributes states to new partitions. Returns what stopped that, or None.
+
+        pieces: rows and their parents, which are positions in the concatenated pieces.
+        new_ids: receives the id of each state.
         """
         old = self._parts[0]
         counts = np.zeros(len(parts), np.int64)
@@ -631,15 +632,12 @@ class MemorySearch(StateStore):
                 # the fields of a partition whose arena is this piece
                 p = old.p.copy()
                 last = first + len(rows)
-                p[k.ARENA], p[k.PARENTS] = (
-                    address_of(rows) - first * rows.strides[0],
-                    address_of(parents) - 4 * first,
-                )
+                p[k.ARENA] = address_of(rows) - first * rows.strides[0]
+                p[k.PARENTS] = address_of(parents) - 4 * first
+                run_all = pool.map if len(rows) >= PARALLEL_LEVEL else map
                 while first < last:
                     first = KERNELS.distribute(p, first, last, counts, address_of(new_ids))
-                    for status in list(
-                        (pool.map if len(rows) >= PARALLEL_LEVEL else map)(absorb, parts)
-                    ):
+                    for status in list(run_all(absorb, parts)):
                         if status != k.RUNNING:
                             return _LIMITS.get(status) or self._halt_reason() or "memory"
         return None
@@ -665,22 +663,22 @@ class MemorySearch(StateStore):
                 END=self._partition_ends[-1][part.me],
             )
             part.recent[:] = old.recent
-        for place, state in old.take_events().items():
+        for index, state in old.take_events().items():
             new_id = int(new_ids[state])
-            parts[new_id % len(parts)].put_event(place, new_id // len(parts))
-        witnesses = self._found.witnesses
-        self._found.witnesses = {
+            parts[new_id % len(parts)].put_event(index, new_id // len(parts))
+        witnesses = self._findings.witnesses
+        self._findings.witnesses = {
             bit: (int(new_ids[state]), depth) for bit, (state, depth) in witnesses.items()
         }
         # `_base_totals` will include `old.counters`, which must not count twice.
         parts[0].level_counters[:] = old.level_counters - old.counters
-        self._base_totals = self._totals()
+        self._base_totals = self._sum_totals()
         if self._checkpoint:
             self._checkpoint.renumber(
                 new_ids, self._ends[-2] if len(self._ends) > 1 else 0, self._ends[-1], len(parts)
             )
         self._parts = parts
-        self._note_peak(old.used_bytes + new_ids.nbytes)
+        self._update_peak(old.used_bytes + new_ids.nbytes)
 
     # -- paths
 
@@ -705,26 +703,29 @@ class MemorySearch(StateStore):
         if self.carried_states and sum(ends[min(first, len(ends) - 1)]) <= MAX_RETRACED:
             # These parents come from the earlier search, which had another layout and so another
             # order of states.
-            again = _first_path(
-                self.kernel, self.memory - self.used_bytes, path[depth - first], first
-            )
-            path[depth - first :] = path[depth - first :] if again is None else again[::-1]
+            free_bytes = self.memory - self.used_bytes
+            prefix = _retrace_path(self.kernel, free_bytes, path[depth - first], first)
+            if prefix is not None:
+                path[depth - first :] = prefix[::-1]
         return np.array(path[::-1], np.uint64).reshape(-1, self.kernel.words)
 
-    def _least_predecessor(self, row: Rows, known: int, firsts: list[int], lasts: list[int]) -> int:
+    def _least_predecessor(self, row: Rows, parent: int, starts: list[int], ends: list[int]) -> int:
         """The id of the least predecessor of a row in a level; of any predecessor if halted.
-        known: the id of one predecessor. firsts, lasts: where the level begins and ends in each
-        partition.
+
+        parent: the id of one predecessor.
+        starts, ends: where the level begins and ends in each partition.
         """
-        for part, first, last in zip(self._parts, firsts, lasts, strict=True):
-            least = self.row(known)
-            look = partial(
-                KERNELS.least_predecessor, part.p, first, last, address_of(row), address_of(least)
+        for part, start, end in zip(self._parts, starts, ends, strict=True):
+            least = self.row(parent)
+            scan = partial(
+                KERNELS.least_predecessor, part.p, start, end, address_of(row), address_of(least)
             )
-            while (position := look()) == -2 and part.enlarge():
-                pass
-            known = known if position < 0 else position * len(self._parts) + part.me
-        return known
+            position = scan()
+            while position == -2 and part.enlarge():  # the successor buffer was too small
+                position = scan()
+            if position >= 0:
+                parent = position * len(self._parts) + part.me
+        return parent
 
     @property
     def _ends_by_partition(self) -> list[list[int]]:
@@ -758,44 +759,40 @@ class MemorySearch(StateStore):
         for first, last in pairwise([[0] * len(self._parts), *self._ends_by_partition]):
             yield [part.rows()[a:b] for part, a, b in zip(self._parts, first, last, strict=True)]
 
-    def known(self) -> SearchCounters:
+    def counters(self) -> SearchCounters:
         """The counters and witnesses at the end of the last finished level."""
         if not self._ends and self._checkpoint:
-            return self._checkpoint.known()
-        kept = self._level_counters()
-        n = len(self._parts)
-        depth = len(self._ends) - 1
+            return self._checkpoint.counters()
+        transitions, cut, *stats = self._level_counters()
         witnesses = {
-            which: ([int(w) for w in self._parts[state % n].rows()[state // n]], at)
-            for which, (state, at) in self._found.witnesses.items()
-            if at <= depth
+            which: (self.row(state).tolist(), depth)
+            for which, (state, depth) in self._findings.witnesses.items()
+            if depth < len(self._ends)
         }
-        return SearchCounters(kept[0], kept[2:], kept[1], self._outside, witnesses)
+        return SearchCounters(transitions, stats, cut, self._outside, witnesses)
 
     def finished(self) -> FinishedLevels | None:
-        """The levels up to the one that was expanded last, with the counters from before that
-        expansion; None if no level was ready for expansion.
+        """The levels up to the one that was expanded last, with the counters from before that.
+
+        None if no level was ready for expansion.
         """
         if not any(part.end for part in self._parts):
             return None
-        kept = self._level_counters()
-        depth = self._depth
+        transitions, cut, *stats = self._level_counters()
         witnesses = {
-            which: found for which, found in self._found.witnesses.items() if found[1] <= depth
+            which: (state, depth)
+            for which, (state, depth) in self._findings.witnesses.items()
+            if depth <= self._depth
         }
-        known = SavedLevels([], kept[0], kept[2:], kept[1], self._outside, witnesses)
-        return FinishedLevels(self._parts, self._ends_by_partition[: depth + 1], known, self._took)
+        counters = SavedLevels([], transitions, stats, cut, self._outside, witnesses)
+        ends = self._ends_by_partition[: self._depth + 1]
+        return FinishedLevels(self._parts, ends, counters, self._durations)
 
     def _level_counters(self) -> list[int]:
         """The counters of all partitions before the level that was expanded last."""
-        kept = np.sum([part.level_counters for part in self._parts], axis=0)
-        return [
-            int(n)
-            for n in kept
-            + np.array(
-                [self._base_totals.transitions, self._base_totals.cut, *self._base_totals.stats]
-            )
-        ]
+        counts = np.sum([part.level_counters for part in self._parts], axis=0)
+        base = self._base_totals
+        return [int(n) for n in counts + np.array([base.transitions, base.cut, *base.stats])]
 
     # -- sums
 
@@ -807,7 +804,7 @@ class MemorySearch(StateStore):
     def _depth(self) -> int:
         return self._parts[0].depth
 
-    def _totals(self) -> _Totals:
+    def _sum_totals(self) -> _Totals:
         totals = self._base_totals
         for part in self._parts:
             totals = _Totals(
@@ -817,5 +814,5 @@ class MemorySearch(StateStore):
             )
         return totals
 
-    def _note_peak(self, more: int = 0) -> None:
+    def _update_peak(self, more: int = 0) -> None:
         self._peak = max(self._peak, more + sum(part.used_bytes for part in self._parts))

@@ -1,4 +1,4 @@
-"""The states of a search, in one partition or one for each thread: reading them, and finding one.
+"""Queries of the stored states of a search, which has one partition or one for each thread.
 
 A state's id is below 2**32: local number * number of partitions + number of its partition.
 """
@@ -30,7 +30,7 @@ SWEEP_ROWS = 1 << 20  # states between two checks of the limits
 
 
 class StateStore:
-    """The states found so far."""
+    """The states found so far. The searches extend this class."""
 
     def __init__(self, kernel: Kernel, memory: int) -> None:
         self.kernel = kernel
@@ -39,8 +39,8 @@ class StateStore:
         self._end: float | None = None  # the time limit, as a time of perf_counter
         self._parts = [Partition(kernel, 0, 1, memory, halt=self._halt.cell)]
         self.threads = 1
-        # (seconds, function), see `Search`
-        self.better: tuple[float, Callable[[], Kernel]] | None = None
+        # (seconds, function), see `MemorySearch`
+        self.upgrade: tuple[float, Callable[[], Kernel]] | None = None
         self._cpu = time.process_time()  # when the search began
         self._ends: list[int] = []  # number of states up to the end of each finished level
 
@@ -65,14 +65,11 @@ class StateStore:
 
     def row(self, state_id: int) -> Rows:
         """The row of a state."""
-        return np.array(
-            self._parts[state_id % len(self._parts)].rows()[state_id // len(self._parts)]
-        )
+        local, owner = divmod(state_id, len(self._parts))
+        return np.array(self._parts[owner].rows()[local])
 
     def find(self, row: Rows) -> int | None:
-        """The id of a state (of its orbit's representative, with symmetry), or None if it was not
-        reached.
-        """
+        """The id of a state, or of its orbit's representative; None if it is not stored."""
         wanted = np.ascontiguousarray(self._canonical(np.array(row, np.uint64).reshape(1, -1)))
         for part in self._parts:
             state = TABLE_KERNELS.lookup(part.p, address_of(wanted))
@@ -93,9 +90,7 @@ class StateStore:
         )
 
     def sample(self, count: int) -> Rows:
-        """Up to `count` stored states: the same for any number of threads, in memory and on
-        disk.
-        """
+        """Up to `count` stored states, the same for any number of threads and from disk."""
         return sample_rows(self.states(), self.kernel.words, count)
 
     def states(self) -> Iterator[Rows]:
@@ -122,21 +117,20 @@ class StateStore:
         return hit
 
     def has_deadlock(self, terminal_address: int, depth: int | None) -> bool:
-        """Is there an expanded state up to this depth that no step changes and that is not
-        terminal? Raises TimeLimitExceeded.
+        """Does an expanded state up to this depth have only stuttering steps and is not terminal?
+
+        Raises TimeLimitExceeded.
         """
         stats = np.zeros_like(self._parts[0].stats)
         event = np.zeros(4, np.int64)
-        last = (
-            None
-            if depth is None or depth >= len(self._ends) or len(self._parts) > 1
-            else self._ends[depth]
-        )
+        last = None
+        if depth is not None and depth < len(self._ends) and len(self._parts) == 1:
+            last = self._ends[depth]
         with self.halting():
             for part in self._parts:
-                to = part.source if last is None else min(part.source, last)
+                end = part.source if last is None else min(part.source, last)
                 state = FORGET_KERNELS.first_stuck(
-                    part.p, 0, to, terminal_address, address_of(stats), address_of(event)
+                    part.p, 0, end, terminal_address, address_of(stats), address_of(event)
                 )
                 self.check_halt(state != -2)
                 if state >= 0:
@@ -144,9 +138,7 @@ class StateStore:
         return False
 
     def canonical(self, row: Rows) -> Rows:
-        """The row that stands for this one in the search: the row itself without symmetry and
-        reduction.
-        """
+        """The row under which the search stores this one, after symmetry and reduction."""
         return np.asarray(self._canonical(row.reshape(1, -1))[0])
 
     def _canonical(self, rows: Rows) -> Rows:
@@ -159,21 +151,23 @@ class StateStore:
             canonical[i] = self._parts[0].plan(row)
         return canonical
 
-    def _improve(self) -> None:
-        """Switches to the optimised functions of the spec, once the search has run long enough to
-        pay for compiling them.
-        """
-        if self.better and time.process_time() - self._cpu > self.better[0] * self.threads:
-            try:
-                with enforce_deadline(self._end):
-                    kernel = self.better[1]()
-            except (TimeLimitExceeded, KeyboardInterrupt):  # the search notices the limit by itself
-                return
-            self.halt_with(kernel.halts)
-            self.kernel = kernel
-            self.better = None
-            for part in self._parts:
-                part.use(self.kernel)
+    def _upgrade_if_due(self) -> None:
+        """Switches to optimised code, once the search has run long enough to pay for it."""
+        if not self.upgrade:
+            return
+        break_even_seconds, optimise = self.upgrade
+        if time.process_time() - self._cpu <= break_even_seconds * self.threads:
+            return
+        try:
+            with enforce_deadline(self._end):
+                kernel = optimise()
+        except (TimeLimitExceeded, KeyboardInterrupt):  # the search notices the limit by itself
+            return
+        self.halt_with(kernel.halts)
+        self.kernel = kernel
+        self.upgrade = None
+        for part in self._parts:
+            part.use(kernel)
 
     # -- used by code that loops over the states itself
 
@@ -212,8 +206,9 @@ class StateStore:
         self._halt.others.update(cells)
 
     def check_halt(self, done: bool) -> None:
-        """Raises KeyboardInterrupt after Ctrl-C; raises TimeLimitExceeded at the time limit, or if
-        `done` is false: a loop was cut short.
+        """Raises KeyboardInterrupt after Ctrl-C, and TimeLimitExceeded at the time limit.
+
+        done: false if a loop was cut short, which also counts as the time limit.
         """
         if self._halt.interrupted:
             raise KeyboardInterrupt

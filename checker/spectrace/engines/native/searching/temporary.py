@@ -16,32 +16,27 @@ SPARE_DISK = 0.5  # fraction of the free disk space that a search in the cache f
 
 
 def make_temporary_folder(
-    name: str, about: dict[str, Any], same: dict[str, str], version: str
+    name: str, settings: dict[str, Any], input_hashes: dict[str, str], version: str
 ) -> SearchFolder:
-    """A new temporary folder beside the cache. Also removes the folders that ended processes have
-    left there. about, same, version: see `SearchFolder`.
-    """
-    around = _first_writable(
-        [
-            base / "spectrace" / "searches"
-            for base in (cache.user_folder(), Path(tempfile.gettempdir()))
-            if base
-        ]
-    )
-    for path in filter(_is_orphan, around.iterdir()):
-        left = SearchFolder(path, False, {}, {}, version, made=True)
+    """Makes a temporary folder beside the cache, and removes those that dead processes left."""
+    bases = (cache.user_folder(), Path(tempfile.gettempdir()))
+    parent = _first_writable([base / "spectrace" / "searches" for base in bases if base])
+    for path in filter(_is_orphan, parent.iterdir()):
+        orphan = SearchFolder(path, False, {}, {}, version, owns_folder=True)
         with suppress(CheckpointError, OSError):
-            left.hold()()
-            left.remove()
-    path = Path(tempfile.mkdtemp(prefix=f"{name}-{os.getpid()}-", dir=around))
+            orphan.hold()()
+            orphan.remove()
+    path = Path(tempfile.mkdtemp(prefix=f"{name}-{os.getpid()}-", dir=parent))
     spare = int(shutil.disk_usage(path).free * SPARE_DISK)
-    return SearchFolder(path, False, about, same, version, spare, temporary=True, made=True)
+    return SearchFolder(
+        path, False, settings, input_hashes, version, spare, temporary=True, owns_folder=True
+    )
 
 
 def _is_orphan(path: Path) -> bool:
     """Has the process that made this folder ended?
 
-    A new folder is not locked yet, so the lock alone cannot tell.
+    A new folder is not locked yet, so the lock does not show this.
     """
     try:
         os.kill(int(path.name.split("-")[-2]), 0)
