@@ -1,4 +1,4 @@
-; made from c4fbbf2c70a643a14f741820ad578650b6518a5767569a22cc8a9f3e2552a850
+; made from 642ac584ce15279b7f0c7058757c14ade1b1d065871b64d9c075c11a982c2b24
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4

@@ -1,4 +1,4 @@
-; made from 9bf21e1a5a5d78e83374c539de6c2b3730359f6210870f01856c8bef8a18d8ea
+; made from 7185a6e169961f7c8aa6ae09f4d7da671989e622d5cec8ce42d2b8dd88439bc0
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = shl nsw i64 %3, 3

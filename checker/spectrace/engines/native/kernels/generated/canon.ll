@@ -1,4 +1,4 @@
-; made from 379386d75fa2be3dfae8aaa43e8ff1c4c24d31365b03b4c87cfc0e4d3fe3e4a3
+; made from 2753b3b393e0dcf14ef10f44889fe2616192c0ea040246b087fea603bb8016d2
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 8

@@ -1,4 +1,4 @@
-; made from 4026c38f0957ab1ba916fa144951cf2ea05b3f1bcb1ce3dd20a6d75052fcbb58
+; made from b82a1541c1ec052968b7c195983a0ec5bcc123e2a1f9ec5355c2ce551c6bd2d0
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null

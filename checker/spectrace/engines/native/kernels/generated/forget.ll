@@ -1,4 +1,4 @@
-; made from 12b96ccb91045327e1eb49e22e8034b83414b6222e1927367010920d9b7edca7
+; made from 550bad47188d59e6020107d2c92041795b34b09c4ca55871168d11c91e915aee
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr

@@ -1,4 +1,4 @@
-; made from d146f5be86b24585d2d8720560208b8753191af9461e183e4b626109c9bf8653
+; made from e69292be6fd9876a664df42b0f16bbb3948b1f88590fb64ab85580a7cef54886
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {

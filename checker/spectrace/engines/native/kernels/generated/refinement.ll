@@ -1,4 +1,4 @@
-; made from f8001755ffbbf9d51c8bb6a737ba7a15d119995a0645afd9bd973f9a1fb04f81
+; made from 685b25211092cecef5e667a0ea955e97284502173b3d112fe3565c3803ef4b5b
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, i64 %6) nounwind {
   %8 = getelementptr i8, ptr %2, i64 72

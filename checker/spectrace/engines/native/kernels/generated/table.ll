@@ -1,4 +1,4 @@
-; made from a1a10d3b0991bda2c60b6f335b249699d90e19682f03dc2116a54b72f99f3e38
+; made from 4a21d10970446df9fedd56189900457c4a03b9e975ec6f8176f5282b6cd03a2b
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
