@@ -52,8 +52,8 @@ def spare(tmp_path: Path) -> Path:
 
 def test_what_no_instance_needs_is_listed_with_its_place(cli: Command, spare: Path) -> None:
     assert cli("show", spare, "--unused").out.splitlines() == [
-        f"{spare}:4: member blue of Color is never the value of anything",
-        f"{spare}:6: field m of Ask is read by nobody",
+        f"{spare}:4: member blue of Color never occurs in a state",
+        f"{spare}:6: field m of Ask is never read",
         f"{spare}:7: variable seen has no effect on anything else",
         f"{spare}:17: action Back never happens",
         f"{spare}:26: discard on Ask discards nothing",
@@ -63,7 +63,7 @@ def test_what_no_instance_needs_is_listed_with_its_place(cli: Command, spare: Pa
     assert data["unused"][0] == {
         "kind": "member",
         "name": "blue of Color",
-        "why": "is never the value of anything",
+        "why": "never occurs in a state",
         "line": 4,
     }
 
@@ -71,13 +71,13 @@ def test_what_no_instance_needs_is_listed_with_its_place(cli: Command, spare: Pa
 def test_a_limit_is_reported(spare: Path) -> None:
     answer = unused(spare, time_limit=0.0)
     assert answer.partly == ["one", "other"]
-    assert answer.lines()[-1] == "not all states were looked at: one, other"
+    assert answer.lines()[-1] == "not all states were explored: one, other"
 
 
 def test_nothing_is_unused(cli: Command) -> None:
     assert (
         cli("show", "two_phase_commit", "--unused").out
-        == "two_phase_commit needs all that it declares\n"
+        == "two_phase_commit has no unused declarations\n"
     )
 
 

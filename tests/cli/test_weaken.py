@@ -151,7 +151,7 @@ def test_changes_get_the_verdict_of_the_reference_interpreter(name: str, step: i
     trials = MutantRunner(instance, {}, True, 2000, None)
     todo = generate_mutants(spec, find_declaration(spec, None))
     assert name != "everything" or {c.edit.kind for c in todo} == {*KINDS}
-    assert name != "everything" or "`len(seen) * 2 > 2` with a member less" in {
+    assert name != "everything" or "`len(seen) * 2 > 2` with one member fewer" in {
         c.edit.text for c in todo
     }
     for change in todo[::step]:

@@ -142,7 +142,7 @@ def check(
 
 
 def _warn_about_removed_sizes(model: Model, names: Iterable[str]) -> list[str]:
-    from spectrace.core.instantiate.sizes import removed_sizes
+    from spectrace.core.typed.removed_params import removed_sizes
 
     return [
         f"{model.name} has no `{name}` any more: capacities grow as needed"

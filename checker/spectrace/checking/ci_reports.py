@@ -1,8 +1,8 @@
-"""Reports of tested specs for other programs: JUnit XML, SARIF, and annotations of GitHub.
+"""Reports of tested specs for other programs: JUnit XML, SARIF and GitHub annotations.
 
-Texts and names come from specs and from the file system, so each format gets them escaped, and
-characters that none can carry are spelt out (`\\x1b`). Files are named relative to the checkout of
-a CI job, else to the current folder.
+Texts and names come from specs and from the file system, so they are escaped for each format, and
+characters that no format allows are written as escapes (`\\x1b`). Paths are relative to the
+checkout of a CI job, or else to the current folder.
 """
 
 from __future__ import annotations
@@ -60,13 +60,20 @@ class CiFinding:
 def collect_findings(cases: Iterable[Case]) -> Iterator[CiFinding]:
     """The errors in the specs, and the instances with an unexpected or unknown result."""
     for case in cases:
-        for d in case.diagnostics:
-            lines = [
-                d.message,
-                *([f"expected: {d.expected}"] if d.expected else []),
-                *([f"hint: {d.hint}"] if d.hint else []),
-            ]
-            yield CiFinding(d.code, "error", case.title, "\n".join(lines), d.source.name, d.span)
+        for diagnostic in case.diagnostics:
+            lines = [diagnostic.message]
+            if diagnostic.expected:
+                lines.append(f"expected: {diagnostic.expected}")
+            if diagnostic.hint:
+                lines.append(f"hint: {diagnostic.hint}")
+            yield CiFinding(
+                diagnostic.code,
+                "error",
+                case.title,
+                "\n".join(lines),
+                diagnostic.source.name,
+                diagnostic.span,
+            )
         if case.status in OUTCOMES and not case.diagnostics:
             rule, level, _ = OUTCOMES[case.status]
             span = Span(case.line, 1, case.line, 1) if case.line else None
@@ -76,45 +83,45 @@ def collect_findings(cases: Iterable[Case]) -> Iterator[CiFinding]:
 def relative(file: str) -> str:
     """The path from the checkout, or the absolute path if the file lies elsewhere."""
     path = os.path.abspath(file)
-    for top in (*(os.environ.get(name) for name in CHECKOUTS), os.getcwd()):
-        if top and Path(path).is_relative_to(top := os.path.abspath(top)):
-            return os.path.relpath(path, top)
+    for root in (*(os.environ.get(name) for name in CHECKOUTS), os.getcwd()):
+        if root and Path(path).is_relative_to(os.path.abspath(root)):
+            return os.path.relpath(path, root)
     return path
 
 
 # JUnit
 
 
-def junit(found: Sequence[Case]) -> str:
+def junit(cases: Sequence[Case]) -> str:
     """A JUnit report: a suite for each spec, a test for each instance."""
     from xml.etree import ElementTree as xml
 
     root = xml.Element("testsuites", name="spectrace")
-    for file, spec in dict.fromkeys((c.file, c.spec) for c in found):
-        mine = [c for c in found if (c.file, c.spec) == (file, spec)]
+    for file, spec in dict.fromkeys((c.file, c.spec) for c in cases):
+        suite_cases = [c for c in cases if (c.file, c.spec) == (file, spec)]
         name = printable(spec)
         counts = {
-            "tests": len(mine),
-            "failures": sum(c.status == "FAIL" for c in mine),
-            "errors": sum(c.status == "unknown" for c in mine),
-            "skipped": sum(c.status == "skipped" for c in mine),
+            "tests": len(suite_cases),
+            "failures": sum(c.status == "FAIL" for c in suite_cases),
+            "errors": sum(c.status == "unknown" for c in suite_cases),
+            "skipped": sum(c.status == "skipped" for c in suite_cases),
         }
-        seconds = f"{sum(c.seconds for c in mine):.3f}"
+        seconds = f"{sum(c.seconds for c in suite_cases):.3f}"
         suite = xml.SubElement(
             root,
             "testsuite",
             {"name": name, "time": seconds, **{k: str(n) for k, n in counts.items()}},
         )
-        for c in mine:
-            place = {"file": printable(relative(file))} if file else {}
-            place |= {"line": str(c.line)} if c.line else {}
-            about = {
+        for c in suite_cases:
+            location = {"file": printable(relative(file))} if file else {}
+            location |= {"line": str(c.line)} if c.line else {}
+            attributes = {
                 "classname": name,
                 "name": c.instance or "(the spec)",
                 "time": f"{c.seconds:.3f}",
-                **place,
+                **location,
             }
-            case = xml.SubElement(suite, "testcase", about)
+            case = xml.SubElement(suite, "testcase", attributes)
             if c.status in OUTCOMES:
                 kind = "failure" if c.status == "FAIL" else "error"
                 message = printable(c.problems[0]) if c.problems else "failed"
@@ -130,18 +137,18 @@ def junit(found: Sequence[Case]) -> str:
 # SARIF
 
 
-def sarif(found: Sequence[Case]) -> str:
+def sarif(cases: Sequence[Case]) -> str:
     """A SARIF 2.1.0 log.
 
     The steps of a counterexample are a code flow, which viewers show beside the spec.
     """
     import json
 
-    all_findings = list(collect_findings(found))
+    all_findings = list(collect_findings(cases))
     texts = {rule: text for rule, _, text in OUTCOMES.values()} | CODES
     rules = [
-        {"id": rule, "shortDescription": _message(texts[rule])}
-        for rule in dict.fromkeys(f.rule for f in all_findings)
+        {"id": rule, "shortDescription": _sarif_message(texts[rule])}
+        for rule in dict.fromkeys(finding.rule for finding in all_findings)
     ]
     log = {
         "$schema": "https://json.schemastore.org/sarif-2.1.0.json",
@@ -150,41 +157,37 @@ def sarif(found: Sequence[Case]) -> str:
             {
                 "tool": {"driver": {"name": "spectrace", "rules": rules}},
                 "columnKind": "unicodeCodePoints",
-                "results": [_result(f) for f in all_findings],
+                "results": [_sarif_result(finding) for finding in all_findings],
             }
         ],
     }
     return json.dumps(log, indent=1) + "\n"
 
 
-def _result(f: CiFinding) -> dict[str, Any]:
+def _sarif_result(finding: CiFinding) -> dict[str, Any]:
     result: dict[str, Any] = {
-        "ruleId": f.rule,
-        "level": f.level,
-        "message": _message(f"{f.title}: {f.text}"),
+        "ruleId": finding.rule,
+        "level": finding.level,
+        "message": _sarif_message(f"{finding.title}: {finding.text}"),
     }
-    if f.file:
-        result["locations"] = [_location(f.file, f.span)]
-    if f.steps and f.file:
-        steps = [
-            {
-                "location": {
-                    **_location(f.file, Span(line, 1, line, 1) if line else None),
-                    "message": _message(label),
-                }
-            }
-            for label, line in f.steps
-        ]
+    if finding.file:
+        result["locations"] = [_sarif_location(finding.file, finding.span)]
+    if finding.steps and finding.file:
+        steps = []
+        for label, line in finding.steps:
+            span = Span(line, 1, line, 1) if line else None
+            location = _sarif_location(finding.file, span)
+            steps.append({"location": {**location, "message": _sarif_message(label)}})
         result["codeFlows"] = [{"threadFlows": [{"locations": steps}]}]
     return result
 
 
-def _message(text: str) -> dict[str, str]:
+def _sarif_message(text: str) -> dict[str, str]:
     """A SARIF message. Single braces would be placeholders (section 3.11.5)."""
     return {"text": printable(text).replace("{", "{{").replace("}", "}}")}
 
 
-def _location(file: str, span: Span | None) -> dict[str, Any]:
+def _sarif_location(file: str, span: Span | None) -> dict[str, Any]:
     region = {"startLine": span.line if span else 1}
     if span and (span.line, span.column) < (span.end_line, span.end_column):
         region |= {
@@ -205,28 +208,28 @@ def _location(file: str, span: Span | None) -> dict[str, Any]:
 # GitHub
 
 
-def github(found: Iterable[Case]) -> str:
-    """Workflow commands that make GitHub show errors beside the lines of a pull request; one line
-    each.
-    """
-    return "".join(_annotation(f) + "\n" for f in collect_findings(found))
+def github(cases: Iterable[Case]) -> str:
+    """Workflow commands, one per line, that make GitHub show errors in a pull request."""
+    return "".join(_annotation(finding) + "\n" for finding in collect_findings(cases))
 
 
-def _annotation(f: CiFinding) -> str:
-    place = {"file": relative(f.file)} if f.file else {}
-    place |= {"line": str(f.span.line)} if f.span else {}
-    given = {**place, "title": f"spectrace: {f.title}"}
-    text = f.text if len(f.text) <= MAX_ANNOTATION else f.text[:MAX_ANNOTATION] + "…"
-    properties = ",".join(f"{name}={_escaped_property(value)}" for name, value in given.items())
-    return f"::{f.level} {properties}::{_escaped_message(text)}"
+def _annotation(finding: CiFinding) -> str:
+    location = {"file": relative(finding.file)} if finding.file else {}
+    location |= {"line": str(finding.span.line)} if finding.span else {}
+    values = {**location, "title": f"spectrace: {finding.title}"}
+    text = (
+        finding.text if len(finding.text) <= MAX_ANNOTATION else finding.text[:MAX_ANNOTATION] + "…"
+    )
+    properties = ",".join(f"{name}={_escape_property(value)}" for name, value in values.items())
+    return f"::{finding.level} {properties}::{_escape_message(text)}"
 
 
-def _escaped_message(text: str) -> str:
+def _escape_message(text: str) -> str:
     return printable(text.replace("%", "%25")).replace("\n", "%0A")
 
 
-def _escaped_property(text: str) -> str:
-    return _escaped_message(text).replace(":", "%3A").replace(",", "%2C")
+def _escape_property(text: str) -> str:
+    return _escape_message(text).replace(":", "%3A").replace(",", "%2C")
 
 
 __all__ = ["github", "junit", "one_line", "printable", "relative", "sarif"]

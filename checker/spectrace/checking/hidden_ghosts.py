@@ -1,10 +1,8 @@
 """Confirms that liveness holds although an instance hides ghosts that fair actions write.
 
 A step that changes only such a ghost satisfies the fairness of its action, so the full protocol may
-have
-fair behaviours that the instance lacks. First every step of these actions is counted as taken,
-which
-at most doubles the states. Only if that gives a counterexample are the ghosts themselves explored.
+have fair behaviours that the instance lacks. First every step of these actions is counted as taken,
+which at most doubles the states. Only if that gives a counterexample are the ghosts explored.
 """
 
 from __future__ import annotations
@@ -70,9 +68,7 @@ def search_and_confirm(
 
 
 def _ghosts_of_fair_actions(instance: Instance, whole: Model) -> dict[int, set[str]]:
-    """The hidden ghosts that fair actions write, by the index of the action; none if fairness
-    decides no verdict.
-    """
+    """The hidden ghosts that each fair action writes; empty if no verdict depends on fairness."""
     if not instance.refines_fairly and all(t.kind == "recoverable" for t in instance.temporal):
         return {}
     hidden = whole.vars.keys() - instance.model.vars.keys()

@@ -27,23 +27,24 @@ from spectrace.report import text as report
 from spectrace.report.names import TraceNamer
 from spectrace.report.trace import JsonEncoder
 
-# a step of a printed behaviour; its changes are on the lines below
+# a step of a printed trace; its changes are on the lines below
 NUMBERED = re.compile(r"\s*\d+  +(?=[^\W\d])(.*)")
 
 
 class Scenarios(CommandResult):
     """Which scenarios are possible.
 
-    verdict: of a single scenario "possible", "impossible" or "unknown"; of several "as_expected",
-    "unexpected" or "unknown". found: the result of each. trace: the behaviour of the first
-    scenario, or its longest possible prefix.
+    verdict: for a single scenario "possible", "impossible" or "unknown"; for several
+        "as_expected", "unexpected" or "unknown".
+    found: the outcome of each.
+    trace: the trace of the first scenario, or its longest possible prefix.
     """
 
     def __init__(
-        self, found: Sequence[tuple[Instance, ScenarioOutcome]], seconds: float = 0.0
+        self, results: Sequence[tuple[Instance, ScenarioOutcome]], seconds: float = 0.0
     ) -> None:
-        self.instances = [i for i, _ in found]
-        self.found = [f for _, f in found]
+        self.instances = [instance for instance, _ in results]
+        self.found = [outcome for _, outcome in results]
         self.total = seconds
 
     @property
@@ -54,42 +55,42 @@ class Scenarios(CommandResult):
     def verdict(self) -> str:  # type: ignore[override]
         if len(self.found) == 1:
             return self.found[0].status
-        if any(f.status == "unknown" for f in self.found):
+        if any(outcome.status == "unknown" for outcome in self.found):
             return "unknown"
-        return "as_expected" if all(f.expected for f in self.found) else "unexpected"
+        return "as_expected" if all(outcome.expected for outcome in self.found) else "unexpected"
 
     @property
     def exit(self) -> int:
-        if any(f.stopped_by == "interrupt" for f in self.found):
+        if any(outcome.stopped_by == "interrupt" for outcome in self.found):
             return Exit.INTERRUPTED
-        if any(f.status != "unknown" and not f.expected for f in self.found):
+        if any(outcome.status != "unknown" and not outcome.expected for outcome in self.found):
             return Exit.VIOLATED
-        return Exit.UNKNOWN if any(f.status == "unknown" for f in self.found) else Exit.OK
+        return (
+            Exit.UNKNOWN if any(outcome.status == "unknown" for outcome in self.found) else Exit.OK
+        )
 
     def lines(self) -> list[str]:
-        out: report.Lines = []
-        for i, f in zip(self.instances, self.found, strict=True):
-            out += [Text("")] if out else []
-            out += [report.format_title(i), *verdict_of(f)]
-            if f.trace is not None and (len(self.found) == 1 or not f.expected):
-                out += [Text(""), *report.format_trace(i, f.trace)]
-                out += [Text(""), Text(f.message)] if f.status == "impossible" else []
-                strict = (
-                    f.status == "impossible" and not f.loose and not f.text.startswith("expect ")
-                )
-                out += (
-                    [Text("With `...` before it other steps may come first.", report.DIM)]
-                    if strict
-                    else []
-                )
-        return to_lines(out)
+        lines: report.Lines = []
+        for instance, outcome in zip(self.instances, self.found, strict=True):
+            if lines:
+                lines.append(Text(""))
+            lines += [report.format_title(instance), *format_verdict(outcome)]
+            if outcome.trace is None or (outcome.expected and len(self.found) > 1):
+                continue
+            lines += [Text(""), *report.format_trace(instance, outcome.trace)]
+            if outcome.status == "impossible":
+                lines += [Text(""), Text(outcome.message)]
+                if not outcome.loose and not outcome.text.startswith("expect "):
+                    hint = "Put `...` before it to let other steps come first."
+                    lines.append(Text(hint, report.DIM))
+        return to_lines(lines)
 
     def data(self) -> dict[str, Any]:
-        told = [_data(i, f) for i, f in zip(self.instances, self.found, strict=True)]
+        pairs = zip(self.instances, self.found, strict=True)
         return {
             "verdict": self.verdict,
             "ok": not self.exit,
-            "scenarios": told,
+            "scenarios": [_to_json(instance, outcome) for instance, outcome in pairs],
             "seconds": self.total,
         }
 
@@ -100,59 +101,60 @@ class Scenarios(CommandResult):
         from spectrace.report.diagrams.diagram import Diagram, diagram_from_trace
         from spectrace.report.diagrams.formats import render_diagram
 
-        i = self.instances[0]
-        f = self.found[0]
-        claim = f"`{f.text}` cannot follow" if f.status == "impossible" else f.message
-        told: dict[str, Any] = {
-            "title": f"{i.model.name} · {i.name}",
-            "claim": f"{f.status}: {claim}",
+        instance = self.instances[0]
+        outcome = self.found[0]
+        captions: dict[str, Any] = {
+            "title": f"{instance.model.name} · {instance.name}",
+            "claim": f"{outcome.status}: {_format_claim(outcome)}",
+            "why": [outcome.message] if outcome.status == "impossible" else [],
         }
-        told["why"] = [f.message] if f.status == "impossible" else []
-        return render_diagram(
-            diagram_from_trace(i, f.trace, **told) if f.trace else Diagram(**told), form
-        )
+        if outcome.trace:
+            return render_diagram(diagram_from_trace(instance, outcome.trace, **captions), form)
+        return render_diagram(Diagram(**captions), form)
 
 
-def verdict_of(f: ScenarioOutcome) -> report.Lines:
-    """The verdict of a scenario."""
-    name = f"{f.scenario.name} — " if f.scenario.name else ""
-    claim = f"`{f.text}` cannot follow" if f.status == "impossible" else f.message
-    colour = report.DOUBT if f.status == "unknown" else report.GOOD if f.expected else report.BAD
-    said = (
-        []
-        if f.expected or f.status == "unknown" or not f.scenario.name
-        else [Text("  the spec says otherwise", report.DOUBT)]
-    )
-    head = Text.assemble((f"{f.status}:", colour), f" {name}{claim}")
-    broken = [Text.assemble(("  violated:", report.BAD), f" {v.message}") for v in f.violations]
-    return [
-        head,
-        *said,
-        *broken,
-        Text(f"  {report.format_count(f.states, 'state')} looked at", report.DIM),
-    ]
+def _format_claim(outcome: ScenarioOutcome) -> str:
+    return f"`{outcome.text}` cannot follow" if outcome.status == "impossible" else outcome.message
 
 
-def _data(i: Instance, f: ScenarioOutcome) -> dict[str, Any]:
-    source = i.model.source.name
-    first = f.scenario.span
+def format_verdict(outcome: ScenarioOutcome) -> report.Lines:
+    """The verdict of a scenario, with the violations along its trace."""
+    name = f"{outcome.scenario.name} — " if outcome.scenario.name else ""
+    is_unknown = outcome.status == "unknown"
+    if is_unknown:
+        colour = report.DOUBT
+    else:
+        colour = report.GOOD if outcome.expected else report.BAD
+    lines = [Text.assemble((f"{outcome.status}:", colour), f" {name}{_format_claim(outcome)}")]
+    if name and not outcome.expected and not is_unknown:
+        lines.append(Text("  the spec declares the opposite", report.DOUBT))
+    for violation in outcome.violations:
+        lines.append(Text.assemble(("  violated:", report.BAD), f" {violation.message}"))
+    lines.append(Text(f"  {report.format_count(outcome.states, 'state')} explored", report.DIM))
+    return lines
+
+
+def _to_json(instance: Instance, outcome: ScenarioOutcome) -> dict[str, Any]:
+    source = instance.model.source.name
+    span = outcome.scenario.span
     return {
-        "spec": i.model.name,
+        "spec": instance.model.name,
         "file": source,
-        "instance": i.name,
-        "scenario": f.scenario.name or None,
-        "line": first.line if first and f.scenario.name else None,
-        "status": f.status,
-        "expected": "possible" if f.scenario.possible else "impossible",
-        "message": f.message,
-        "step": f.at + 1 if f.status == "impossible" else None,
-        "why": f.why or None,
+        "instance": instance.name,
+        "scenario": outcome.scenario.name or None,
+        "line": span.line if span and outcome.scenario.name else None,
+        "status": outcome.status,
+        "expected": "possible" if outcome.scenario.possible else "impossible",
+        "message": outcome.message,
+        "step": outcome.at + 1 if outcome.status == "impossible" else None,
+        "why": outcome.why or None,
         "violations": [
-            {"property": v.property, "step": v.step, "message": v.message} for v in f.violations
+            {"property": v.property, "step": v.step, "message": v.message}
+            for v in outcome.violations
         ],
-        "states": f.states,
-        "stopped_by": f.stopped_by,
-        "trace": JsonEncoder(i).trace(f.trace),
+        "states": outcome.states,
+        "stopped_by": outcome.stopped_by,
+        "trace": JsonEncoder(instance).trace(outcome.trace),
     }
 
 
@@ -170,39 +172,44 @@ def scenario(
 ) -> Scenarios:
     """Are these steps possible, in this order? If not, which guard forbids them?
 
-        found = spectrace.scenario("two_phase_commit", ["RM1: Prepare", "...", "TM: DecideCommit"])
-        assert found.verdict == "possible", found
+        result = spectrace.scenario("two_phase_commit", ["RM1: Prepare", "...", "TM: DecideCommit"])
+        assert result.verdict == "possible", result
 
     steps: as they are printed, `...` for any steps between, and `expect EXPR` for a condition; or
-    the name of a scenario in the spec. By default all scenarios of the spec are looked at. Raises
-    what `bind` does, and SpecErrors for mistakes in the steps.
+    the name of a scenario in the spec. By default all scenarios of the spec are checked.
+
+    Raises what `bind` does, and SpecErrors for errors in the steps.
     """
     started = time.perf_counter()
     arguments.check_numbers(1, max_states=max_states, max_memory=max_memory)
     limits = Limits(max_states, None, max_memory, time_limit)
     model = model_of(spec)
     text = join_steps(steps)
-    declared = {x.name: x for x in model.scenarios}
+    declared = {s.name: s for s in model.scenarios}
     if text and text.strip() not in declared:
         from spectrace.language.load import parse_steps
 
-        bound, rest = bind_within(model, instance, sizes, limits, faults)
-        more, one = parse_steps(replace(model, network=bound.model.network), text, bound.names)
-        with locating_errors(more, False):
-            bound = replace(bound, model=replace(bound.model, source=more.source))
-            return Scenarios(
-                [(bound, follow_scenario(bound, one, rest))], time.perf_counter() - started
-            )
+        bound, remaining = bind_within(model, instance, sizes, limits, faults)
+        extended, parsed = parse_steps(
+            replace(model, network=bound.model.network), text, bound.names
+        )
+        with locating_errors(extended, False):
+            bound = replace(bound, model=replace(bound.model, source=extended.source))
+            outcome = follow_scenario(bound, parsed, remaining)
+            return Scenarios([(bound, outcome)], time.perf_counter() - started)
     chosen = [declared[text.strip()]] if text else list(declared.values())
     if not chosen:
         hint = 'for example: spectrace scenario SPEC "A1: Act" ... "B2: Other"'
         raise UsageError(f"{model.name} has no scenario, and no steps are given", hint)
     outcomes = []
-    for x in chosen:
-        for name in [instance] if instance or not x.instances else x.instances:
-            bound, rest = bind_within(_with_ghosts_of(x, model, name), name, sizes, limits, faults)
+    for declaration in chosen:
+        names = [instance] if instance or not declaration.instances else declaration.instances
+        for name in names:
+            bound, remaining = bind_within(
+                _with_ghosts_of(declaration, model, name), name, sizes, limits, faults
+            )
             with locating_errors(model, bool(sizes or instance)):
-                outcomes.append((bound, follow_scenario(bound, x, rest)))
+                outcomes.append((bound, follow_scenario(bound, declaration, remaining)))
     return Scenarios(outcomes, time.perf_counter() - started)
 
 
@@ -215,7 +222,7 @@ def _with_ghosts_of(scenario: Scenario, model: Model, instance: str | None) -> M
 
 
 def join_steps(steps: str | Sequence[str]) -> str:
-    """The steps as one text. If they are a printed behaviour, its other lines are dropped."""
+    """The steps as one text. If they are a printed trace, its other lines are dropped."""
     text = steps if isinstance(steps, str) else "\n".join(steps)
     nonblank = [line for line in text.split("\n") if line.strip()]
     if any(NUMBERED.fullmatch(line) for line in nonblank):
@@ -223,5 +230,5 @@ def join_steps(steps: str | Sequence[str]) -> str:
             NUMBERED.fullmatch(line) or re.fullmatch(r"\s*((?:\.\.\.|…|expect ).*)", line)
             for line in nonblank
         ]
-        nonblank = [x[1] for x in matches if x]
+        nonblank = [match[1] for match in matches if match]
     return "\n".join(nonblank)

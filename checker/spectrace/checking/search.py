@@ -1,5 +1,7 @@
-"""Runs the search of an instance: chooses the engine, widens capacities as needed, and audits
-`holds`.
+"""Searches one instance: chooses the engine, widens capacities as needed, and audits `holds`.
+
+Each run of an engine with fixed capacities is an *attempt*. A check that needs the stored states of
+the native engine belongs in `NativeSearch._conclude`, after which they are freed.
 """
 
 from __future__ import annotations
@@ -86,8 +88,8 @@ def _reject_conflicts(instance: Instance, options: SearchOptions) -> None:
         "resume": options.resume,
         "disk": names_disk,
     }
-    for flag, given in flags.items():
-        if given:
+    for flag, is_set in flags.items():
+        if is_set:
             hint = "a search with a view runs in memory, in one thread, and merges nothing else"
             raise UsageError(
                 f"--{flag} cannot be combined with the `view` of the instance {instance.name}", hint
@@ -153,7 +155,7 @@ class NativeSearch:
         self, instance: Instance, limits: Limits, restarted: bool
     ) -> tuple[Exploration, Result]:
         options = self.options
-        checkpoints, spill = self._folders(instance, restarted)
+        checkpoints, spill = self._adapt_folders(instance, restarted)
         if instance.refinements:
             from spectrace.engines.native import refinement
 
@@ -170,14 +172,13 @@ class NativeSearch:
                 options.progress,
                 spill,
             )
-        exploration = self._new_exploration(instance)
+        exploration = self._make_exploration(instance)
         exploration.earlier = self._earlier
         self._earlier = None
-        return exploration, exploration.run(
-            limits, options.threads, options.progress, checkpoints, spill
-        )
+        result = exploration.run(limits, options.threads, options.progress, checkpoints, spill)
+        return exploration, result
 
-    def _folders(
+    def _adapt_folders(
         self, instance: Instance, restarted: bool
     ) -> tuple[SearchFolder | None, Callable[[], SearchFolder] | None]:
         """The folders for an attempt with the capacities of this instance."""
@@ -198,7 +199,7 @@ class NativeSearch:
             return checkpoints, None
         return checkpoints, lambda: checkpoints or replace(spill(), capacities=capacities)
 
-    def _new_exploration(self, instance: Instance) -> Exploration:
+    def _make_exploration(self, instance: Instance) -> Exploration:
         from spectrace.engines.native.run import Exploration
 
         symmetry = self.options.symmetry
@@ -225,11 +226,8 @@ class NativeSearch:
             return result
         if exploration.in_memory:
             result.needed, result.growing = widening.measure_usage(exploration, result)
-        if (
-            not options.reduce
-            and not instance.view
-            and result.seconds["explore"] > ADVICE_AFTER_SECONDS
-        ):
+        was_slow = result.seconds["explore"] > ADVICE_AFTER_SECONDS
+        if was_slow and not options.reduce and not instance.view:
             from spectrace.engines.reduction.explore import estimate_gain
 
             result.advice = estimate_gain(exploration)
@@ -243,12 +241,8 @@ class NativeSearch:
             from spectrace.auditing.search import audit_search
 
             result = audit_search(instance, exploration, result, options.audit, limits)
-        if (
-            options.deepest
-            and result.trace is None
-            and result.distinct_states
-            and options.threads == 1
-        ):
+        wants_deepest = options.deepest and options.threads == 1
+        if wants_deepest and result.trace is None and result.distinct_states:
             result.trace = exploration.trace(result.distinct_states - 1)
         if widening.has_overflowed(result) and not options.reduce and not self.cluster:
             self._earlier = exploration.finished_levels()

@@ -110,7 +110,7 @@ class Simulation(CommandResult):
 
     @property
     def trace(self) -> Trace | None:
-        """The walk that shows something wrong."""
+        """The failing walk, if there is one."""
         return self.result.trace
 
     @property
@@ -120,7 +120,7 @@ class Simulation(CommandResult):
 
     @property
     def verdict(self) -> str:  # type: ignore[override]
-        """What is wrong, or "nothing_found"."""
+        """The verdict of the failing walk, or "nothing_found"."""
         return self.result.verdict.value if self.wrong else "nothing_found"
 
     @property
@@ -129,31 +129,31 @@ class Simulation(CommandResult):
 
     @property
     def exit(self) -> int:
-        return (
-            self.report.exit if self.wrong or self.result.stopped_by or self.result.message else 0
-        )
+        if self.wrong or self.result.stopped_by or self.result.message:
+            return self.report.exit
+        return 0
 
     def lines(self) -> list[str]:
         instance = self.report.instance
-        r = self.result
+        result = self.result
         files = self.files
-        seen = (
+        summary = (
             f"{report.format_count(len(self.traces), 'random walk')}, "
             f"{report.format_count(self.steps, 'step')}, seed {self.seed}"
         )
         lines = [report.format_title(instance)]
         if self.wrong:
-            lines += report.format_walk_failure(r, seen)
+            lines += report.format_walk_failure(result, summary)
         else:
-            lines += report.format_walk_success(seen, r, instance)
-            if r.message:
-                lines.append(Text(f"  {r.message}"))
+            lines += report.format_walk_success(summary, result, instance)
+            if result.message:
+                lines.append(Text(f"  {result.message}"))
         if files:
             last = f" … {files[-1]}" if len(files) > 1 else ""
             lines.append(Text(f"  wrote {files[0]}{last}"))
-        if r.trace is not None:
-            lines += [Text(""), *report.format_trace(instance, r.trace)]
-        return to_lines(lines + self.report.explain().why())
+        if result.trace is not None:
+            lines += [Text(""), *report.format_trace(instance, result.trace)]
+        return to_lines(lines + self.report.explain().limit())
 
     def data(self) -> dict[str, Any]:
         common = self.report.data()
@@ -188,19 +188,21 @@ class Simulation(CommandResult):
         """
         output = Path(output)
         trace = self.result.trace
-        todo = [trace] if trace is not None else self.traces
-        one = len(todo) == 1 or str(output) == "-"
-        files = [output if one else _numbered(output, n) for n in range(1, len(todo) + 1)]
-        for file, t in zip(files, todo, strict=True):
-            write(file, self._itf(t))
+        selected = [trace] if trace is not None else self.traces
+        is_single = len(selected) == 1 or str(output) == "-"
+        files = [
+            output if is_single else _add_number(output, n) for n in range(1, len(selected) + 1)
+        ]
+        for file, trace in zip(files, selected, strict=True):
+            write(file, self._format_itf(trace))
         return [str(f) for f in files]
 
-    def _itf(self, t: Trace) -> str:
-        data = to_itf(self.report.instance, t, f"a random walk, seed {self.seed}")
+    def _format_itf(self, trace: Trace) -> str:
+        data = to_itf(self.report.instance, trace, f"a random walk, seed {self.seed}")
         return msgspec.json.format(msgspec.json.encode(data), indent=1).decode() + "\n"
 
 
-def _numbered(path: Path, n: int) -> Path:
+def _add_number(path: Path, n: int) -> Path:
     """`walk.itf.json` → `walk-3.itf.json`"""
     stem, dot, end = path.name.partition(".")
     # `write` reports that this is a folder
@@ -229,36 +231,43 @@ def simulate(
         walks = spectrace.simulate("two_phase_commit", traces=5, seed=1)
         assert walks.verdict == "nothing_found" and len(walks.traces) == 5
 
-    The same seed gives the same walks. First an action is chosen among those that can change
-    something, then one of its steps. weights: how often actions are chosen, by their names; 1 for
-    the others, so {"Timeout": 0.1} makes time-outs rare. max_memory is in bytes, time_limit in
-    seconds (or both in `limits`). faults: as for `check`. engine: "python" is the slow reference
-    engine; "native" falls back to it for instances that machine code cannot represent. Raises what
-    `bind` does; Late or Full if a limit comes before the first step.
+    The same seed gives the same walks. Each step first chooses an action among those that can
+    change the state, then one of its steps.
+
+    - max_memory: A limit in bytes.
+    - time_limit: A limit in seconds. Both may be given in `limits` instead.
+    - faults: As for `check`.
+    - weights: The relative probabilities of actions, by name; the default is 1. For example,
+      {"Timeout": 0.1} makes time-outs rare.
+    - engine: "python" is the slow reference interpreter. "native" falls back to it for instances
+      that machine code cannot represent.
+
+    Raises what `bind` does, and TimeLimitExceeded or MemoryLimitExceeded if a limit is hit before
+    the first step.
     """
     arguments.check_numbers(0, traces=traces, depth=depth, max_memory=max_memory)
     limits = limits or Limits()
-    limits = limits if max_memory is None else replace(limits, max_memory=max_memory)
-    limits = limits if time_limit is None else replace(limits, time_limit=time_limit)
-    bound, left = bind_within(spec, instance, sizes, limits, faults)
+    if max_memory is not None:
+        limits = replace(limits, max_memory=max_memory)
+    if time_limit is not None:
+        limits = replace(limits, time_limit=time_limit)
+    bound, remaining = bind_within(spec, instance, sizes, limits, faults)
     seed = arguments.choose_seed(seed)
-    given = _weights(bound, weights or {})
+    action_weights = _validate_weights(bound, weights or {})
     batches: list[WalkBatch] = []
 
-    def walk(instance: Instance, rest: Limits, _: bool) -> Result:
-        batches.append(_walk_batch(instance, traces, depth, seed, deadlock, rest, given, engine))
+    def walk(instance: Instance, remaining: Limits, _: bool) -> Result:
+        batches.append(
+            _walk_batch(instance, traces, depth, seed, deadlock, remaining, action_weights, engine)
+        )
         return batches[-1].result
 
-    bound, _ = explore_with_widening(bound, left, walk)
+    bound, _ = explore_with_widening(bound, remaining, walk)
     last_batch = batches[-1]
     namer = TraceNamer(bound)
     result = last_batch.result.with_(trace=namer.trace(last_batch.result.trace), exhaustive=False)
-    if (
-        traces
-        and not last_batch.traces
-        and result.verdict is Verdict.UNKNOWN
-        and not result.stopped_by
-    ):
+    could_not_start = traces > 0 and not last_batch.traces
+    if could_not_start and result.verdict is Verdict.UNKNOWN and not result.stopped_by:
         result.message = "there is no initial state to begin a walk in"
     walks = Walks(len(last_batch.traces), lambda n: namer.trace(last_batch.traces[n]))
     simulation = partial(
@@ -267,10 +276,10 @@ def simulate(
     return simulation(result.with_(reporter=simulation))
 
 
-def _weights(instance: Instance, given: Mapping[str, float]) -> dict[str, float]:
+def _validate_weights(instance: Instance, weights: Mapping[str, float]) -> dict[str, float]:
     """Validates the weights of actions. Raises UsageError."""
     actions = {a.name for a in instance.actions}
-    for name, weight in given.items():
+    for name, weight in weights.items():
         if name not in actions:
             raise UsageError(
                 f"{instance.model.name} has no action `{name}`",
@@ -279,9 +288,9 @@ def _weights(instance: Instance, given: Mapping[str, float]) -> dict[str, float]
         if not 0 <= weight <= sys.float_info.max:
             raise UsageError(
                 f"the weight of {name} is {weight!r}",
-                "a number from 0 on; the other actions have 1",
+                "it must be 0 or more; the default is 1",
             )
-    return dict(given)
+    return dict(weights)
 
 
 @dataclass
@@ -306,13 +315,13 @@ def _walk_batch(
     from spectrace.engines.python.walk import ReferenceWalker, run_walks
 
     if engine == "native":
-        from spectrace.engines.native.random_walks import NativeWalker as Native
+        from spectrace.engines.native.random_walks import NativeWalker
 
         def sample_initial() -> list[State]:
             return ReferenceWalker(instance, seed, deadlock).some_initial(INITIAL_SAMPLE)
 
         with suppress(UnsupportedError), reporting_unsupported():
-            native = Native(instance, seed, depth, deadlock, weights, sample_initial)
+            native = NativeWalker(instance, seed, depth, deadlock, weights, sample_initial)
             result, walked = native.explore(number, limits)
             return WalkBatch(result, Walks(walked, native.walk))
     result = Result(Verdict.UNKNOWN, engine="python")
@@ -324,15 +333,15 @@ def _walk_batch(
             walk_traces = run_walks(walker, number, depth, result)
     except KeyboardInterrupt:
         result.stopped_by = "interrupt"
-    except (TimeLimitExceeded, MemoryLimitExceeded) as why:
-        result.stopped_by = why.kind
+    except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
+        result.stopped_by = limit.kind
     return WalkBatch(result, walk_traces)
 
 
-def parse_weights(given: Iterable[str]) -> dict[str, float]:
+def parse_weights(items: Iterable[str]) -> dict[str, float]:
     """The values of --weight. Raises UsageError."""
     weights = {}
-    for item in given:
+    for item in items:
         name, _, text = item.rpartition("=")
         try:
             weights[name.strip()] = float(text)

@@ -21,19 +21,18 @@ COLOURS = {"ok": "bold green", "FAIL": "bold red", "unknown": "bold yellow"}
 
 
 class Tests(CommandResult):
-    """The instances of specs, each with what it expects and what was found.
+    """The expected and the actual result of each instance.
 
-    verdict: "as_expected", "unexpected", "unknown" (a limit came before a verdict) or
-    "interrupted". others: files in given folders that end in `.spec`, but belong to other
-    programs.
+    verdict: "as_expected", "unexpected", "unknown" (a limit was hit) or "interrupted".
+    others: the files in the given folders that end in `.spec` but belong to other programs.
     """
 
     __test__ = False  # keeps pytest from collecting this class
 
     def __init__(
-        self, found: Sequence[Case], others: Sequence[str] = (), seconds: float = 0.0
+        self, cases: Sequence[Case], others: Sequence[str] = (), seconds: float = 0.0
     ) -> None:
-        self.cases = list(found)
+        self.cases = list(cases)
         self.others = list(others)
         self.total = seconds
 
@@ -44,13 +43,9 @@ class Tests(CommandResult):
     def verdict(self) -> str:  # type: ignore[override]
         if any(c.interrupted for c in self.cases):
             return "interrupted"
-        return (
-            "unexpected"
-            if self._count("FAIL")
-            else "unknown"
-            if self._count("unknown")
-            else "as_expected"
-        )
+        if self._count("FAIL"):
+            return "unexpected"
+        return "unknown" if self._count("unknown") else "as_expected"
 
     @property
     def exit(self) -> int:
@@ -68,22 +63,21 @@ class Tests(CommandResult):
             for status in ("ok", "FAIL", "unknown", "skipped")
             if (n := self._count(status))
         ]
-        n = len(self.others)
-        said = (
-            f"left out: {format_count(n, 'file')} that do{'es' * (n == 1)} not begin with "
-            "`protocol`, such as"
-            if n
-            else ""
-        )
-        left = [Text(f"{said} {ci_reports.one_line(self.others[0])}")] if n else []
-        return [Text(""), *left, Text(", ".join(counts) + f", {self.total:.1f} s")]
+        lines = [Text("")]
+        if self.others:
+            files = format_count(len(self.others), "file")
+            verb = "does" if len(self.others) == 1 else "do"
+            example = ci_reports.one_line(self.others[0])
+            lines.append(
+                Text(f"left out: {files} that {verb} not begin with `protocol`, such as {example}")
+            )
+        return [*lines, Text(", ".join(counts) + f", {self.total:.1f} s")]
 
     def data(self) -> dict[str, Any]:
-        told = [c.data() for c in self.cases]
         return {
             "verdict": self.verdict,
             "ok": not self.exit,
-            "instances": told,
+            "instances": [case.data() for case in self.cases],
             "left_out": self.others,
             "seconds": self.total,
         }
@@ -117,11 +111,13 @@ def test(
         tests = spectrace.test("two_phase_commit")
         assert tests.verdict == "as_expected", tests
 
-    specs: files, names of shipped protocols, and folders, whose specs are tested; by default all
-    shipped protocols. slow: also the instances that are marked slow. The limits apply to each
-    instance separately. ray: the address of a Ray cluster that checks several at a time, or
-    "local". `junit()`, `sarif()` and `github()` of the result are the reports for CI, as text.
-    Raises UsageError if there is no such file; a spec with errors is a case that fails.
+    - specs: Files, folders and names of shipped protocols; by default all shipped protocols.
+    - slow: Include the instances that are marked slow.
+    - max_memory, time_limit: Limits for each instance, in bytes and seconds.
+    - ray: The address of a Ray cluster that checks several instances at a time, or "local".
+
+    The result's `junit()`, `sarif()` and `github()` return the reports for CI. Raises UsageError
+    if a file is missing; a spec with errors is a failing case.
     """
     started = time.perf_counter()
     names = arguments.validate_paths(specs=specs) if specs else []
@@ -130,13 +126,29 @@ def test(
     limits = Limits(
         None, None, max_memory, arguments.validate_seconds(over=True, time_limit=time_limit)
     )
-    selection = spec_files.specs_to_test(names)
-    done = list[Case]()
+    tests = run_tests(names, slow, threads, limits, ray, progress)
+    tests.total = time.perf_counter() - started
+    return tests
+
+
+def run_tests(
+    specs: Sequence[str],
+    slow: bool,
+    threads: int,
+    limits: Limits,
+    ray: str | None,
+    progress: Callable[[Progress], None] | None,
+    on_case: Callable[[Case], None] = lambda case: None,
+) -> Tests:
+    """Runs `test` with validated arguments, and calls `on_case` as each instance finishes."""
+    selection = spec_files.specs_to_test(specs)
+    cases = []
     for case in run_cases(selection.specs, slow, threads, progress, limits, ray):
-        done.append(case)
+        cases.append(case)
+        on_case(case)
         if case.interrupted:
             break
-    return Tests(done, selection.others, time.perf_counter() - started)
+    return Tests(cases, selection.others)
 
 
 setattr(test, "__test__", False)  # else pytest runs it in files that import it
@@ -144,39 +156,49 @@ setattr(test, "__test__", False)  # else pytest runs it in files that import it
 
 def format_case(case: Case) -> list[Text]:
     """The table row of a case, followed by its problems and counterexample."""
-    size = (
-        f"{case.states:,} states"
-        if case.states
-        else f"{case.orbits:,} orbits"
-        if case.orbits is not None
-        else ""
-    )
-    if case.states and case.orbits is not None:
-        size += f", {case.orbits:,} orbits"
-    given = [f"under {', '.join(case.faults)}"] if case.faults else []
-    given += (
-        [f"within the bound {case.bound}" + (f", which cut {case.cut:,}" if case.cut else "")]
-        if case.bound
-        else []
-    )
-    given += [f"with the view {case.view}"] if case.view else []
-    took = f"{case.seconds:8.2f} s" if case.status != "skipped" else "      slow"
-    actual = case.found or (case.expected if case.status == "skipped" else "")
+    if case.status == "skipped":
+        duration = "      slow"
+        verdict = case.expected
+    else:
+        duration = f"{case.seconds:8.2f} s"
+        verdict = case.found
+    counts = _format_counts(case)
+    scope = _format_scope(case) if case.found == "holds" else ""
     row = Text.assemble(
         (f"{case.status:<8}", COLOURS.get(case.status, "dim")),
         f"{ci_reports.one_line(case.title):<36}",
-        took,
-        f"  {actual}",
-        (f"  {size}" if size else "", "dim"),
-        ("  " + ", ".join(given) if given and case.found == "holds" else "", "dim"),
+        duration,
+        f"  {verdict}",
+        (f"  {counts}" if counts else "", "dim"),
+        (f"  {scope}" if scope else "", "dim"),
     )
-    lines = [
-        *map(ci_reports.one_line, case.problems),
-        *([""] if case.counterexample else []),
-        *case.counterexample,
-    ]
-    return [
-        row,
-        *(Text(f"        {line}") for line in lines),
-        *([Text("")] if case.counterexample else []),
-    ]
+    details = [ci_reports.one_line(problem) for problem in case.problems]
+    if case.counterexample:
+        details += ["", *case.counterexample]
+    lines = [row, *(Text(f"        {line}") for line in details)]
+    if case.counterexample:
+        lines.append(Text(""))
+    return lines
+
+
+def _format_counts(case: Case) -> str:
+    parts = []
+    if case.states:
+        parts.append(format_count(case.states, "state"))
+    if case.orbits is not None:
+        parts.append(format_count(case.orbits, "orbit"))
+    return ", ".join(parts)
+
+
+def _format_scope(case: Case) -> str:
+    """The faults, bound and view under which an instance holds."""
+    parts = []
+    if case.faults:
+        parts.append(f"under {', '.join(case.faults)}")
+    if case.bound:
+        parts.append(f"within the bound {case.bound}")
+        if case.cut:
+            parts.append(f"which cut {case.cut:,}")
+    if case.view:
+        parts.append(f"with the view {case.view}")
+    return ", ".join(parts)

@@ -2,7 +2,7 @@
 
 An instance without `expect` should hold. `states` and `transitions` are counted without symmetry,
 `orbits` with it, so an instance may be explored twice. An instance that reaches the time or memory
-limit is neither ok nor wrong: it is unknown.
+limit neither passes nor fails: it is unknown.
 """
 
 from __future__ import annotations
@@ -43,35 +43,42 @@ NOT_IN_JSON = ("interrupted", "refuted", "diagnostics", "steps")  # fields of a 
 
 @dataclass
 class Case:
-    """The result of one instance. status: "ok" | "FAIL" | "unknown" | "skipped".
-
-    expected, found: the verdicts, as text. cut: how many transitions the bound left out. file,
-    line: the location to report. counterexample: its text and explanation, if the result is
-    unexpected. steps: the label of each step of the counterexample, with the line of the action.
-    diagnostics: the errors of a spec that does not load; `instance` is then empty.
-    """
+    """The result of testing one instance."""
 
     spec: str
     instance: str
+    """Empty if the spec does not load."""
     status: str = "ok"
+    """One of "ok", "FAIL", "unknown" and "skipped"."""
     expected: str = ""
+    """The expected verdict, as text."""
     found: str = ""
+    """The actual verdict, as text."""
     problems: list[str] = field(default_factory=list)
+    """Why the status is not "ok"."""
     states: int = 0
+    """The number of states without symmetry; 0 if they were not counted."""
     orbits: int | None = None
+    """The number of states with symmetry."""
     transitions: int = 0
     seconds: float = 0.0
     cut: int = 0
+    """The number of transitions that the bound left out."""
     faults: list[str] = field(default_factory=list)
     bound: str | None = None
     file: str = ""
+    """With `line`, the location to report."""
     line: int | None = None
     counterexample: list[str] = field(default_factory=list)
+    """Its text and explanation, if the result is unexpected."""
     interrupted: bool = False
     diagnostics: list[Diagnostic] = field(default_factory=list)
+    """The errors of a spec that does not load."""
     steps: list[tuple[str, int | None]] = field(default_factory=list)
+    """The label of each step of the counterexample, with the line of its action."""
     view: str | None = None
-    refuted: bool = False  # the audit contradicts the search
+    refuted: bool = False
+    """Does the audit contradict the search?"""
 
     @property
     def title(self) -> str:
@@ -80,9 +87,10 @@ class Case:
     @property
     def text(self) -> str:
         """The problems, and the counterexample."""
-        return "\n".join(
-            [*self.problems, *([""] if self.counterexample else []), *self.counterexample]
-        )
+        lines = list(self.problems)
+        if self.counterexample:
+            lines += ["", *self.counterexample]
+        return "\n".join(lines)
 
     def data(self) -> dict[str, Any]:
         return {n: getattr(self, n) for n in self.__dataclass_fields__ if n not in NOT_IN_JSON}
@@ -96,18 +104,24 @@ def run_cases(
     limits: Limits | None = None,
     ray: str | None = None,
 ) -> Iterator[Case]:
-    """Checks every instance of the specs, in their order. A spec with errors is one case that
-    fails. ray: the address of a cluster where instances are checked at the same time.
+    """Checks every instance of the specs, in order. A spec with errors is one failing case.
+
+    ray: the address of a cluster that checks several instances at a time.
     """
     limits = limits or Limits()
     if ray is not None:
-        yield from _remote_cases(list(_instances(specs, limits)), slow, threads, limits, ray)
+        yield from _run_remotely(list(_load_instances(specs, limits)), slow, threads, limits, ray)
         return
-    for item in _instances(specs, limits):
-        yield (item if isinstance(item, Case) else run_case(*item, slow, threads, progress, limits))
+    for item in _load_instances(specs, limits):
+        if isinstance(item, Case):
+            yield item
+        else:
+            yield run_case(*item, slow, threads, progress, limits)
 
 
-def _instances(specs: Iterable[str], limits: Limits) -> Iterator[Case | tuple[Model, InstanceDecl]]:
+def _load_instances(
+    specs: Iterable[str], limits: Limits
+) -> Iterator[Case | tuple[Model, InstanceDecl]]:
     """All instances, and cases for specs that cannot be read."""
     for spec in specs:
         model = load_for_test(spec, limits)
@@ -117,8 +131,8 @@ def _instances(specs: Iterable[str], limits: Limits) -> Iterator[Case | tuple[Mo
             yield from ((model, decl) for decl in model.instances.values())
 
 
-def _remote_cases(
-    found: list[Case | tuple[Model, InstanceDecl]],
+def _run_remotely(
+    items: list[Case | tuple[Model, InstanceDecl]],
     slow: bool,
     threads: int,
     limits: Limits,
@@ -129,51 +143,46 @@ def _remote_cases(
     from spectrace.checking.distributed.serialization import serialize
 
     with connect(ray, threads) as cluster:
-        done = {n: one for n, one in enumerate(found) if isinstance(one, Case)}
-        models = {id(one[0]): one[0] for one in found if not isinstance(one, Case)}
-        sent = {key: cluster.ray.put(serialize(model)) for key, model in models.items()}
-        asked = [
-            RemoteCall(
-                n,
-                _remote_case,
-                (sent[id(one[0])], one[1].name, slow, threads, limits),
-                limits.time_limit,
-            )
-            for n, one in enumerate(found)
-            if not isinstance(one, Case)
-        ]
-        results = CallPool(cluster, max(1, cluster.threads // threads)).results(asked)
-        next_to_yield = 0
-        while next_to_yield < len(found):
-            if next_to_yield not in done:
-                n, answer = next(results)
-                done[n] = (
-                    _failed_case(found[n], answer) if isinstance(answer, CallFailure) else answer
-                )
+        finished: dict[int, Case] = {}
+        uploaded: dict[int, Any] = {}  # the reference to each model, by its id
+        calls = []
+        for index, item in enumerate(items):
+            if isinstance(item, Case):
+                finished[index] = item
                 continue
-            yield done.pop(next_to_yield)
-            next_to_yield += 1
+            model, decl = item
+            if id(model) not in uploaded:
+                uploaded[id(model)] = cluster.ray.put(serialize(model))
+            args = (uploaded[id(model)], decl.name, slow, threads, limits)
+            calls.append(RemoteCall(index, _run_serialized, args, limits.time_limit))
+        results = CallPool(cluster, max(1, cluster.threads // threads)).results(calls)
+        for next_index in range(len(items)):
+            while next_index not in finished:
+                index, result = next(results)
+                if isinstance(result, CallFailure):
+                    result = _failed_case(items[index], result)
+                finished[index] = result
+            yield finished.pop(next_index)
 
 
 @with_deep_stack
-def _remote_case(model: bytes, instance: str, slow: bool, threads: int, limits: Limits) -> Case:
+def _run_serialized(model: bytes, instance: str, slow: bool, threads: int, limits: Limits) -> Case:
     from spectrace.checking.distributed.serialization import deserialize
 
     loaded: Model = deserialize(model)
     return run_case(loaded, loaded.instances[instance], slow, threads, None, limits)
 
 
-def _failed_case(asked: Any, why: CallFailure) -> Case:
+def _failed_case(item: Any, failure: CallFailure) -> Case:
     """The case for a remote check that timed out or failed."""
-    model, decl = asked
-    status, verdict = ("unknown", "unknown") if why.late else ("FAIL", "")
+    model, decl = item
     return Case(
         model.name,
         decl.name,
-        status,
-        found=verdict,
-        problems=[why.why],
-        seconds=why.seconds,
+        "unknown" if failure.late else "FAIL",
+        found="unknown" if failure.late else "",
+        problems=[failure.why],
+        seconds=failure.seconds,
         file=model.source.name,
     )
 
@@ -185,15 +194,15 @@ def load_for_test(spec: str, limits: Limits) -> Model | Case:
     """
     file = "" if spec == "-" else spec
     try:
-        with enforce_limits(_end(limits), memory_limit(limits.max_memory)):
+        with enforce_limits(_deadline(limits), memory_limit(limits.max_memory)):
             model = load(spec)
-    except (TimeLimitExceeded, MemoryLimitExceeded) as why:
+    except (TimeLimitExceeded, MemoryLimitExceeded) as error:
         return Case(
-            spec, "", "unknown", found="unknown", problems=[failure_from(why).message], file=file
+            spec, "", "unknown", found="unknown", problems=[failure_from(error).message], file=file
         )
-    except SpecErrors as why:
-        diagnostics = why.diagnostics
-        first = why.diagnostics[0]
+    except SpecErrors as error:
+        diagnostics = error.diagnostics
+        first = error.diagnostics[0]
         problems = [f"{d.source.name}:{d.span.line}: {d.message}" for d in diagnostics]
         return Case(
             spec,
@@ -204,10 +213,10 @@ def load_for_test(spec: str, limits: Limits) -> Model | Case:
             line=first.span.line,
             diagnostics=diagnostics,
         )
-    except UsageError as why:
-        return Case(spec, "", "FAIL", problems=[why.text], file=file)
-    except Exception as why:  # the other specs are still tested
-        return Case(spec, "", "FAIL", problems=[failure_from(why).message], file=file)
+    except UsageError as error:
+        return Case(spec, "", "FAIL", problems=[error.text], file=file)
+    except Exception as error:  # the other specs are still tested
+        return Case(spec, "", "FAIL", problems=[failure_from(error).message], file=file)
     if not model.instances:
         return Case(
             model.name,
@@ -234,7 +243,7 @@ def run_case(
     case = Case(
         model.name,
         decl.name,
-        expected=_expectation_text(expect),
+        expected=_format_expectation(expect),
         file=model.source.name,
         line=span.line if span else None,
     )
@@ -243,34 +252,32 @@ def run_case(
         return case
     limits = limits or Limits()
     started = time.perf_counter()
-    end = _end(limits)
+    end = _deadline(limits)
     try:
         with enforce_limits(end, memory_limit(limits.max_memory)):
             instance = bind(model, decl.name)
-        case.faults, case.bound, case.view = (
-            report.format_faults(instance),
-            report.format_bound(instance),
-            report.format_view(instance),
-        )
+        case.faults = report.format_faults(instance)
+        case.bound = report.format_bound(instance)
+        case.view = report.format_view(instance)
         for symmetry in symmetry_settings(expect, instance):
-            rest = limits if end is None else replace(limits, time_limit=seconds_left(end))
-            result = _explore_for_test(instance, expect, rest, symmetry, threads, progress)
+            remaining = limits if end is None else replace(limits, time_limit=seconds_left(end))
+            result = _explore_for_test(instance, expect, remaining, symmetry, threads, progress)
             _record_result(case, expect, instance, result)
             if case.interrupted or case.status == "unknown":
                 break
-    except (TimeLimitExceeded, MemoryLimitExceeded) as why:
+    except (TimeLimitExceeded, MemoryLimitExceeded) as error:
         if case.status != "FAIL":
             case.status = "unknown"
             case.found = "unknown"
-            case.problems = [failure_from(why).message]
+            case.problems = [failure_from(error).message]
     except AuditError as error:
         summary, *case.counterexample = error.text.splitlines()
         case.status = "FAIL"
         case.problems = [summary]
         case.refuted = True
-    except Exception as why:  # the other instances are still tested
+    except Exception as error:  # the other instances are still tested
         case.status = "FAIL"
-        case.problems = [failure_from(why).message]
+        case.problems = [failure_from(error).message]
     case.seconds = time.perf_counter() - started
     return case
 
@@ -283,10 +290,8 @@ def _explore_for_test(
     threads: int,
     progress: ProgressCallback | None,
 ) -> Result:
-    """Explores an instance. A large search is restarted with `reduce`, unless there is a view or
-    counts of the graph are expected.
-    """
-    end = _end(limits)
+    """Explores an instance. A large search restarts with `reduce`, unless its counts matter."""
+    end = _deadline(limits)
     if (
         instance.view
         or expect.counts.keys() - {"length"}
@@ -302,74 +307,80 @@ def _explore_for_test(
     )
     if first_try.stopped_by != "states" or limits.max_states == MIN_STATES_TO_REDUCE:
         return first_try
-    rest = limits if end is None else replace(limits, time_limit=seconds_left(end))
+    remaining = limits if end is None else replace(limits, time_limit=seconds_left(end))
     return explore(
-        instance, rest, symmetry=symmetry, reduce=True, threads=threads, progress=progress
+        instance, remaining, symmetry=symmetry, reduce=True, threads=threads, progress=progress
     )
 
 
-def _expectation_text(e: Expect) -> str:
-    return f"{e.verdict} {e.property}" if e.property else e.verdict
+def _format_expectation(expect: Expect) -> str:
+    return f"{expect.verdict} {expect.property}" if expect.property else expect.verdict
 
 
-def _end(limits: Limits) -> float | None:
+def _deadline(limits: Limits) -> float | None:
     return None if limits.time_limit is None else time.perf_counter() + limits.time_limit
 
 
-def symmetry_settings(e: Expect, instance: Instance) -> list[bool]:
+def symmetry_settings(expect: Expect, instance: Instance) -> list[bool]:
     """One item for each exploration that the expected counts need: whether it uses symmetry."""
-    plain = bool(e.counts.keys() & {"states", "transitions"})
-    return [False] * plain + [True] * ("orbits" in e.counts or not plain)
+    needs_plain_counts = bool(expect.counts.keys() & {"states", "transitions"})
+    if not needs_plain_counts:
+        return [True]
+    return [False, True] if "orbits" in expect.counts else [False]
 
 
-def _record_result(case: Case, expect: Expect, instance: Instance, r: Result) -> None:
-    case.found = verdict_of(r)
-    case.cut = r.cut
-    if r.reduced:
+def _record_result(case: Case, expect: Expect, instance: Instance, result: Result) -> None:
+    case.found = verdict_of(result)
+    case.cut = result.cut
+    if result.reduced:
         case.orbits = None
-    elif r.symmetry:
-        case.orbits = r.distinct_states
+    elif result.symmetry:
+        case.orbits = result.distinct_states
     else:
-        case.states = r.distinct_states
-        case.transitions = r.transitions
-    if r.verdict is Verdict.UNKNOWN and r.stopped_by in ("time", "memory") and not case.problems:
+        case.states = result.distinct_states
+        case.transitions = result.transitions
+    if (
+        result.verdict is Verdict.UNKNOWN
+        and result.stopped_by in ("time", "memory")
+        and not case.problems
+    ):
         case.status = "unknown"
-        case.problems = [report.format_unknown(instance, r)]
+        case.problems = [report.format_unknown(instance, result)]
         return
-    case.problems += [p for p in find_mismatches(expect, r) if p not in case.problems]
-    if r.verdict is Verdict.UNKNOWN and r.stopped_by is None:
-        case.problems.append(report.format_unknown(instance, r))
-    if r.stopped_by == "interrupt":
+    case.problems += [p for p in find_mismatches(expect, result) if p not in case.problems]
+    if result.verdict is Verdict.UNKNOWN and result.stopped_by is None:
+        case.problems.append(report.format_unknown(instance, result))
+    if result.stopped_by == "interrupt":
         case.interrupted = True
     if case.problems:
         case.status = "FAIL"
-        _explain(case, instance, r)
+        _explain(case, instance, result)
 
 
-def _explain(case: Case, instance: Instance, r: Result) -> None:
+def _explain(case: Case, instance: Instance, result: Result) -> None:
     """Records the counterexample, and the line of the violated property."""
     model = instance.model
-    if r.property and case.found != case.expected:
+    if result.property and case.found != case.expected:
         lines = {
             p.name: p.span.line
-            for ps in (model.properties, model.temporal, model.refinements, model.scenarios)
-            for p in ps
+            for group in (model.properties, model.temporal, model.refinements, model.scenarios)
+            for p in group
             if p.span
         }
-        case.line = lines.get(r.property, case.line)
-    if r.place and r.place.startswith(f"{model.source.name}:"):
-        case.line = int(r.place.rsplit(":", 1)[1])
-    if r.trace is None or case.counterexample:
+        case.line = lines.get(result.property, case.line)
+    if result.place and result.place.startswith(f"{model.source.name}:"):
+        case.line = int(result.place.rsplit(":", 1)[1])
+    if result.trace is None or case.counterexample:
         return
-    trace = strip_names(r.trace)
-    explained = CheckReport(instance, r).explain()
+    trace = strip_names(result.trace)
+    explained = CheckReport(instance, result).explain()
     case.counterexample = [
         line.plain.rstrip() for line in (*report.format_trace(instance, trace), *explained.why())
     ]
     display = Display(instance)
-    at = {(a.process, a.name): a.span.line for a in instance.actions if a.span}
+    action_lines = {(a.process, a.name): a.span.line for a in instance.actions if a.span}
     case.steps = [
-        (display.label(step, before), at.get((step.process, step.action)))
+        (display.label(step, before), action_lines.get((step.process, step.action)))
         for step, before in zip(trace.steps, trace.states, strict=False)
     ]
 

@@ -1,4 +1,4 @@
-"""What a spec declares and none of its instances needs."""
+"""`spectrace unused`: finds the declarations that no instance of a spec needs."""
 
 from __future__ import annotations
 
@@ -55,7 +55,8 @@ Node = tuple[str, ...]  # (variable,) or (message, field)
 class UnusedDeclaration:
     """An unused declaration.
 
-    `kind`: "action", "variable", "field", "member" or "discard". `why`: what is wrong with it.
+    kind: "action", "variable", "field", "member" or "discard".
+    why: the reason why it counts as unused.
     """
 
     kind: str
@@ -67,8 +68,9 @@ class UnusedDeclaration:
 
 @dataclass
 class Unused(CommandResult):
-    """What no instance needs. `partly`: instances that were not fully explored, because they are
-    marked slow or reached the state or time limit.
+    """The declarations that no instance needs.
+
+    partly: the instances that were not fully explored, because they are slow or hit a limit.
     """
 
     model: Model
@@ -77,32 +79,42 @@ class Unused(CommandResult):
     verdict: str = "done"
 
     def lines(self) -> list[str]:
-        out = [
-            (f"{f.file}:{f.line}: " if f.line else "") + f"{f.kind} {f.name} {f.why}"
-            for f in self.found
-        ]
-        out = out or [f"{self.model.name} needs all that it declares"]
-        return out + (
-            [f"not all states were looked at: {', '.join(self.partly)}"]
-            if self.partly and self.found
-            else []
-        )
+        if not self.found:
+            return [f"{self.model.name} has no unused declarations"]
+        lines = []
+        for finding in self.found:
+            location = f"{finding.file}:{finding.line}: " if finding.line else ""
+            lines.append(f"{location}{finding.kind} {finding.name} {finding.why}")
+        if self.partly:
+            lines.append(f"not all states were explored: {', '.join(self.partly)}")
+        return lines
 
     def data(self) -> dict[str, Any]:
         declarations = [
-            {"kind": f.kind, "name": f.name, "why": f.why, "file": f.file, "line": f.line}
-            for f in self.found
+            {
+                "kind": finding.kind,
+                "name": finding.name,
+                "why": finding.why,
+                "file": finding.file,
+                "line": finding.line,
+            }
+            for finding in self.found
         ]
-        about = {"spec": self.model.name, "file": self.model.source.name}
-        return {**about, "verdict": self.verdict, "unused": declarations, "incomplete": self.partly}
+        header = {"spec": self.model.name, "file": self.model.source.name}
+        return {
+            **header,
+            "verdict": self.verdict,
+            "unused": declarations,
+            "incomplete": self.partly,
+        }
 
 
 @arguments.validate_arguments
 def unused(spec: str | Path | Model, *, time_limit: float | None = SECONDS) -> Unused:
-    """What a spec declares and none of its instances needs.
+    """Finds the declarations that no instance of a spec needs.
 
-        for found in spectrace.unused("lock_server").found:
-            print(found.line, found.kind, found.name, found.why)
+        for item in spectrace.unused("lock_server").found:
+            print(item.line, item.kind, item.name, item.why)
 
     Explores the instances in turn, until every declaration has been used or the time limit (in
     seconds) is reached.
@@ -110,13 +122,13 @@ def unused(spec: str | Path | Model, *, time_limit: float | None = SECONDS) -> U
     model = model_of(spec)
     seconds = arguments.validate_seconds(over=True, time_limit=time_limit)
     end = time.perf_counter() + (arguments.MAX_SECONDS if seconds is None else seconds)
-    answer = Unused(model)
+    report = Unused(model)
     unseen = _Unseen(model)
     for decl in model.instances.values():
         if not unseen.any_left:
             break
         if decl.slow or time.perf_counter() > end:
-            answer.partly.append(decl.name)
+            report.partly.append(decl.name)
             continue
         with locating_errors(model, False):
             instance = bind(model, decl.name)
@@ -129,22 +141,23 @@ def unused(spec: str | Path | Model, *, time_limit: float | None = SECONDS) -> U
             ):
                 unseen.mark_reached(exploration, result.fired)
                 if result.stopped_by not in (None, "event"):
-                    answer.partly.append(decl.name)
-    findings = sorted([*unseen.found(), *_unneeded_discards(model, end)], key=lambda f: f.line or 0)
-    answer.found = [_in_its_file(model, f) for f in findings]
-    return answer
+                    report.partly.append(decl.name)
+    findings = sorted(
+        [*unseen.report(), *_find_unneeded_discards(model, end)],
+        key=lambda finding: finding.line or 0,
+    )
+    report.found = [_locate(model, finding) for finding in findings]
+    return report
 
 
 class _Unseen:
-    """The declarations not yet seen in use: actions, variables and message fields (`unread`), and
-    enum members.
-    """
+    """The actions, variables, message fields and enum members not yet seen in use."""
 
     def __init__(self, model: Model) -> None:
         self.model = model
         self.never_fired = {a.name: a for a in model.actions}
         self.unread = {(v,) for v in model.vars} | {
-            (m.name, f) for m in model.messages.values() for f, _ in m.payload.fields
+            (m.name, finding) for m in model.messages.values() for finding, _ in m.payload.fields
         }
         self.members: set[tuple[Type, Value]] = {
             (t, x) for t in model.types.values() if isinstance(t, Enum) for x in t.members
@@ -165,23 +178,21 @@ class _Unseen:
         )
 
     def mark_reached(self, exploration: Exploration, fired: dict[str, int]) -> None:
-        """Marks the actions that fired and the enum members that occur in the explored states as
-        used.
-        """
+        """Marks the actions that fired, and the enum members in the stored states, as used."""
         self.never_fired = {n: a for n, a in self.never_fired.items() if not fired.get(n)}
-        where = exploration.compiled.layout
+        layout = exploration.compiled.layout
         seen = set[tuple[Type, Value]]()
-        for name, t in where.types.items():
+        for name, t in layout.types.items():
             if not exploration.search or not any(e in _enums(t) for e, _ in self.members - seen):
                 continue
-            mask = np.array(where.mask([name]), np.uint64)
+            mask = np.array(layout.mask([name]), np.uint64)
             for block in exploration.search.states():
                 for row in np.unique(block & mask, axis=0):
-                    slot = where.slots[name]
+                    slot = layout.slots[name]
                     _collect_members(read([int(w) for w in row], slot.word, slot.shift, t), t, seen)
         self.members -= seen
 
-    def found(self) -> Iterator[UnusedDeclaration]:
+    def report(self) -> Iterator[UnusedDeclaration]:
         m = self.model
         for a in self.never_fired.values():
             yield UnusedDeclaration("action", a.name, "never happens", _line(a))
@@ -194,7 +205,7 @@ class _Unseen:
                 yield UnusedDeclaration(
                     "field",
                     f"{node[1]} of {node[0]}",
-                    "is read by nobody",
+                    "is never read",
                     _line(m.messages[node[0]]),
                 )
         for t, x in sorted(self.members, key=repr):
@@ -202,7 +213,7 @@ class _Unseen:
             yield UnusedDeclaration(
                 "member",
                 f"{x} of {name}",
-                "is never the value of anything",
+                "never occurs in a state",
                 self._member_line(name, x),
             )
 
@@ -215,9 +226,9 @@ class _Unseen:
         return text.count("\n", 0, match.end()) + 1 if match else None
 
 
-def _in_its_file(model: Model, f: UnusedDeclaration) -> UnusedDeclaration:
-    source, span = model.source.place(Span(f.line or 0, 1, f.line or 0, 1))
-    return replace(f, file=source.name, line=span.line or None)
+def _locate(model: Model, finding: UnusedDeclaration) -> UnusedDeclaration:
+    source, span = model.source.place(Span(finding.line or 0, 1, finding.line or 0, 1))
+    return replace(finding, file=source.name, line=span.line or None)
 
 
 def _line(x: ir.Node) -> int | None:
@@ -241,33 +252,29 @@ def _find_needed(instance: Instance) -> set[Node]:
         if a.receive:
             declared = instance.messages[a.receive.message].payload.fields
             fields = {
-                local: (a.receive.message, f)
-                for local, (f, _) in zip(a.receive.fields, declared, strict=True)
+                local: (a.receive.message, finding)
+                for local, (finding, _) in zip(a.receive.fields, declared, strict=True)
             }
         for s in statements(a.body):
             needed = {n for e in expressions(s) for n in _reads(instance, e, fields)}
             if isinstance(s, ir.Assign):
                 needs.setdefault((s.var,), set()).update(needed - {(s.var,)})
             elif isinstance(s, ir.Send):
-                for (name, _), e in zip(
-                    instance.messages[s.message].payload.fields, s.args, strict=True
-                ):
+                declared = instance.messages[s.message].payload.fields
+                for (name, _), e in zip(declared, s.args, strict=True):
                     needs.setdefault((s.message, name), set()).update(_reads(instance, e, fields))
-                roots |= {
-                    n
-                    for e in (s.to, s.sender)
-                    if e is not None
-                    for n in _reads(instance, e, fields)
-                }
+                for address in (s.to, s.sender):
+                    if address is not None:
+                        roots |= _reads(instance, address, fields)
             else:
                 roots |= needed
     roots |= {(v.name,) for v in instance.vars.values() if v.hidden}
-    todo = list(roots)
-    while todo:
-        for n in needs.get(todo.pop(), ()):
+    pending = list(roots)
+    while pending:
+        for n in needs.get(pending.pop(), ()):
             if n not in roots:
                 roots.add(n)
-                todo.append(n)
+                pending.append(n)
     return roots
 
 
@@ -281,8 +288,8 @@ def _reads(instance: Instance, e: ir.Expr, fields: dict[str, Node]) -> set[Node]
         if isinstance(x, ir.Sent):
             declared = instance.messages[x.message].payload.fields
             nodes |= {
-                (x.message, f)
-                for (f, _), wanted in zip(declared, x.args, strict=True)
+                (x.message, finding)
+                for (finding, _), wanted in zip(declared, x.args, strict=True)
                 if wanted is not None
             }
     return nodes
@@ -315,9 +322,8 @@ def _collect_members(v: Value, t: Type, seen: set[tuple[Type, Value]]) -> None:
             for x, e in zip(v, es, strict=True):
                 _collect_members(x, e, seen)
         case Union(vs):
-            _collect_members(
-                v, next(e for e in vs if isinstance(e, Record) and e.name == v.name), seen
-            )
+            variant = next(e for e in vs if isinstance(e, Record) and e.name == v.name)
+            _collect_members(v, variant, seen)
         case Set(e, _) | BagOf(e, _) | Seq(e, _):
             for x in v:
                 _collect_members(x, e, seen)
@@ -326,9 +332,10 @@ def _collect_members(v: Value, t: Type, seen: set[tuple[Type, Value]]) -> None:
 # discard
 
 
-def _discards(instance: Instance) -> Iterator[tuple[UnusedDeclaration, bool]]:
-    """A finding for each `discard` line (`why` is empty if the line is needed even with
-    `--reduce`), and whether the line ever discards anything.
+def _analyse_discards(instance: Instance) -> Iterator[tuple[UnusedDeclaration, bool]]:
+    """For each `discard` line, a finding and whether the line ever discards anything.
+
+    The finding's `why` is empty if the line is needed even with `--reduce`.
     """
     analysis = analyse(instance)
     sent = {m.name for c in analysis.classes for m in c.graph.sent}
@@ -337,30 +344,20 @@ def _discards(instance: Instance) -> Iterator[tuple[UnusedDeclaration, bool]]:
             continue
         kind = a.receive.message
         line = _line(a.receive.discard)
-        mine = [c for c in analysis.classes if c.graph.process.name == a.process]
-        pairs = [
-            (x, c.useful[n])
-            for c in mine
-            for n, some in zip(c.of, c.graph.discarded, strict=True)
-            for x in some
-        ]
-        useful = {x in some for x, some in pairs if x.name == kind}
-        if mine and not useful:
+        classes = [c for c in analysis.classes if c.graph.process.name == a.process]
+        useful = set()  # for each discarded message, whether the process could still use it
+        for c in classes:
+            for n, discarded in zip(c.of, c.graph.discarded, strict=True):
+                useful |= {message in c.useful[n] for message in discarded if message.name == kind}
+        if classes and not useful:
             yield UnusedDeclaration("discard", a.name, "discards nothing", line), False
         else:
-            needed = useful != {False} or kind not in analysis.kinds
-            yield (
-                UnusedDeclaration(
-                    "discard",
-                    a.name,
-                    "" if needed else f"is not needed with --reduce in {instance.name}",
-                    line,
-                ),
-                True,
-            )
+            is_needed = useful != {False} or kind not in analysis.kinds
+            reason = "" if is_needed else f"is not needed with --reduce in {instance.name}"
+            yield UnusedDeclaration("discard", a.name, reason, line), True
 
 
-def _unneeded_discards(model: Model, end: float) -> list[UnusedDeclaration]:
+def _find_unneeded_discards(model: Model, end: float) -> list[UnusedDeclaration]:
     """The `discard` lines that the first instance does not need with `--reduce`, and those that
     never discard in any instance.
     """
@@ -371,13 +368,13 @@ def _unneeded_discards(model: Model, end: float) -> list[UnusedDeclaration]:
     for n, decl in enumerate(d for d in model.instances.values() if not d.slow):
         if n and (not idle or time.perf_counter() > end):
             break
-        found = list(_discards(bind(model, decl.name)))
+        results = list(_analyse_discards(bind(model, decl.name)))
         if n == 0:
-            findings = [f for f, discards in found if discards and f.why]
-            idle = {f.name: f for f, discards in found if not discards}
-        for f, discards in found:
+            findings = [finding for finding, discards in results if discards and finding.why]
+            idle = {finding.name: finding for finding, discards in results if not discards}
+        for finding, discards in results:
             if discards:
-                idle.pop(f.name, None)
+                idle.pop(finding.name, None)
     else:
         return [*findings, *idle.values()]
     return findings

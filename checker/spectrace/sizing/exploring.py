@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING
 from spectrace.base.errors import UnsupportedError
 from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import Limits, Result
+from spectrace.sizing import widening
 
 if TYPE_CHECKING:
     from spectrace.engines.native.run import Exploration
-from spectrace.sizing import widening
 
 PYTHON_ENGINE_HINT = "--engine python explores it, slowly"
 
@@ -22,11 +22,11 @@ def reporting_unsupported() -> Iterator[None]:
     """Converts the errors by which the native engine refuses an instance to UnsupportedError."""
     try:
         yield
-    except Exception as why:
-        if type(why).__name__ == "TooWide":  # by name, since its module is slow to import
+    except Exception as error:
+        if type(error).__name__ == "TooWide":  # by name, since its module is slow to import
             raise UnsupportedError(
-                f"the native engine cannot represent this instance: {why}", PYTHON_ENGINE_HINT
-            ) from why
+                f"the native engine cannot represent this instance: {error}", PYTHON_ENGINE_HINT
+            ) from error
         raise
 
 
@@ -34,25 +34,24 @@ def reporting_unsupported() -> Iterator[None]:
 def explore_with(
     instance: Instance, limits: Limits, deadlock: bool, grows: bool = True
 ) -> Iterator[tuple[Exploration, Result]]:
-    """Explores natively, and keeps the states until the block ends. grows: retry with larger
-    capacities if needed; the instance must then come unchanged from `bind`. Raises
-    UnsupportedError.
+    """Explores natively, and keeps the states until the block ends. Raises UnsupportedError.
+
+    grows: retry with larger capacities if needed. The instance must then be unchanged from `bind`.
     """
     from spectrace.engines.native.run import Exploration
 
-    with ExitStack() as open_:
+    with ExitStack() as cleanup:
         latest: list[Exploration] = []
 
         def explore(instance: Instance, limits: Limits, _: bool = False) -> Result:
-            open_.close()
+            cleanup.close()
             latest[:] = [Exploration(instance, deadlock=deadlock)]
-            open_.callback(latest[0].close)
+            cleanup.callback(latest[0].close)
             return latest[0].run(limits)
 
         with reporting_unsupported():
-            result = (
-                widening.explore_with_widening(instance, limits, explore)[1]
-                if grows
-                else explore(instance, limits)
-            )
+            if grows:
+                _, result = widening.explore_with_widening(instance, limits, explore)
+            else:
+                result = explore(instance, limits)
         yield latest[0], result

@@ -1,5 +1,4 @@
-"""Measures how large the values of open sizes (core/typed/capacities.py) have become in the
-explored states.
+"""Measures how much of each capacity (core/typed/capacities.py) the stored states use.
 
 Reads the packed rows of a search (core/lower/layout.py) with vectorized operations on columns. It
 descends into a part of a value only for the rows in which that part is present.
@@ -22,7 +21,7 @@ MAX_ROWS = 1 << 22  # with more rows, only the last ones and a sample of the oth
 CHUNK = 1 << 16
 
 
-def measure_sizes(where: StateLayout, blocks: Sequence[Rows]) -> dict[str, int]:
+def measure_sizes(state_layout: StateLayout, blocks: Sequence[Rows]) -> dict[str, int]:
     """The largest value for each capacity (the smallest for a lower bound), by name."""
     collector = SizeCollector()
     for rows in blocks:
@@ -30,97 +29,93 @@ def measure_sizes(where: StateLayout, blocks: Sequence[Rows]) -> dict[str, int]:
         step = max(1, (len(rows) - share) // share)
         for sample in (rows[:-share:step], rows[-share:]):
             for first in range(0, len(sample), CHUNK):
-                for name, t in where.types.items():
-                    at = where.slots[name]
+                for name, t in state_layout.types.items():
+                    at = state_layout.slots[name]
                     own = sample[first : first + CHUNK, at.word : at.word + max(1, layout(t).words)]
                     # Column-major, as each column is read many times.
-                    collector.at(
-                        np.asfortranarray(own) if _is_open(t) else own, t, Slot(0, at.shift)
-                    )
-    return dict.fromkeys(collector.empty - collector.filled, 0) | collector.found
+                    if _is_open(t):
+                        collector.scan(np.asfortranarray(own), t, Slot(0, at.shift))
+    return dict.fromkeys(collector.empty - collector.filled, 0) | collector.sizes
 
 
 class SizeCollector:
     """Collects sizes.
 
-    found: by name of the capacity, the largest value seen (the smallest for a lower bound).
+    sizes: by name of the capacity, the largest value seen (the smallest for a lower bound).
     """
 
     def __init__(self) -> None:
-        self.found: dict[str, int] = {}
+        self.sizes: dict[str, int] = {}
         # Capacities of bitmask sets that were seen empty, and not empty. A set that is always empty
         # is better stored as a list.
         self.empty = set[str]()
         self.filled = set[str]()
 
-    def at(self, rows: Rows, t: types.Type, slot: Slot) -> None:
+    def scan(self, rows: Rows, t: types.Type, slot: Slot) -> None:
         """Records the sizes in the value of type t that each row holds at `slot`."""
         if not len(rows) or not _is_open(t):
             return
-        how = layout(t)
+        type_layout = layout(t)
 
         def inner(part: Slot) -> Slot:
             return Slot(slot.word + part.word, slot.shift + part.shift)
 
         match t:
-            case types.Int(int(lo), hi) if how.bits <= WORD:
-                self._note((lo, hi), _bits(rows, slot, how.bits), lo)
+            case types.Int(int(lo), hi) if type_layout.bits <= WORD:
+                self._record((lo, hi), _bits(rows, slot, type_layout.bits), lo)
             case types.Option(types.Int(int(lo), hi)) if is_number(t):
-                number = _bits(rows, slot, how.bits)
-                self._note((lo, hi), number[number > 0], lo - 1)
+                number = _bits(rows, slot, type_layout.bits)
+                self._record((lo, hi), number[number > 0], lo - 1)
             case types.Option(e):
-                self._at_selected(
-                    rows, _bits(rows, inner(how.parts[0]), 1) > 0, e, inner(how.parts[1])
-                )
+                is_present = _bits(rows, inner(type_layout.parts[0]), 1) > 0
+                self._scan_selected(rows, is_present, e, inner(type_layout.parts[1]))
             case types.Record() | types.Tuple():
-                for part, e in zip(how.parts, types.children(t), strict=True):
-                    self.at(rows, e, inner(part))
+                for part, e in zip(type_layout.parts, types.children(t), strict=True):
+                    self.scan(rows, e, inner(part))
             case types.Union(vs):
-                tag = _bits(rows, inner(how.parts[0]), (len(vs) - 1).bit_length())
+                tag = _bits(rows, inner(type_layout.parts[0]), (len(vs) - 1).bit_length())
                 for i, v in enumerate(vs):
-                    self._at_selected(rows, tag == i, v, inner(how.parts[1]))
-            case types.MapOf(k, e) if how.array:
+                    self._scan_selected(rows, tag == i, v, inner(type_layout.parts[1]))
+            case types.MapOf(k, e) if type_layout.array:
                 for i in range(types.card(k)):
-                    self.at(rows, e, inner(how.array.at(i)))
-            case types.Set() if how.kind == "mask":
-                self._mask(rows, t, slot)
+                    self.scan(rows, e, inner(type_layout.array.at(i)))
+            case types.Set() if type_layout.kind == "mask":
+                self._scan_mask(rows, t, slot)
             case types.Set(e, int(cap)) | types.Seq(e, int(cap)) | types.BagOf(e, int(cap)) if (
-                how.array
+                type_layout.array
             ):
-                length = _bits(rows, inner(how.parts[0]), cap.bit_length())
-                self._note((cap,), length, 0)
+                length = _bits(rows, inner(type_layout.parts[0]), cap.bit_length())
+                self._record((cap,), length, 0)
                 for i in range(int(length.max()) if _is_open(e) else 0):
-                    self._at_selected(rows, length > i, e, inner(how.array.at(i)))
+                    self._scan_selected(rows, length > i, e, inner(type_layout.array.at(i)))
 
-    def _at_selected(
+    def _scan_selected(
         self, rows: Rows, chosen: NDArray[np.bool_], t: types.Type, slot: Slot
     ) -> None:
-        """`at` for the chosen rows. Only the words of the value are copied."""
+        """`scan` for the chosen rows. Only the words of the value are copied."""
         if _is_open(t):
             own = rows[:, slot.word : slot.word + max(1, layout(t).words)]
-            self.at(
-                own if chosen.all() else own.T.compress(chosen, axis=1).T, t, Slot(0, slot.shift)
-            )
+            if not chosen.all():
+                own = own.T.compress(chosen, axis=1).T
+            self.scan(own, t, Slot(0, slot.shift))
 
-    def _note(self, ends: Iterable[types.Bound], values: Rows, least: int) -> None:
+    def _record(self, ends: Iterable[types.Bound], values: Rows, offset: int) -> None:
         for end in ends:
             if isinstance(end, Capacity) and len(values):
-                end.note(self.found, int(values.min()) + least)
-                end.note(self.found, int(values.max()) + least)
+                end.note(self.sizes, int(values.min()) + offset)
+                end.note(self.sizes, int(values.max()) + offset)
 
-    def _mask(self, rows: Rows, t: types.Set, slot: Slot) -> None:
-        """`at` for a set that is stored with one bit for each possible element."""
+    def _scan_mask(self, rows: Rows, t: types.Set, slot: Slot) -> None:
+        """`scan` for a set that is stored with one bit for each possible element."""
         bits = types.card(t.elem)
         empty = True
         for word in range(layout(t).words):
-            there = int(
-                np.bitwise_or.reduce(
-                    _bits(rows, Slot(slot.word + word, slot.shift), min(WORD, bits - word * WORD))
-                )
-            )
-            for i in (i for i in range(WORD) if there >> i & 1):
-                record_needs(unrank(t.elem, word * WORD + i), t.elem, self.found)
-            empty = empty and not there
+            width = min(WORD, bits - word * WORD)
+            column = _bits(rows, Slot(slot.word + word, slot.shift), width)
+            union = int(np.bitwise_or.reduce(column))
+            for i in (i for i in range(WORD) if union >> i & 1):
+                record_needs(unrank(t.elem, word * WORD + i), t.elem, self.sizes)
+            empty = empty and not union
         if isinstance(t.cap, Capacity):
             (self.empty if empty else self.filled).add(t.cap.name)
 

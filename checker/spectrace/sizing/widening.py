@@ -1,9 +1,8 @@
-"""Widening: repeats a search with larger capacities until every size that the spec leaves out is
-large enough (core/typed/capacities.py).
+"""Widening: repeats a search with larger capacities until nothing overflows.
 
-Breadth-first search finds most overflows early, in
-small levels, where a restart is cheap. After a later overflow, the finished levels are carried
-over (engines/native/carry.py).
+Breadth-first search finds most overflows early, in small levels, where a restart is cheap. After a
+later overflow, the finished levels are carried over (engines/native/carry.py). The final capacities
+are cached, so the next check of the instance starts with them.
 """
 
 from __future__ import annotations
@@ -61,9 +60,7 @@ def has_overflowed(result: Result) -> bool:
 
 
 def needed_capacities(instance: Instance, result: Result) -> dict[str, int]:
-    """The sizes needed by the capacities that overflowed; empty if the search ended for another
-    reason.
-    """
+    """The sizes that the overflowing values need; empty if the search had no overflow."""
     if not has_overflowed(result):
         return {}
     if result.growing:  # in an abstract spec, or in an initial value
@@ -72,38 +69,32 @@ def needed_capacities(instance: Instance, result: Result) -> dict[str, int]:
         return {name: 2 * n + 1 for name, n in capacities_of(instance).items()}
     state: State = result.trace.states[-1]
     needed: dict[str, int] = {}
-    for fault in _faults(instance, state):
-        needed = {
-            name: max(n, needed.get(name, n), key=abs)
-            for name, n in {**needed, **(fault.needs or {})}.items()
-        }
+    for error in _find_errors(instance, state):
+        for name, size in (error.needs or {}).items():
+            needed[name] = max(size, needed.get(name, size), key=abs)
     return needed or {name: 2 * n + 1 for name, n in capacities_of(instance).items()}
 
 
-def _faults(instance: Instance, state: State) -> Iterator[EvaluationError]:
-    """The faults of all steps and properties in a state."""
+def _find_errors(instance: Instance, state: State) -> Iterator[EvaluationError]:
+    """The evaluation errors of all steps and properties in a state."""
     from spectrace.engines.replay import outcomes
 
-    after = [state]
+    successors = [state]
     for _, outcome in outcomes(instance, state):
         if outcome.fault:
             yield outcome.fault
-        after += [outcome.state] if outcome.state is not None else []
-    asked = [
-        (e, EvaluationScope(instance, state))
-        for e in (*(p.expr for p, _ in instance.asked()), *instance.view)
-    ]
-    asked += [
-        (p.expr, EvaluationScope(instance, state, s))
-        for p in instance.properties
-        if p.kind == "step"
-        for s in after
-    ]
-    for expr, world in asked:
+        if outcome.state is not None:
+            successors.append(outcome.state)
+    expressions = [*(prop.expr for prop, _ in instance.asked()), *instance.view]
+    evaluations = [(e, EvaluationScope(instance, state)) for e in expressions]
+    for prop in instance.properties:
+        if prop.kind == "step":
+            evaluations += [(prop.expr, EvaluationScope(instance, state, s)) for s in successors]
+    for expr, scope in evaluations:
         try:
-            evaluate(expr, {}, world)
-        except EvaluationError as fault:
-            yield fault
+            evaluate(expr, {}, scope)
+        except EvaluationError as error:
+            yield error
 
 
 MAX_ELEMENTS = 1 << 14  # a collection that needs more elements is taken to be unbounded
@@ -126,23 +117,22 @@ class BindArguments:
         return type(self), (self.source, self.instance, self.sizes, None)
 
     @property
-    def name(self) -> str:
-        given = sorted(self.sizes.items(), key=repr)
+    def cache_key(self) -> str:
+        sizes = sorted(self.sizes.items(), key=repr)
         return (
-            f"rooms {code_version()} {self.instance!r} {given!r} "
+            f"capacities {code_version()} {self.instance!r} {sizes!r} "
             f"{self.source.name}\0{self.source.text}"
         )
 
     def with_capacities(self, capacities: Capacities) -> Instance:
-        sizes = {
-            **self.sizes,
-            **({"": json.dumps(capacities, sort_keys=True)} if capacities else {}),
-        }
+        sizes = dict(self.sizes)
+        if capacities:  # under a name that no size has, to make them part of the model cache's key
+            sizes[""] = json.dumps(capacities, sort_keys=True)
         assert self.bind
         instance = model_cache.instance_of(
             self.source, self.instance, sizes, partial(self.bind, capacities)
         )
-        vars(instance)["_asked"] = self
+        vars(instance)["_bind_arguments"] = self
         return instance
 
 
@@ -153,9 +143,9 @@ def bind_with_cached_capacities(
     bind: Callable[[Capacities], Instance],
 ) -> Instance:
     """Binds an instance with the capacities cached from earlier runs."""
-    asked = BindArguments(source, instance, dict(sizes), bind)
-    known = cache.read(asked.name)
-    return asked.with_capacities(json.loads(known) if known else {})
+    arguments = BindArguments(source, instance, dict(sizes), bind)
+    cached = cache.read(arguments.cache_key)
+    return arguments.with_capacities(json.loads(cached) if cached else {})
 
 
 def widen(instance: Instance, needed: Capacities, times: float = 1.5) -> Instance:
@@ -177,20 +167,17 @@ def _with_larger_capacities(
 
 def _rebind_and_cache(instance: Instance, capacities: Capacities) -> Instance:
     """The same instance with these capacities, which are cached for later runs."""
-    asked: BindArguments | None = vars(instance).get("_asked")
-    if asked and asked.bind and get_cache_key(instance):
-        # under a view, results may depend on the capacities, so every run must start from the same
-        # ones
+    arguments: BindArguments | None = vars(instance).get("_bind_arguments")
+    if arguments and arguments.bind and get_cache_key(instance):
+        # With a view, results may depend on the capacities, so every run must start afresh.
         if not instance.view:
-            cache.write(asked.name, json.dumps(capacities).encode())
-        return asked.with_capacities(capacities)
+            cache.write(arguments.cache_key, json.dumps(capacities).encode())
+        return arguments.with_capacities(capacities)
     return rebind(instance, capacities)
 
 
 def with_unlimited_capacities(instance: Instance) -> Instance:
-    """The same instance with ample capacities, for code that steps by the reference interpreter and
-    does not pack states.
-    """
+    """The same instance with ample capacities, for code that does not pack states."""
     if instance.model.capacities == UNLIMITED_CAPACITIES:
         return instance
     if not _has_open_sizes(instance):
@@ -199,9 +186,9 @@ def with_unlimited_capacities(instance: Instance) -> Instance:
         # A scenario may call a recursive definition that nothing else calls.
         if not find_recursive_definitions(instance.model.defs):
             return instance
-    asked: BindArguments | None = vars(instance).get("_asked")
-    if asked and asked.bind and get_cache_key(instance):
-        return asked.with_capacities(UNLIMITED_CAPACITIES)  # cached, as every audit needs it
+    arguments: BindArguments | None = vars(instance).get("_bind_arguments")
+    if arguments and arguments.bind and get_cache_key(instance):
+        return arguments.with_capacities(UNLIMITED_CAPACITIES)  # cached, as every audit needs it
     return rebind(instance, UNLIMITED_CAPACITIES)
 
 
@@ -213,9 +200,7 @@ def _has_open_sizes(instance: Instance) -> bool:
 
 
 def with_finite_capacities(instance: Instance, state: State | None = None) -> Instance:
-    """The same instance for an engine that packs states: with small capacities, but large enough
-    for `state`.
-    """
+    """The same instance with small capacities that hold `state`, for code that packs states."""
     if DEFAULT_KEY not in instance.model.capacities:
         return instance
     needed: dict[str, int] = {}
@@ -229,21 +214,19 @@ def rebind(instance: Instance, capacities: Capacities) -> Instance:
     from spectrace.core.instantiate.bind import bind
 
     rebound = bind(replace(instance.model, capacities=capacities), instance.name, instance.sizes)
-    kept: dict[str, Any] = {
-        part: tuple(
-            x for x in getattr(rebound, part) if x.name in {y.name for y in getattr(instance, part)}
-        )
-        for part in ("properties", "temporal", "refinements")
-    }
+    kept: dict[str, Any] = {}  # the caller may have dropped some properties
+    for part in ("properties", "temporal", "refinements"):
+        names = {x.name for x in getattr(instance, part)}
+        kept[part] = tuple(x for x in getattr(rebound, part) if x.name in names)
     return replace(rebound, expect=instance.expect, scenarios=instance.scenarios, **kept)
 
 
 def measure_usage(
     exploration: Exploration, result: Result
 ) -> tuple[dict[str, int], dict[str, int]]:
-    """The values that the open sizes have reached and, if a limit ended the search, those that
-    still grow. A size counts as growing if it does not reach its final value within the first
-    quarter of the states.
+    """The sizes that were reached and, if a limit ended the search, those that still grow.
+
+    A size counts as growing unless it reaches its final value in the first quarter of the states.
     """
     from spectrace.engines.native.searching.search import MemorySearch
     from spectrace.sizing.usage import measure_sizes
@@ -252,12 +235,12 @@ def measure_usage(
     if not isinstance(exploration.search, MemorySearch) or not capacities_of(exploration.instance):
         return {}, {}
 
-    where = exploration.compiled.layout
+    layout = exploration.compiled.layout
     blocks = list(exploration.search.states())
-    sizes = measure_sizes(where, blocks)
+    sizes = measure_sizes(layout, blocks)
     if result.verdict is not Verdict.UNKNOWN:
         return sizes, {}
-    before = measure_sizes(where, [rows[: len(rows) // 4] for rows in blocks])
+    before = measure_sizes(layout, [rows[: len(rows) // 4] for rows in blocks])
     return sizes, {name: n for name, n in sizes.items() if n != before.get(name)}
 
 
@@ -265,79 +248,91 @@ def measure_usage(
 TRIAL = Limits(max_states=1 << 17, max_memory=1 << 28)
 
 
+# Searches an instance within limits. The third argument is true on a restart.
 Explore = Callable[["Instance", Limits, bool], Result]
 
 
 def explore_with_widening(
     instance: Instance, limits: Limits, explore: Explore, small: bool = True
 ) -> tuple[Instance, Result]:
-    """Runs `explore`, widening the instance until nothing overflows. Returns the final instance
-    and the result.
+    """Runs `explore` until nothing overflows. Returns the final instance and the result.
 
-    The first capacities are generous, which costs a small search little. If that search exceeds
-    TRIAL, it restarts with the sizes needed so far plus a margin. small: allow this trial search.
-    The third argument of `explore` is true on a restart.
+    The first capacities are generous, which costs a small search little. If that trial search
+    exceeds TRIAL, it restarts with the sizes needed so far plus a margin.
+
+    small: allow the trial search.
     """
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
-    first = small and bool(capacities_of(instance)) and not instance.model.capacities
-    again = False
-    # the last search that had too small a capacity
-    overflowed: tuple[Instance, Result] | None = None
+    is_trial = small and bool(capacities_of(instance)) and not instance.model.capacities
+    restarted = False
+    overflowed: tuple[Instance, Result] | None = None  # the last search that had an overflow
     while True:
         try:
-            result = explore(instance, _cap_limits(limits, TRIAL) if first else limits, again)
-        except InitialOverflowError as why:
+            result = explore(
+                instance, _cap_limits(limits, TRIAL) if is_trial else limits, restarted
+            )
+        except InitialOverflowError as overflow:
             result = Result(
                 Verdict.SPEC_FAULT,
                 message=f"{OVERFLOW_TEXT} an initial value",
                 error_kind=ErrorKind.OVERFLOW,
-                growing=why.needs,
+                growing=overflow.needs,
             )
-        again = True
+        restarted = True
         if end is not None:
             limits = replace(limits, time_limit=max(end - time.perf_counter(), 0.0))
         if needed := needed_capacities(instance, result):
-            unknown = {
-                "verdict": Verdict.UNKNOWN,
-                "exhaustive": False,
-                "message": "",
-                "place": None,
-                "trace": None,
-            }
-            if unbounded := {
-                n: k
-                for n, k in needed.items()
-                if abs(k)
-                > (MAX_MAGNITUDE if n.startswith((LOWER_PREFIX, UPPER_PREFIX)) else MAX_ELEMENTS)
-            }:
-                return instance, result.with_(**unknown, stopped_by="size", growing=unbounded)
-            overflowed = instance, result.with_(**unknown, stopped_by="time", growing=needed)
+            unbounded = {name: size for name, size in needed.items() if _is_unbounded(name, size)}
+            if unbounded:
+                return instance, _give_up(result, "size", unbounded)
+            overflowed = instance, _give_up(result, "time", needed)
             if limits.time_limit == 0:
                 return overflowed
-            instance = (
-                widen(instance, needed, 4.0)
-                if first
-                else widen(instance, _nearly_full(instance, result.needed) | needed)
-            )
-        elif first and _hit_trial_limit(result, limits):
+            if is_trial:
+                instance = widen(instance, needed, 4.0)
+            else:
+                instance = widen(instance, _nearly_full(instance, result.needed) | needed)
+        elif is_trial and _hit_trial_limit(result, limits):
             if limits.time_limit == 0:
                 return instance, result.with_(stopped_by="time")
-            first = False
+            is_trial = False
             instance = _with_larger_capacities(instance, instance.depths, result.needed)
-        elif (
-            overflowed
-            and result.verdict is Verdict.UNKNOWN
-            and result.stopped_by in ("time", "memory", "disk")
-        ):
-            # Report the search that got further, unless this one has a message, which names the
-            # saved levels.
-            if result.distinct_states < overflowed[1].distinct_states and not result.message:
-                return overflowed[0], overflowed[1].with_(stopped_by=result.stopped_by)
-            return instance, result if result.needed else result.with_(
-                growing=overflowed[1].growing
-            )
         else:
-            return instance, result
+            return _choose_result(instance, result, overflowed)
+
+
+def _is_unbounded(name: str, size: int) -> bool:
+    is_number = name.startswith((LOWER_PREFIX, UPPER_PREFIX))
+    return abs(size) > (MAX_MAGNITUDE if is_number else MAX_ELEMENTS)
+
+
+def _give_up(result: Result, stopped_by: str, growing: dict[str, int]) -> Result:
+    """Turns the result of a search that overflowed into `unknown`."""
+    return result.with_(
+        verdict=Verdict.UNKNOWN,
+        exhaustive=False,
+        message="",
+        place=None,
+        trace=None,
+        stopped_by=stopped_by,
+        growing=growing,
+    )
+
+
+def _choose_result(
+    instance: Instance, result: Result, overflowed: tuple[Instance, Result] | None
+) -> tuple[Instance, Result]:
+    """The last search, or the one that overflowed if a limit kept the last from getting as far."""
+    hit_limit = result.stopped_by in ("time", "memory", "disk")
+    if not overflowed or result.verdict is not Verdict.UNKNOWN or not hit_limit:
+        return instance, result
+    earlier_instance, earlier = overflowed
+    # A message names the saved levels, so it must be shown.
+    if result.distinct_states < earlier.distinct_states and not result.message:
+        return earlier_instance, earlier.with_(stopped_by=result.stopped_by)
+    if not result.needed:
+        result = result.with_(growing=earlier.growing)
+    return instance, result
 
 
 def _nearly_full(instance: Instance, used: Capacities) -> dict[str, int]:
@@ -362,8 +357,8 @@ def _hit_trial_limit(result: Result, limits: Limits) -> bool:
         "states": (limits.max_states, TRIAL.max_states),
         "memory": (limits.max_memory, TRIAL.max_memory),
     }
-    given, of_trial = ends.get(stopped_by or "", (0, 0))
-    return of_trial is not None and (given is None or given > of_trial)
+    requested, trial_limit = ends.get(stopped_by or "", (0, 0))
+    return trial_limit is not None and (requested is None or requested > trial_limit)
 
 
 def _cap_limits(a: Limits, b: Limits) -> Limits:
@@ -388,11 +383,9 @@ def with_saved_capacities(instance: Instance, folder: Path) -> Instance:
     for name, n in read_capacities(folder).items():
         if type(n) is int and abs(n) <= MAX_MAGNITUDE:
             capacities[_relocate(name, paths)] = n
-    return (
-        instance
-        if capacities == instance.model.capacities
-        else _rebind_and_cache(instance, capacities)
-    )
+    if capacities == instance.model.capacities:
+        return instance
+    return _rebind_and_cache(instance, capacities)
 
 
 def _source_names(model: Model) -> Iterator[str]:
@@ -403,9 +396,7 @@ def _source_names(model: Model) -> Iterator[str]:
 
 
 def _relocate(name: str, paths: Mapping[str, str]) -> str:
-    """The name of a capacity contains the path of its spec, which may have been spelled otherwise
-    when it was saved.
-    """
+    """Updates the path in the name of a saved capacity, since the spec may have moved."""
     parts = re.fullmatch(rf"({LOWER_PREFIX}|{UPPER_PREFIX}|)(.+)(:\d+:\d+)", name)
     if not parts:
         return name

@@ -84,7 +84,7 @@ def connect(address: str, workers: int) -> Iterator[RayCluster]:
         if ray.is_initialized():  # by the program that calls the library
             yield _check_machines(ray, 0)
             return
-        folder = _make_short_folder() if address == LOCAL else None
+        folder = _short_folder() if address == LOCAL else None
         try:
             _start(ray, address, workers, folder)
             yield _check_machines(ray, workers if folder else 0)
@@ -94,7 +94,7 @@ def connect(address: str, workers: int) -> Iterator[RayCluster]:
                 shutil.rmtree(folder, ignore_errors=True)
 
 
-def _make_short_folder() -> str:
+def _short_folder() -> str:
     """Makes a temporary folder with a path that is short enough for Ray's sockets.
 
     Raises UsageError.

@@ -69,23 +69,30 @@ class Weakening(CommandResult):
 
     @property
     def unnoticed(self) -> list[MutantOutcome]:
-        trials = [t for t in self.trials if t.verdict == "unnoticed"]
-        return sorted(trials, key=lambda t: 0 if t.more else 1 if t.less else 2)
+        trials = [trial for trial in self.trials if trial.verdict == "unnoticed"]
+        return sorted(trials, key=lambda trial: (not trial.more, not (trial.more or trial.less)))
 
     @property
     def properties(self) -> dict[str, tuple[int, int]]:
         """For each property: how many changes it notices, and how many only it notices."""
-        i = self.instance
+        instance = self.instance
         names = [
-            p.name for kind in (i.properties, i.temporal, i.refinements, i.scenarios) for p in kind
+            p.name
+            for kind in (
+                instance.properties,
+                instance.temporal,
+                instance.refinements,
+                instance.scenarios,
+            )
+            for p in kind
         ]
-        noticed = [t.by for t in self.trials if t.verdict == "noticed"]
-        all_ = Counter(n for by in noticed for n in by)
+        noticed = [trial.by for trial in self.trials if trial.verdict == "noticed"]
+        totals = Counter(name for by in noticed for name in by)
         alone = Counter(by[0] for by in noticed if len(by) == 1)
-        return {n: (all_[n], alone[n]) for n in dict.fromkeys([*names, *all_])}
+        return {name: (totals[name], alone[name]) for name in dict.fromkeys([*names, *totals])}
 
     def _counts(self) -> dict[str, int]:
-        return {v: sum(t.verdict == v for t in self.trials) for v in VERDICTS}
+        return {v: sum(trial.verdict == v for trial in self.trials) for v in VERDICTS}
 
     def data(self) -> dict[str, Any]:
         source = self.instance.model.source.name
@@ -100,90 +107,87 @@ class Weakening(CommandResult):
             "tried": len(self.trials),
             **self._counts(),
             "properties": [
-                {"name": n, "notices": m, "alone": k} for n, (m, k) in self.properties.items()
+                {"name": name, "notices": noticed, "alone": alone}
+                for name, (noticed, alone) in self.properties.items()
             ],
-            "unnoticed_changes": [_data(t, source) for t in self.unnoticed],
-            "all_changes": [_data(t, source) for t in self.trials],
+            "unnoticed_changes": [_to_json(trial, source) for trial in self.unnoticed],
+            "all_changes": [_to_json(trial, source) for trial in self.trials],
         }
 
     # text
 
     def lines(self) -> list[str]:
-        i = self.instance
-        n = self._counts()
-        given = report.format_sizes(i)
+        instance = self.instance
+        counts = self._counts()
+        sizes_text = report.format_sizes(instance)
         total = report.format_count(self.changes, "change")
         tried = f"{len(self.trials):,} of {total}" if self.stopped_by else total
-        counts = (
-            f"{n['noticed']:,} noticed by properties, {n['unnoticed']:,} unnoticed, "
-            f"{n['same']:,} without any effect"
+        summary = (
+            f"{counts['noticed']:,} noticed by properties, {counts['unnoticed']:,} unnoticed, "
+            f"{counts['same']:,} without any effect"
         )
-        out = [
-            f"{i.model.name} · {i.name}" + (f" ({given})" if given else ""),
-            f"{tried}: {counts}; {self.total:.1f} s",
+        lines = [
+            f"{instance.model.name} · {instance.name}" + (f" ({sizes_text})" if sizes_text else ""),
+            f"{tried}: {summary}; {self.total:.1f} s",
         ]
-        out += [f"  stopped by {report.STOPS[self.stopped_by]}"] if self.stopped_by else []
-        out += (
-            [
-                f"  {n['undecided']:,} undecided, as there are too many states (--max-states) or "
-                "too large ones"
-            ]
-            if n["undecided"]
-            else []
-        )
-        for title, found in (
-            ("unnoticed, and the protocol can do more:", [t for t in self.unnoticed if t.more]),
-            (
-                "unnoticed, and it does less, or takes other steps:",
-                [t for t in self.unnoticed if not t.more],
-            ),
-        ):
-            out += (
-                [
-                    "",
-                    title,
-                    *(line for t in found[:MAX_LISTED] for line in _rows(t, i.model.source.name)),
-                ]
-                if found
-                else []
+        if self.stopped_by:
+            lines.append(f"  stopped by {report.STOPS[self.stopped_by]}")
+        if counts["undecided"]:
+            lines.append(
+                f"  {counts['undecided']:,} undecided, as there are too many states "
+                "(--max-states) or too large ones"
             )
-            out += (
-                [f"  and {len(found) - MAX_LISTED:,} more, which --json lists"]
-                if len(found) > MAX_LISTED
-                else []
-            )
-        return [*out, "", "how many changes each property notices:", *self._properties()]
+        growing = [trial for trial in self.unnoticed if trial.more]
+        others = [trial for trial in self.unnoticed if not trial.more]
+        lines += self._format_section("unnoticed, and the protocol can do more:", growing)
+        lines += self._format_section("unnoticed, and it does less, or takes other steps:", others)
+        return [*lines, "", "how many changes each property notices:", *self._format_properties()]
 
-    def _properties(self) -> list[str]:
-        wide = max(map(len, self.properties), default=0)
-        return [
-            f"  {n:{wide}} {m:5,}" + (f", {k:,} of them alone" if k else "")
-            for n, (m, k) in self.properties.items()
-        ]
+    def _format_section(self, title: str, trials: list[MutantOutcome]) -> list[str]:
+        if not trials:
+            return []
+        lines = ["", title]
+        for trial in trials[:MAX_LISTED]:
+            lines += _format_trial(trial, self.instance.model.source.name)
+        if len(trials) > MAX_LISTED:
+            lines.append(f"  and {len(trials) - MAX_LISTED:,} more, which --json lists")
+        return lines
+
+    def _format_properties(self) -> list[str]:
+        width = max(map(len, self.properties), default=0)
+        lines = []
+        for name, (noticed, alone) in self.properties.items():
+            suffix = f", {alone:,} of them alone" if alone else ""
+            lines.append(f"  {name:{width}} {noticed:5,}{suffix}")
+        return lines
 
 
-def _rows(t: MutantOutcome, file: str) -> list[str]:
-    edit = t.change.edit
-    steps = report.format_count(len(t.steps), "step")
-    last = "; ".join(["…"] * (len(t.steps) > EXAMPLE_STEPS) + t.steps[-EXAMPLE_STEPS:])
-    example = [f"      new after {steps}: {last}"] if t.steps else []
-    return [f"  {file}:{edit.span.line}  {t.change.where}: {edit.text}", *example]
+def _format_trial(trial: MutantOutcome, file: str) -> list[str]:
+    edit = trial.change.edit
+    lines = [f"  {file}:{edit.span.line}  {trial.change.where}: {edit.text}"]
+    if trial.steps:
+        last_steps = "; ".join(trial.steps[-EXAMPLE_STEPS:])
+        if len(trial.steps) > EXAMPLE_STEPS:
+            last_steps = f"…; {last_steps}"
+        length = report.format_count(len(trial.steps), "step")
+        lines.append(f"      new after {length}: {last_steps}")
+    return lines
 
 
-def _data(t: MutantOutcome, file: str) -> dict[str, Any]:
-    e = t.change.edit
+def _to_json(trial: MutantOutcome, file: str) -> dict[str, Any]:
+    edit = trial.change.edit
     return {
         "file": file,
-        "line": e.span.line,
-        "column": e.span.column,
-        "where": t.change.where,
-        "kind": e.kind,
-        "change": e.text,
-        "verdict": t.verdict,
-        "by": t.by,
-        "more": t.more,
-        "less": t.less,
-        "steps": t.steps,
+        "line": edit.span.line,
+        "column": edit.span.column,
+        "where": trial.change.where,
+        "kind": edit.kind,
+        "change": edit.text,
+        "verdict": trial.verdict,
+        "by": trial.by,
+        "more": trial.more,
+        "less": trial.less,
+        "steps": trial.steps,
     }
 
 
@@ -202,15 +206,17 @@ def weaken(
 ) -> Weakening:
     """Changes a spec in small ways, and lists the changes that no property notices.
 
-        found = spectrace.weaken("two_phase_commit", kinds=["require"])
-        for trial in found.unnoticed:
+        result = spectrace.weaken("two_phase_commit", kinds=["require"])
+        for trial in result.unnoticed:
             print(trial.change.edit.span.line, trial.change.edit.text)
 
-    The instance has to hold. kinds: any of "quorum", "durable", "require", "condition", "send",
-    "assignment" and "comparison". max_states: the limit for each changed instance. max_memory is
-    in bytes, time_limit in seconds, for all changes together. progress: is called with the number
-    of changes tried, the number of all, and the text of the last one. Raises what `check` does,
-    and Mistake if the instance does not hold.
+    - kinds: Any of "quorum", "durable", "require", "condition", "send", "assignment" and
+      "comparison".
+    - max_states: The limit for each changed instance.
+    - max_memory, time_limit: Limits for all changes together, in bytes and seconds.
+    - progress: Called with the number of changes tried, their total, and the text of the last.
+
+    Raises what `check` does, and UsageError if the instance does not hold.
     """
     from spectrace.checking.mutants.trials import MutantRunner
 
@@ -226,12 +232,12 @@ def weaken(
     end = None if seconds is None else started + seconds
     model = model_of(spec)
     bound, _ = bind_within(model, instance, sizes, Limits(None, None, max_memory, seconds))
-    todo = [
-        c
-        for c in generate_mutants(model, find_declaration(model, instance))
-        if c.edit.kind in kinds
+    mutants = [
+        mutant
+        for mutant in generate_mutants(model, find_declaration(model, instance))
+        if mutant.edit.kind in kinds
     ]
-    done: list[MutantOutcome] = []
+    outcomes: list[MutantOutcome] = []
     stopped: str | None = None
     try:
         with (
@@ -241,41 +247,39 @@ def weaken(
             closing(MutantRunner(bound, sizes or {}, deadlock, max_states, end)) as trials,
         ):
             _check_original(bound, trials.original)
-            for change in todo:
-                done.append(trials.run(change))
+            for change in mutants:
+                outcomes.append(trials.run(change))
                 if progress:
-                    progress(len(done), len(todo), change.edit.text)
-    except (TimeLimitExceeded, MemoryLimitExceeded) as why:
-        stopped = why.kind
+                    progress(len(outcomes), len(mutants), change.edit.text)
+    except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
+        stopped = limit.kind
     except KeyboardInterrupt:
         stopped = "interrupt"
-    return Weakening(bound, done, len(todo), stopped, time.perf_counter() - started)
+    return Weakening(bound, outcomes, len(mutants), stopped, time.perf_counter() - started)
 
 
-def _check_original(instance: Instance, seen: VariantFindings) -> None:
+def _check_original(instance: Instance, findings: VariantFindings) -> None:
     """Raises UsageError if the unchanged instance has a violation or too many states."""
     name = f"{instance.model.name} · {instance.name}"
     model = instance.model
-    if seen.false:
-        others = (d for n, d in model.instances.items() if n != instance.name)
+    if findings.false:
+        others = (d for d in model.instances.values() if d.name != instance.name)
         holding = next(
             (d.name for d in others if d.expect is None or d.expect.verdict == "holds"), None
         )
-        hint = (
-            f"take one that holds: -i {holding}"
-            if holding
-            else "weaken takes an instance that holds"
-        )
+        hint = "weaken needs an instance that holds"
+        if holding:
+            hint = f"choose one that holds: -i {holding}"
         raise UsageError(
-            f"{name} does not hold ({', '.join(seen.false)}), so no change can be noticed", hint
+            f"{name} does not hold ({', '.join(findings.false)}), so no change can be noticed", hint
         )
-    if seen.stopped == "bound":
+    if findings.stopped == "bound":
         raise UsageError(
             f"{name} has no verdict, as its bound cuts steps that liveness may need",
-            "take another instance with -i",
+            "choose another instance with -i",
         )
-    if seen.stopped:
+    if findings.stopped:
         raise UsageError(
-            f"{name} has more than {seen.states:,} states",
-            "take a smaller instance with -i or -D, or --max-states",
+            f"{name} has more than {findings.states:,} states",
+            "choose a smaller instance with -i or -D, or raise --max-states",
         )

@@ -1,8 +1,7 @@
-"""Small changes (mutants) of a spec. They are made in the Model, so each is typed and bound like
-any other spec.
+"""Generates small changes (mutants) of a spec.
 
-Only the protocol is changed: actions, and the definitions and quorums that they use. Properties
-keep the original definitions.
+They are made in the `Model`, so each is bound like any other spec. Only the protocol is changed:
+actions, and the definitions and quorums that they use. Properties keep the original definitions.
 """
 
 from __future__ import annotations
@@ -34,27 +33,25 @@ KINDS = {  # the important ones first
 
 @dataclass(frozen=True)
 class SpecMutant:
-    """A changed spec.
-
-    where: the action, definition or process. actions: the indices of the declared actions that may
-    have changed. faults: may the crash actions have changed? claims: the spec with the quorum
-    changed everywhere, to check its claims that quorums intersect. conditions: may properties, the
-    bound or other actions have changed, because they ask
-    whether a changed action is `enabled`?
-    """
+    """A changed spec."""
 
     edit: Edit
     where: str
+    """The action, definition or process that contains the edit."""
     model: Model
     actions: frozenset[int] = frozenset()
+    """The indices of the declared actions that may have changed."""
     faults: bool = False
+    """May the crash actions have changed?"""
     claims: Model | None = None
+    """The spec with the quorum changed everywhere, to check that its quorums still intersect."""
     conditions: bool = False
+    """Does an `enabled` refer to a changed action? Then any condition may have changed."""
 
 
 def generate_mutants(model: Model, instance: InstanceDecl) -> list[SpecMutant]:
     """All changes of a spec, the important kinds first, each kind in the order of the text."""
-    spec = _Spec(model, instance)
+    spec = _Mutator(model, instance)
     mutants = [
         *spec.actions(),
         *spec.restarts(),
@@ -65,14 +62,14 @@ def generate_mutants(model: Model, instance: InstanceDecl) -> list[SpecMutant]:
     order = list(KINDS)
     # Only the spec's own text, not imported or generated code.
     mutants = [c for c in mutants if c.edit.span.line < LINES_PER_MODULE and not c.edit.span.empty]
-    asked = _asked_actions(model, instance)
-    mutants = [replace(c, conditions=True) if c.actions & asked else c for c in mutants]
+    targets = _find_enabled_targets(model, instance)
+    mutants = [replace(c, conditions=True) if c.actions & targets else c for c in mutants]
     return sorted(
         mutants, key=lambda c: (order.index(c.edit.kind), c.edit.span.line, c.edit.span.column)
     )
 
 
-def _asked_actions(model: Model, instance: InstanceDecl) -> set[int]:
+def _find_enabled_targets(model: Model, instance: InstanceDecl) -> set[int]:
     """The indices of the actions that some `enabled` refers to."""
     nodes: list[ir.Node | None] = [model.terminal, instance.bound, instance.steps, *instance.view]
     nodes += [d.body for d in model.defs.values()]
@@ -82,10 +79,10 @@ def _asked_actions(model: Model, instance: InstanceDecl) -> set[int]:
     nodes += [e for r in model.refinements for e in r.mapping.values()]
     nodes += [s for a in model.actions for s in a.body]
     nodes += [s for p in model.processes.values() for s in p.on_restart]
-    questions = [
+    queries = [
         x for x in walk_with_definitions(model, *filter(None, nodes)) if isinstance(x, ir.Enabled)
     ]
-    named = {id(a) for question in questions for a in actions_named(model, question)}
+    named = {id(a) for query in queries for a in actions_named(model, query)}
     return {i for i, a in enumerate(model.actions) if id(a) in named}
 
 
@@ -103,7 +100,7 @@ def _with_body(action: Action, body: Block) -> Action:
     return replace(action, body=body, receive=replace(action.receive, discard=discard))
 
 
-class _Spec:
+class _Mutator:
     """Makes the changes of one spec."""
 
     def __init__(self, model: Model, instance: InstanceDecl) -> None:
@@ -120,16 +117,13 @@ class _Spec:
                     _with_body(a, body),
                     *self.model.actions[i + 1 :],
                 )
+                mutant = SpecMutant(edit, where, replace(self.model, actions=changed))
                 if changed[i].receive == a.receive:
-                    yield SpecMutant(
-                        edit, where, replace(self.model, actions=changed), frozenset((i,))
-                    )
+                    yield replace(mutant, actions=frozenset((i,)))
                 else:
-                    yield self._discarding(
-                        SpecMutant(edit, where, replace(self.model, actions=changed))
-                    )
+                    yield self._affect_all_actions(mutant)
 
-    def _discarding(self, change: SpecMutant) -> SpecMutant:
+    def _affect_all_actions(self, change: SpecMutant) -> SpecMutant:
         """A change of a `discard`, which any step may carry out."""
         return replace(change, actions=frozenset(range(len(self.model.actions))), faults=True)
 
@@ -149,12 +143,12 @@ class _Spec:
         """Changes of what a crash resets."""
         crashing = {f.target for f in self.instance.faults if f.kind == "crash"}
         for v in self.model.vars.values():
-            kept = (
+            is_durable = (
                 v.durable
                 and v.name not in self.instance.volatile
                 and v.name not in self.instance.durable
             )
-            if v.process in crashing and kept and not v.ghost and v.span:
+            if v.process in crashing and is_durable and not v.ghost and v.span:
                 declared = replace(self.instance, volatile=(*self.instance.volatile, v.name))
                 model = replace(
                     self.model, instances={**self.model.instances, declared.name: declared}
@@ -177,10 +171,9 @@ class _Spec:
         for q in self.model.quorums.values():
             d = self.model.defs[q.name]
             if q.span and self._is_used(d):
-                body = _with_smaller(d.body)
-                change = self._redefine(
-                    Edit("quorum", f"each `{q.name}` may lack a member", q.span), d, body
-                )
+                body = _add_smaller_sets(d.body)
+                edit = Edit("quorum", f"each `{q.name}` may lack a member", q.span)
+                change = self._redefine(edit, d, body)
                 claims = replace(
                     self.model, defs={**self.model.defs, d.name: replace(d, body=body)}
                 )
@@ -197,12 +190,9 @@ class _Spec:
     def _restart_calls(self) -> set[str]:
         """The definitions that `on restart` uses, if the instance has crashes."""
         crashing = {f.target for f in self.instance.faults if f.kind == "crash"}
-        return _called_definitions(
-            tuple(
-                s for p in self.model.processes.values() if p.name in crashing for s in p.on_restart
-            ),
-            self.model.defs,
-        )
+        processes = [p for p in self.model.processes.values() if p.name in crashing]
+        body = tuple(s for p in processes for s in p.on_restart)
+        return _called_definitions(body, self.model.defs)
 
     def _is_used(self, d: Def) -> bool:
         return bool(self._users(d)) or d.name in self._restart_calls
@@ -212,8 +202,10 @@ class _Spec:
         return frozenset(i for i, calls in enumerate(self._calls) if d.name in calls)
 
     def _redefine(self, edit: Edit, d: Def, body: ir.Expr) -> SpecMutant:
-        """The spec whose actions use a changed definition. Actions call copies of all definitions,
-        since any of them may call the changed one; properties keep the originals.
+        """The spec whose actions use a changed definition.
+
+        Actions call copies of all definitions, since any of them may call the changed one.
+        Properties keep the originals.
         """
 
         def call(e: ir.Expr) -> ir.Expr:
@@ -239,38 +231,45 @@ class _Spec:
             edit, d.name, model, self._users(d), faults=d.name in self._restart_calls
         )
         guards = tuple(a.body[0] for a in m.actions if a.receive and a.receive.discard is not None)
-        return self._discarding(change) if d.name in _called_definitions(guards, m.defs) else change
+        return (
+            self._affect_all_actions(change)
+            if d.name in _called_definitions(guards, m.defs)
+            else change
+        )
 
 
 def _called_definitions(body: Block, defs: dict[str, Def]) -> set[str]:
     """The definitions that a block uses, directly or not."""
     names: set[str] = set()
 
-    def look(e: ir.Expr) -> ir.Expr:
+    def visit(e: ir.Expr) -> ir.Expr:
         if isinstance(e, ir.Call) and e.name not in names:
             names.add(e.name)
-            look(defs[e.name].body)
+            visit(defs[e.name].body)
         for part in parts(e) if not isinstance(e, ir.Call) else e.args:
-            look(part)
+            visit(part)
         return e
 
-    map_expressions(body, look)
+    map_expressions(body, visit)
     return names
 
 
-def _with_smaller(family: ir.Expr) -> ir.Expr:
-    """The family plus its sets with one member removed: `{q for q in subsets(S) if exists a: S. q |
-    {a} in family}`.
+def _add_smaller_sets(family: ir.Expr) -> ir.Expr:
+    """The family plus its sets with one member removed.
+
+    That is `{q for q in subsets(S) if exists a: S. q | {a} in family}`.
     """
     assert isinstance(family.type, types.Set) and isinstance(family.type.elem, types.Set)
-    of = family.type.elem
+    quorum_type = family.type.elem
     member = family.type.elem.elem
     everyone = ir.Apply(types.Set(member), "all", (), member)
-    q = ir.Local(of, fresh_name("q"))
+    q = ir.Local(quorum_type, fresh_name("q"))
     a = ir.Local(member, fresh_name("a"))
     whole = build("union", (q, apply("set", a)))
-    near = ir.Quant(types.BOOL, "exists", a.name, everyone, build("member", (whole, family)))
-    return ir.SetOf(family.type, q.name, apply("subsets", everyone), near, q)
+    is_one_short = ir.Quant(
+        types.BOOL, "exists", a.name, everyone, build("member", (whole, family))
+    )
+    return ir.SetOf(family.type, q.name, apply("subsets", everyone), is_one_short, q)
 
 
 __all__ = ["KINDS", "Edit", "SpecMutant", "generate_mutants"]

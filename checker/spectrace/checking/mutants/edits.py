@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 from itertools import count
+from typing import Any
 
 from spectrace.base.source import Source, Span
 from spectrace.core.typed import ir, types
@@ -40,44 +41,42 @@ class EditEnumerator:
                 yield (*body[:i], *new, *body[i + 1 :]), edit
 
     def _statement(self, s: ir.Stmt) -> Iterator[tuple[Block, Edit]]:
+        def edit_field(
+            name: str, edits: Iterator[tuple[Any, Edit]]
+        ) -> Iterator[tuple[Block, Edit]]:
+            for value, edit in edits:
+                yield (replace(s, **{name: value}),), edit
+
         match s:
             case ir.Require():
                 if not _is_and(s.cond):
-                    yield from self._left_out("require", s)
-                yield from (
-                    ((replace(s, cond=e),), edit) for e, edit in self.expression(s.cond, "require")
-                )
+                    yield from self._delete("require", s)
+                yield from edit_field("cond", self.expression(s.cond, "require"))
             case ir.Assign():
-                yield from self._left_out("assignment", s)
-                yield from (((replace(s, value=e),), edit) for e, edit in self.expression(s.value))
+                yield from self._delete("assignment", s)
+                yield from edit_field("value", self.expression(s.value))
             case ir.Send():
-                yield from self._left_out("send", s)
+                yield from self._delete("send", s)
             case ir.LetStmt():
-                yield from (((replace(s, value=e),), edit) for e, edit in self.expression(s.value))
+                yield from edit_field("value", self.expression(s.value))
             case ir.Choose():
-                yield from (((replace(s, where=e),), edit) for e, edit in self._condition(s.where))
+                yield from edit_field("where", self._condition(s.where))
             case ir.IfStmt():
-                yield from (((replace(s, cond=e),), edit) for e, edit in self._condition(s.cond))
-                yield from (((replace(s, then=body),), edit) for body, edit in self.block(s.then))
-                yield from (
-                    ((replace(s, orelse=body),), edit) for body, edit in self.block(s.orelse)
-                )
+                yield from edit_field("cond", self._condition(s.cond))
+                yield from edit_field("then", self.block(s.then))
+                yield from edit_field("orelse", self.block(s.orelse))
             case ir.ForAll():
-                yield from (((replace(s, body=body),), edit) for body, edit in self.block(s.body))
+                yield from edit_field("body", self.block(s.body))
 
-    def _left_out(self, kind: str, s: ir.Stmt) -> Iterator[tuple[Block, Edit]]:
+    def _delete(self, kind: str, s: ir.Stmt) -> Iterator[tuple[Block, Edit]]:
         if s.span:
             yield (), Edit(kind, f"without `{snippet(self.source, s.span)}`", s.span)
 
     def _condition(self, e: ir.Expr) -> Iterator[tuple[ir.Expr, Edit]]:
         """Edits of the condition of an `if` or a `choose`, including its replacement by true."""
         if e != TRUE and e.span and not _is_and(e):
-            yield (
-                TRUE,
-                Edit(
-                    "condition", f"without the condition `{snippet(self.source, e.span)}`", e.span
-                ),
-            )
+            text = f"without the condition `{snippet(self.source, e.span)}`"
+            yield TRUE, Edit("condition", text, e.span)
         yield from self.expression(e)
 
     def expression(self, e: ir.Expr, kind: str = "condition") -> Iterator[tuple[ir.Expr, Edit]]:
@@ -85,10 +84,8 @@ class EditEnumerator:
         if _is_and(e):
             for part in _conjuncts(e):
                 if part.span and (rest := _without(e, part)):
-                    yield (
-                        rest,
-                        Edit(kind, f"without `{snippet(self.source, part.span)}`", part.span),
-                    )
+                    text = f"without `{snippet(self.source, part.span)}`"
+                    yield rest, Edit(kind, text, part.span)
         yield from self._inside(e)
 
     def _inside(self, e: ir.Expr) -> Iterator[tuple[ir.Expr, Edit]]:
@@ -105,19 +102,15 @@ class EditEnumerator:
             return
         greater = 0 if e.op in ("gt", "ge") else 1
         for size in _sizes(e.args[greater]):
-            args = tuple(_one_more(a, size) if i == greater else a for i, a in enumerate(e.args))
-            yield (
-                replace(e, args=args),
-                Edit("quorum", f"`{snippet(self.source, span)}` with a member less", span),
-            )
+            args = tuple(_add_one(a, size) if i == greater else a for i, a in enumerate(e.args))
+            text = f"`{snippet(self.source, span)}` with one member fewer"
+            yield replace(e, args=args), Edit("quorum", text, span)
 
     def _other_comparisons(self, e: ir.Apply, span: Span) -> Iterator[tuple[ir.Expr, Edit]]:
         left, right = (snippet(self.source, a.span) for a in e.args)
-        if (
-            not left
-            or not right
-            or (e.op == "eq" and not all(isinstance(a.type, types.Int) for a in e.args))
-        ):
+        if not left or not right:
+            return
+        if e.op == "eq" and not all(isinstance(a.type, types.Int) for a in e.args):
             return
         for op in OTHER_COMPARISONS[e.op]:
             text = f"`{left} {SIGNS[op]} {right}` instead of `{left} {SIGNS[e.op]} {right}`"
@@ -133,7 +126,7 @@ def _sizes(e: ir.Expr) -> Iterator[ir.Expr]:
             yield from _sizes(part)
 
 
-def _one_more(e: ir.Expr, size: ir.Expr) -> ir.Expr:
+def _add_one(e: ir.Expr, size: ir.Expr) -> ir.Expr:
     """Replaces the subexpression `size` by `size + 1`."""
     return rewrite(e, lambda x: apply("add", size, number(1)) if x is size else x)
 
@@ -157,9 +150,11 @@ def _without(e: ir.Expr, part: ir.Expr) -> ir.Expr | None:
         return None
     if not (isinstance(e, ir.If) and _is_and(e)):
         return e
-    a = _without(e.cond, part)
-    b = _without(e.then, part)
-    return b if a is None else a if b is None else replace(e, cond=a, then=b)
+    left = _without(e.cond, part)
+    right = _without(e.then, part)
+    if left is None:
+        return right
+    return left if right is None else replace(e, cond=left, then=right)
 
 
 def _with_part(e: ir.Expr, at: int, new: ir.Expr) -> ir.Expr:

@@ -1,6 +1,4 @@
-"""Runs the changed specs: does a property notice the change, and if not, does the protocol behave
-differently?
-"""
+"""Checks each mutant: does a property notice the change, and if not, do the states differ?"""
 
 from __future__ import annotations
 
@@ -25,26 +23,30 @@ from spectrace.sizing.exploring import explore_with
 
 @dataclass
 class MutantOutcome:
-    """The outcome of a change.
-
-    verdict: "noticed", "unnoticed" (all properties hold, but the behaviour differs), "same" (the
-    behaviour is unchanged) or "undecided" (a limit was hit). by: what noticed it. more, less:
-    does it reach new states, does it miss old ones? steps: the labels of a shortest behaviour to a
-    new state.
-    """
+    """The outcome of a change."""
 
     change: SpecMutant
     verdict: str
+    """One of "noticed", "unnoticed" (all properties hold, but the behaviour differs), "same" (the
+    behaviour is unchanged) and "undecided" (a limit was hit).
+    """
     by: list[str] = field(default_factory=list)
+    """The properties that noticed it."""
     more: bool = False
+    """Does it reach new states?"""
     less: bool = False
+    """Does it miss old states?"""
     steps: list[str] = field(default_factory=list)
+    """The labels of a shortest trace to a new state."""
 
 
 class MutantRunner:
-    """Tries changes of an instance. max_states: the limit for each changed instance. end: the
-    deadline. Raises TimeLimitExceeded, KeyboardInterrupt, TooWide, and UsageError if there is no
-    initial state.
+    """Tries changes of an instance.
+
+    max_states: the limit for each changed instance.
+    end: the deadline.
+
+    Raises TimeLimitExceeded, KeyboardInterrupt, TooWide, and UsageError without an initial state.
     """
 
     def __init__(
@@ -61,13 +63,13 @@ class MutantRunner:
         self.max_states = max_states
         self.end = end
         self.variants = Variants(instance, deadlock)
-        self.original = self.variants.original.look(self._limits())
+        self.original = self.variants.original.explore_all(self._limits())
         if self.original.stopped == "size":
             self.variants.close()
             with explore_with(instance, self._limits(), deadlock) as (exploration, _):
                 self.instance = instance = replace(exploration.instance, unhidden=instance.unhidden)
             self.variants = Variants(instance, deadlock)
-            self.original = self.variants.original.look(self._limits())
+            self.original = self.variants.original.explore_all(self._limits())
         if not self.original.false and not self.original.stopped:
             if not self.original.states:
                 self.variants.close()
@@ -79,7 +81,7 @@ class MutantRunner:
             self._check_other_properties(instance, self.original)
         byzantine = [i for i, a in enumerate(instance.actions) if a.kind == "byzantine"]
         # derived from the process's other actions, so any change may affect them
-        self._always = frozenset(byzantine)
+        self._byzantine = frozenset(byzantine)
         self._faults = frozenset(range(len(instance.model.actions), len(instance.actions)))
 
     def _limits(self) -> Limits:
@@ -87,23 +89,30 @@ class MutantRunner:
             self.max_states, None, None, None if self.end is None else seconds_left(self.end)
         )
 
-    def _check_other_properties(self, instance: Instance, seen: VariantFindings) -> None:
-        """Also checks liveness, refinements and scenarios, and adds their violations to `seen`."""
+    def _check_other_properties(self, instance: Instance, findings: VariantFindings) -> None:
+        """Adds the violations of liveness, refinements and scenarios to `findings`."""
         if not instance.temporal and not instance.refinements:
             outcomes = [follow_scenario(instance, s, self._limits()) for s in instance.scenarios]
-            seen.false += [
-                f.scenario.name for f in outcomes if f.status != "unknown" and not f.expected
+            findings.false += [
+                outcome.scenario.name
+                for outcome in outcomes
+                if outcome.status != "unknown" and not outcome.expected
             ]
-            seen.stopped = next(
-                (f.stopped_by or "event" for f in outcomes if f.status == "unknown"), None
+            findings.stopped = next(
+                (
+                    outcome.stopped_by or "event"
+                    for outcome in outcomes
+                    if outcome.status == "unknown"
+                ),
+                None,
             )
         else:
             result = explore(instance, self._limits(), deadlock=self.deadlock)
             if result.verdict is Verdict.UNKNOWN:
-                seen.stopped = result.stopped_by
+                findings.stopped = result.stopped_by
             elif result.verdict is not Verdict.HOLDS:
-                seen.false.append(_failure_name(result))
-        if seen.stopped == "interrupt":
+                findings.false.append(_failure_name(result))
+        if findings.stopped == "interrupt":
             raise KeyboardInterrupt
 
     def run(self, change: SpecMutant) -> MutantOutcome:
@@ -121,13 +130,13 @@ class MutantRunner:
         except BindError:
             return MutantOutcome(change, "noticed", ["no such instance"])
         if not self.variants.fits(instance):
-            return self._from_scratch(change, instance)
+            return self._explore_from_scratch(change, instance)
         if change.conditions:
-            variant = self.variants.recompiled(instance)
+            variant = self.variants.recompile(instance)
         else:
-            changed = (
-                change.actions | self._always | (self._faults if change.faults else frozenset())
-            )
+            changed = change.actions | self._byzantine
+            if change.faults:
+                changed |= self._faults
             variant = self.variants.variant(instance, changed)
         try:
             return self._classify(change, variant)
@@ -135,32 +144,26 @@ class MutantRunner:
             variant.close()
 
     def _classify(self, change: SpecMutant, variant: Variant) -> MutantOutcome:
-        seen = variant.look(self._limits())
-        if seen.false:
-            return MutantOutcome(change, "noticed", seen.false)
-        if seen.stopped:
+        findings = variant.explore_all(self._limits())
+        if findings.false:
+            return MutantOutcome(change, "noticed", findings.false)
+        if findings.stopped:
             return MutantOutcome(change, "undecided")
         # Even with the same steps: fairness and scenarios also depend on which action takes them.
-        self._check_other_properties(variant.instance, seen)
-        if seen.false or seen.stopped:
-            return MutantOutcome(change, "noticed" if seen.false else "undecided", seen.false)
+        self._check_other_properties(variant.instance, findings)
+        if findings.false or findings.stopped:
+            return MutantOutcome(
+                change, "noticed" if findings.false else "undecided", findings.false
+            )
         new = self.variants.first_new(variant)
         less = self.variants.misses(variant)
         if new is None and not less and self.variants.same_steps(variant):
             return MutantOutcome(change, "same")
-        return MutantOutcome(
-            change,
-            "unnoticed",
-            [],
-            new is not None,
-            less,
-            [] if new is None else _labels(variant, new),
-        )
+        steps = [] if new is None else _labels(variant, new)
+        return MutantOutcome(change, "unnoticed", more=new is not None, less=less, steps=steps)
 
-    def _from_scratch(self, change: SpecMutant, instance: Instance) -> MutantOutcome:
-        """Explores a change from scratch because it alters the state layout, as when a message is
-        never sent any more.
-        """
+    def _explore_from_scratch(self, change: SpecMutant, instance: Instance) -> MutantOutcome:
+        """Explores a change that alters the state layout, as when a message is no longer sent."""
         result = explore(replace(instance, view=()), self._limits(), deadlock=self.deadlock)
         if result.verdict is Verdict.UNKNOWN:
             return MutantOutcome(change, "undecided")

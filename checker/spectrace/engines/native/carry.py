@@ -1,5 +1,4 @@
-"""Carries the finished levels of a search over to an instance with larger capacities: machine code
-that converts their rows.
+"""Carries the finished levels of a search over to an instance with larger capacities.
 
 No value has outgrown its capacity in a step that led to these levels, or in a property of their
 states. So the instance with larger capacities has the same first levels (core/typed/capacities.py).
@@ -29,19 +28,17 @@ class PreviousSearch:
     layout: StateLayout
 
     def carry_over(self, program: Program, layout: StateLayout) -> CarriedLevels | None:
-        """These levels for the program of an instance with larger capacities; None if it is better
-        to start over.
-        """
+        """These levels, converted for larger capacities; None if it is better to start over."""
         saved = self.levels.saved
-        if saved.transitions < MIN_TRANSITIONS or [a.name for a in program.actions] != [
-            a.name for a in self.program.actions
-        ]:
+        if saved.transitions < MIN_TRANSITIONS:
+            return None
+        if [a.name for a in program.actions] != [a.name for a in self.program.actions]:
             return None
         # Fault predicates depend on the capacities.
         bits = {(p.kind, p.name): bit for bit, p in enumerate(merge_properties(program).predicates)}
         old = merge_properties(self.program).predicates
         witnesses = {
-            bits[old[bit].kind, old[bit].name]: found for bit, found in saved.witnesses.items()
+            bits[old[bit].kind, old[bit].name]: witness for bit, witness in saved.witnesses.items()
         }
         engine, _ = load_module(
             generate_relayout_ir(self.layout, layout),

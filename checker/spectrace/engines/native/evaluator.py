@@ -22,14 +22,14 @@ FIRST_CAPACITY = 64  # initial capacity of the successor buffer
 
 @dataclass(frozen=True)
 class NativeEvaluation:
-    """`hits`: is each predicate true?
-
-    `enabled`: has each action a step? `faulty`: does some action run into a spec fault?
-    """
+    """What the machine code says about one state."""
 
     hits: list[bool]
+    """For each predicate, whether it is true."""
     enabled: list[bool]
+    """For each action, whether it has a step."""
     faulty: bool
+    """Does some action run into an evaluation error?"""
 
 
 class NativeEvaluator:
@@ -41,9 +41,8 @@ class NativeEvaluator:
         self.actions = len(program.actions)
         self.compiled = exploration.compiled
         if exploration.instance.bound is not None or program.steps:
-            self.compiled = compile_program(
-                replace(lower(replace(exploration.instance, bound=None)), steps=()), False
-            )
+            unbounded = lower(replace(exploration.instance, bound=None))
+            self.compiled = compile_program(replace(unbounded, steps=()), False)
         word = ctypes.c_int64
         pointer = ctypes.c_void_p
         self._check = ctypes.CFUNCTYPE(word, pointer, pointer, word)(
@@ -86,13 +85,11 @@ class NativeEvaluator:
         )
 
 
-def sample_states(exploration: Exploration, found: int, most: int) -> Iterator[State]:
-    """Up to `most` states, evenly spread over the search; none if a limit was hit before the search
-    began. found: the number of states that the search has found.
-    """
+def sample_states(exploration: Exploration, stored: int, count: int) -> Iterator[State]:
+    """Up to `count` states, evenly spread over the `stored` ones that the search has stored."""
     if exploration.search is None:
         return
-    step = max(1, -(-found // most))
+    step = max(1, -(-stored // count))
     at = 0
     for block in exploration.search.states():
         for row in block[-at % step :: step]:

@@ -16,11 +16,9 @@ def check_graph(exploration: Exploration, result: Result, limits: Limits | None 
     def check_refinement(result: Result) -> Result:
         from spectrace.engines.native import refinement
 
-        return (
-            refinement.check_refinements(exploration, result, limits)
-            if exploration.in_memory
-            else result
-        )
+        if not exploration.in_memory:
+            return result
+        return refinement.check_refinements(exploration, result, limits)
 
     def check_liveness(result: Result) -> Result:
         from spectrace.engines.native.liveness import properties

@@ -1,5 +1,4 @@
-"""Random walks by machine code (kernels/random_steps.py), for instances that are too large to
-explore.
+"""Random walks in machine code (kernels/random_steps.py), for instances too large to explore.
 
 Only a walk's number is kept. To show a walk, it is run again and replayed by the reference
 interpreter.
@@ -8,7 +7,6 @@ interpreter.
 from __future__ import annotations
 
 import ctypes
-import math
 import time
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
@@ -64,8 +62,9 @@ Rows = NDArray[np.uint64]
 class NativeWalker(Exploration):
     """Random walks through one instance, without symmetry.
 
-    depth: the most steps of a walk. drawn: returns a sample of the initial states; called if they
-    cannot all be listed. weights: relative weights of actions by name (default 1).
+    depth: the maximum length of a walk.
+    weights: the relative weights of actions, by name; the default is 1.
+    sample_initial: returns some initial states, if they cannot all be listed.
     """
 
     walking = True
@@ -77,13 +76,13 @@ class NativeWalker(Exploration):
         depth: int,
         deadlock: bool,
         weights: Mapping[str, float],
-        drawn: Callable[[], list[State]],
+        sample_initial: Callable[[], list[State]],
     ) -> None:
         super().__init__(instance, symmetry=False, deadlock=deadlock)
         self.seed = seed
         self.depth = depth
         self.weights = weights
-        self.drawn = drawn
+        self.sample_initial = sample_initial
 
     @cached_property
     def initial(self) -> Rows:
@@ -93,21 +92,19 @@ class NativeWalker(Exploration):
             rows = search.initial_states()
         finally:
             search.close()
-        return (
-            np.array([self.compiled.layout.pack(s) for s in self.drawn()], np.uint64)
-            if rows is None
-            else rows
-        )
+        if rows is not None:
+            return rows
+        return np.array([self.compiled.layout.pack(s) for s in self.sample_initial()], np.uint64)
 
     def explore(self, number: int, limits: Limits) -> tuple[Result, int]:
-        """Runs `number` walks, stopping early at a finding or a limit. Returns the result and the
-        number of walks run.
-        Raises TooWide, TimeLimitExceeded, Full.
+        """Runs `number` walks, or fewer at a finding or a limit.
+
+        Returns the result and the number of walks. Raises TooWide, TimeLimitExceeded,
+        MemoryLimitExceeded.
         """
         end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
-        with enforce_limits(
-            end, None if limits.max_memory is None else limits.max_memory + memory_in_use()
-        ):
+        max_memory = None if limits.max_memory is None else limits.max_memory + memory_in_use()
+        with enforce_limits(end, max_memory):
             result = Result(
                 Verdict.UNKNOWN, exhaustive=False, fired={a.name: 0 for a in self.program.actions}
             )
@@ -118,6 +115,21 @@ class NativeWalker(Exploration):
                 WitnessWatcher(self, word)
                 for word in split_into_words(predicates_without_bit(self.program))
             ]
+        result.stopped_by, status = self._run_walks(loop, watchers, number, end)
+        self._add_statistics(result, loop, watchers)
+        walk = int(loop.q[k.WALK])
+        depth = int(loop.q[k.AT])  # -1 if this walk has not begun
+        if status in EVENTS:
+            event = SearchEvent(EVENTS[status], int(loop.q[k.WHICH]), walk, depth)
+            if has_shared_bits(self.program):
+                event = self.shared_bits.identify(event, self.last_row(walk))
+            result = self._shorten(self._report_events(result, [event]))
+        return result, walk + (depth >= 0)
+
+    def _run_walks(
+        self, loop: WalkKernel, watchers: list[WitnessWatcher], number: int, end: float | None
+    ) -> tuple[str | None, int]:
+        """Calls the kernel in chunks. Returns the limit that was hit, if any, and its status."""
         KERNELS.load()  # now, not within the time limit
         halt = HaltFlag()
         status = k.DONE
@@ -131,37 +143,37 @@ class NativeWalker(Exploration):
             while status == k.DONE and loop.q[k.WALK] < number:
                 walked = int(loop.q[k.WALK])
                 now = time.perf_counter()
-                left = min(
-                    (now - began) * (number - walked) / max(1, walked),
-                    math.inf if end is None else end - now,
-                )
-                if (
-                    left > self.compiled.break_even_seconds
-                    and now - began > self.compiled.break_even_seconds * HEAD_START
-                ):
-                    with (
-                        suppress(TimeLimitExceeded, KeyboardInterrupt),
-                        enforce_deadline(end),
-                    ):  # the halt flag reports these in the next walk
+                remaining = (now - began) * (number - walked) / max(1, walked)  # an estimate
+                if end is not None:
+                    remaining = min(remaining, end - now)
+                break_even = self.compiled.break_even_seconds
+                if remaining > break_even and now - began > break_even * HEAD_START:
+                    # The halt flag reports these exceptions in the next walk.
+                    with suppress(TimeLimitExceeded, KeyboardInterrupt), enforce_deadline(end):
                         self.compiled.optimise()
                         loop.use(self.compiled)
                         halt.others |= set(self.compiled.halts)
-                kept = loop.results()
+                snapshot = loop.results()
                 status = loop.run(min(number, walked + min(walked + 1, CHUNK)))
                 # the last results of the spec's functions are invalid
                 if halt.cell[0] and self.compiled.halts:
-                    loop.restore(kept)
+                    loop.restore(snapshot)
                 for watcher in watchers:
                     watcher.catch_up(loop)
                 if halt.cell[0]:
                     status = k.HALTED
         if status == k.HALTED:
-            result.stopped_by = "interrupt" if halt.interrupted else "time"
+            return ("interrupt" if halt.interrupted else "time"), status
+        return None, status
+
+    def _add_statistics(
+        self, result: Result, loop: WalkKernel, watchers: list[WitnessWatcher]
+    ) -> None:
         for a, n in zip(self.program.actions, loop.buffers[k.TAKEN], strict=False):
             result.fired[a.name] += int(n)
-        for a, ever in zip(self.program.actions, loop.buffers[k.STATS_UNION], strict=False):
-            # a step that changes nothing counts as fired
-            result.fired[a.name] = result.fired[a.name] or int(ever >> 32 != 0)
+        for a, statistics in zip(self.program.actions, loop.buffers[k.STATS_UNION], strict=False):
+            # An action that has only stuttering steps counts as fired.
+            result.fired[a.name] = result.fired[a.name] or int(statistics >> 32 != 0)
         least = loop.least_steps([members[0] for members in predicate_bits(self.program)])
         for watcher in watchers:
             least |= watcher.least_steps(watcher.predicates)
@@ -170,16 +182,8 @@ class NativeWalker(Exploration):
         }
         result.transitions = int(loop.q[k.STEPS])
         result.depth = int(loop.q[k.LONGEST])
-        walk = int(loop.q[k.WALK])
-        at = int(loop.q[k.AT])
-        if status in EVENTS:
-            event = SearchEvent(EVENTS[status], int(loop.q[k.WHICH]), walk, at)
-            if has_shared_bits(self.program):
-                event = self.shared_bits.identify(event, self.last_row(walk))
-            result = self._shorter(self._report_events(result, [event]))
-        return result, walk + (at >= 0)
 
-    # behaviours
+    # traces
 
     def row(self, state: State) -> bytes:
         return np.array(self.compiled.layout.pack(state), dtype=np.uint64).tobytes()
@@ -193,17 +197,15 @@ class NativeWalker(Exploration):
         return row
 
     def trace(self, state_id: int) -> Trace:
-        """The walk with this number, shortened: from each state it goes to the latest state of the
-        walk that is a successor.
-        """
+        """The walk with this number, shortened by always jumping to its latest successor."""
         rows = [r.tobytes() for r in self._rows(state_id)]
         at = 0
-        way = [rows[0]]
+        shortcut = [rows[0]]
         while at < len(rows) - 1:
-            successors_here = self._successors(way[-1])
+            successors_here = self._successors(shortcut[-1])
             at = max(i for i in range(at + 1, len(rows)) if rows[i] in successors_here)
-            way.append(rows[at])
-        return self._replay(way)
+            shortcut.append(rows[at])
+        return self._replay(shortcut)
 
     def _rows(self, number: int) -> Rows:
         steps = self.depth
@@ -221,27 +223,21 @@ class NativeWalker(Exploration):
         loop = WalkKernel(self, 0)
         return {r.tobytes() for r in loop.successors(np.frombuffer(row, np.uint64).copy())}
 
-    def _shorter(self, result: Result) -> Result:
-        """The result with a shorter counterexample if a small search finds one; otherwise the
-        result unchanged.
-        """
+    def _shorten(self, result: Result) -> Result:
+        """Replaces the counterexample by a shorter one, if a small search finds one."""
         assert result.trace is not None
         search = Exploration(self.instance, symmetry=False, deadlock=self.deadlock)
         search.__dict__["compiled"] = self.compiled
         try:
-            found = search.run(
+            searched = search.run(
                 Limits(max_states=SHORTENING_STATES, max_depth=max(0, len(result.trace) - 1))
             )
         finally:
             search.close()
-        if found.trace is None or len(found.trace) >= len(result.trace):
+        if searched.trace is None or len(searched.trace) >= len(result.trace):
             return result
-        return result.with_(
-            **{
-                name: getattr(found, name)
-                for name in ("verdict", "property", "message", "place", "trace")
-            }
-        )
+        names = ("verdict", "property", "message", "place", "trace")
+        return result.with_(**{name: getattr(searched, name) for name in names})
 
 
 class WalkKernel:
@@ -255,19 +251,19 @@ class WalkKernel:
         weights = np.array([walker.weights.get(a.name, 1.0) for a in program.actions])
         self.q = np.zeros(len(k.FIELDS), np.int64)
         self.buffers: dict[int, NDArray[Any]] = {}
-        self._keep(k.INITIAL, np.ascontiguousarray(walker.initial))
+        self._attach(k.INITIAL, np.ascontiguousarray(walker.initial))
         # rounded up, so that no positive weight becomes 0
         shares = np.ceil(weights * (TOTAL_WEIGHT / max(1e-9, weights.sum())))
-        self._keep(k.WEIGHTS, shares.astype(np.int64))
-        self._keep(k.HALT, np.zeros(1, np.int64))
-        self._keep(k.ROW, np.zeros(self.words, np.uint64))
-        self._keep(k.BEFORE, np.zeros(self.words, np.uint64))
-        self._keep(k.EVENT, np.zeros(4, np.int64))
+        self._attach(k.WEIGHTS, shares.astype(np.int64))
+        self._attach(k.HALT, np.zeros(1, np.int64))
+        self._attach(k.ROW, np.zeros(self.words, np.uint64))
+        self._attach(k.BEFORE, np.zeros(self.words, np.uint64))
+        self._attach(k.EVENT, np.zeros(4, np.int64))
         for field in (k.STATS, k.SUMS, k.TAKEN, k.STATS_UNION):
-            self._keep(field, np.zeros(max(1, actions), np.int64))
-        self._keep(k.LEAST_STEPS, np.full(64, NEVER, np.int64))
+            self._attach(field, np.zeros(max(1, actions), np.int64))
+        self._attach(k.LEAST_STEPS, np.full(64, NEVER, np.int64))
         self._allocate(FIRST_CAP)
-        given = {
+        fields = {
             k.WORDS: self.words,
             k.ACTIONS: actions,
             k.STOP: walker._make_kernel().stop,
@@ -280,21 +276,22 @@ class WalkKernel:
             k.AT: -1,
             k.MAX_LEAST: NEVER,
         }
-        for field, value in given.items():
+        for field, value in fields.items():
             self.q[field] = value
         self.use(compiled)
 
     def use(self, compiled: MachineCode) -> None:
         """Sets the functions of the spec."""
-        self.q[k.EXPAND], self.q[k.CHECK], self.q[k.TOUCHED] = (
-            compiled.addresses[n] for n in ("expand", "check", "touched")
-        )
+        self.q[k.EXPAND] = compiled.addresses["expand"]
+        self.q[k.CHECK] = compiled.addresses["check"]
+        self.q[k.TOUCHED] = compiled.addresses["touched"]
 
-    def _keep(self, field: int, buffer: NDArray[Any]) -> None:
-        self.buffers[field], self.q[field] = buffer, address_of(buffer)
+    def _attach(self, field: int, buffer: NDArray[Any]) -> None:
+        self.buffers[field] = buffer
+        self.q[field] = address_of(buffer)
 
     def _allocate(self, successors: int) -> None:
-        self._keep(k.OUT, np.zeros((successors + 1) * self.words, np.uint64))
+        self._attach(k.OUT, np.zeros((successors + 1) * self.words, np.uint64))
         self.q[k.CAP] = successors
 
     def run(self, last: int) -> int:
@@ -331,17 +328,14 @@ class WalkKernel:
         """A copy of the counters, for `restore`."""
         return self.q.copy(), *(self.buffers[field].copy() for field in RESULT_FIELDS)
 
-    def restore(self, kept: tuple[NDArray[Any], ...]) -> None:
-        for array, before in zip(
-            (self.q, *(self.buffers[field] for field in RESULT_FIELDS)), kept, strict=True
-        ):
+    def restore(self, snapshot: tuple[NDArray[Any], ...]) -> None:
+        arrays = (self.q, *(self.buffers[field] for field in RESULT_FIELDS))
+        for array, before in zip(arrays, snapshot, strict=True):
             array[:] = before
 
 
 class WitnessWatcher(WalkKernel):
-    """Takes the same walks again, to look for `reachable` properties that have no bit in the
-    kernel.
-    """
+    """Repeats the walks for `reachable` properties that have no bit in the main kernel."""
 
     def __init__(self, walker: NativeWalker, predicates: Sequence[int]) -> None:
         super().__init__(walker, 0)
@@ -354,10 +348,10 @@ class WitnessWatcher(WalkKernel):
     def catch_up(self, leader: WalkKernel) -> None:
         """Runs the walks that the other loop has finished."""
         self.q[k.EXPAND] = leader.q[k.EXPAND]
-        kept = self.results()
+        snapshot = self.results()
         self.run(int(leader.q[k.WALK]))
         if ctypes.c_int64.from_address(int(self.q[k.HALT])).value:  # the last results are invalid
-            self.restore(kept)
+            self.restore(snapshot)
 
 
 __all__ = ["NativeWalker"]

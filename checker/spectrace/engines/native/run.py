@@ -399,7 +399,7 @@ class Exploration:
         """
         from spectrace.engines.native.carry import PreviousSearch
 
-        levels = self.search.finished() if isinstance(self.search, MemorySearch) else None
+        levels = self.search.export_levels() if isinstance(self.search, MemorySearch) else None
         return PreviousSearch(levels, self.program, self.compiled.layout) if levels else None
 
     @cached_property

@@ -31,6 +31,7 @@ from spectrace.engines.native.jit.objects import load_module
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching.partition import first_cap
 from spectrace.engines.native.searching.search import MemorySearch, SearchEvent
+from spectrace.engines.native.traces import unpack_row
 from spectrace.engines.replay import find_errors
 from spectrace.engines.results import Limits
 
@@ -41,15 +42,13 @@ SHARED = ("initial", "check", "touched", "refine", "permute", "key")
 
 @dataclass
 class VariantFindings:
-    """The findings of a whole exploration.
-
-    false: what failed: violated properties, `reachable` ones that were not reached, "deadlock" or
-    "spec fault". stopped: the limit that ended it early, if any.
-    """
+    """The findings of a whole exploration."""
 
     states: int
     false: list[str] = field(default_factory=list)
+    """The violated properties, unreached `reachable` ones, "deadlock" and "spec fault"."""
     stopped: str | None = None
+    """The limit that ended it early, if any."""
 
 
 class Variant(Exploration):
@@ -70,10 +69,8 @@ class Variant(Exploration):
         self.changed = changed
         vars(self).update(program=program, compiled=compiled)
 
-    def look(self, limits: Limits) -> VariantFindings:
-        """Explores all states, unless a deadlock, a fault or a violated step property ends the
-        search.
-        """
+    def explore_all(self, limits: Limits) -> VariantFindings:
+        """Explores all states. Only a deadlock, an error or a violated step property ends it."""
         kernel = self._make_kernel()
         self.search = MemorySearch(
             replace(kernel, stop=0, watch=kernel.stop | kernel.watch), limits
@@ -83,21 +80,22 @@ class Variant(Exploration):
             raise KeyboardInterrupt
         if outcome.stopped_by == "time":
             raise TimeLimitExceeded
-        narrow = [e for e in outcome.events if self._is_overflow(e)]
-        false = [self._event_name(e) for e in outcome.events if e not in narrow]
-        for k, p in enumerate(self.program.predicates):
-            if (
-                p.kind == "fault"
-                and k in outcome.witnesses
-                and self._property_overflows(outcome.witnesses[k][0])
-            ):
-                return VariantFindings(outcome.distinct, [], "size")
-            missing = k not in outcome.witnesses and outcome.stopped_by is None
-            if missing if p.kind == "reachable" else k in outcome.witnesses:
-                false.append("spec fault" if p.kind == "fault" else p.name)
-        stopped = (
-            outcome.stopped_by if outcome.stopped_by != "event" else "size" if narrow else None
-        )
+        overflows = [e for e in outcome.events if self._is_overflow(e)]
+        false = [self._event_name(e) for e in outcome.events if e not in overflows]
+        for index, predicate in enumerate(self.program.predicates):
+            witness = outcome.witnesses.get(index)
+            if predicate.kind == "reachable":
+                if not witness and outcome.stopped_by is None:
+                    false.append(predicate.name)
+            elif witness and predicate.kind == "fault":
+                if self._property_overflows(witness[0]):
+                    return VariantFindings(outcome.distinct, [], "size")
+                false.append("spec fault")
+            elif witness:
+                false.append(predicate.name)
+        stopped = outcome.stopped_by
+        if stopped == "event":
+            stopped = "size" if overflows else None
         return VariantFindings(outcome.distinct, list(dict.fromkeys(false)), stopped)
 
     def _is_overflow(self, event: SearchEvent) -> bool:
@@ -106,31 +104,26 @@ class Variant(Exploration):
             return False
         if event.state_id < 0:  # in an initial value
             return self.compiled.sites[event.which].kind is ErrorKind.OVERFLOW
-        errors = find_errors(
-            self.instance,
-            self.compiled.layout.unpack([int(w) for w in self.last_row(event.state_id)]),
-        )
+        state = unpack_row(self.compiled.layout, self.last_row(event.state_id))
+        errors = find_errors(self.instance, state)
         return bool(errors) and all(error.kind is ErrorKind.OVERFLOW for error in errors)
 
     def _property_overflows(self, state_id: int) -> bool:
-        """Does a property fault in this state only for an overflow?"""
-        world = EvaluationScope(
-            self.instance, self.compiled.layout.unpack([int(w) for w in self.last_row(state_id)])
-        )
+        """Is the first evaluation error of a property in this state an overflow?"""
+        state = unpack_row(self.compiled.layout, self.last_row(state_id))
+        scope = EvaluationScope(self.instance, state)
         try:
             for p, _ in self.instance.asked():
-                evaluate(p.expr, {}, world)
+                evaluate(p.expr, {}, scope)
         except EvaluationError as fault:
             return bool(fault.needs)
         return False
 
     def _event_name(self, event: SearchEvent) -> str:
         """The name of the step property, fault or deadlock that ended a search."""
-        return (
-            self.program.steps[event.which].name
-            if event.kind == "step"
-            else {"fault": "spec fault"}.get(event.kind, event.kind)
-        )
+        if event.kind == "step":
+            return self.program.steps[event.which].name
+        return "spec fault" if event.kind == "fault" else event.kind
 
     @cached_property
     def rows(self) -> dict[bytes, int]:
@@ -143,32 +136,33 @@ class Variant(Exploration):
 class _Functions(ProgramCompiler):
     """The functions of the original, or those of the changed actions of a variant."""
 
-    def __init__(self, program: Program, symmetry: bool, places: StateLayout | None = None) -> None:
-        super().__init__(program, symmetry, places=places, unoptimised=True)
+    def __init__(self, program: Program, symmetry: bool, layout: StateLayout | None = None) -> None:
+        super().__init__(program, symmetry, places=layout, unoptimised=True)
         # the analysis of the original's actions need not hold for the changed ones
         self.redundant_filters = frozenset()
 
-    def original(self) -> list[str]:
+    def generate_original(self) -> list[str]:
         """All modules, with the functions of actions exported."""
         main, *rest = self.build()
         return [_export_functions(main), *rest]
 
-    def changed(self, numbers: Collection[int], addresses: dict[str, int]) -> str:
-        """A module with the actions of these numbers, and `expand` for all actions. addresses:
-        those of the original's functions, which it calls for the other actions.
+    def generate_changed(self, numbers: Collection[int], addresses: dict[str, int]) -> str:
+        """A module with the actions of these numbers, and `expand` for all actions.
+
+        addresses: those of the original's functions, which it calls for the other actions.
         """
         self.add_step_check()
         for i in numbers:
             self.add_action(i)
         self.add_expand()
 
-        def called(found: re.Match[str]) -> str:
-            known = addresses[f"act{found[1]}"]
-            return (
-                found[0] if int(found[1]) in numbers else f"call i64 inttoptr (i64 {known} to ptr)("
-            )
+        def redirect(call: re.Match[str]) -> str:
+            if int(call[1]) in numbers:
+                return call[0]
+            address = addresses[f"act{call[1]}"]
+            return f"call i64 inttoptr (i64 {address} to ptr)("
 
-        return ACTION.sub(called, _export_functions(self.render()))
+        return ACTION.sub(redirect, _export_functions(self.render()))
 
 
 def _export_functions(text: str) -> str:
@@ -185,15 +179,15 @@ class Variants:
         self.program = lower(instance)
         self.symmetry = any(n > 1 for n in instance.sorts.values())
         functions = _Functions(self.program, self.symmetry)
-        main, *rest = functions.original()
+        main, *rest = functions.generate_original()
         engines = [load_module(ir, unoptimised=True)[0] for ir in (main, *rest)]
         self.sites: dict[ErrorSite, int] = functions.sites
         names = ["expand", *SHARED, *(f"act{i}" for i in range(len(self.program.actions)))]
         addresses = {n: max(e.get_function_address(n) for e in engines) for n in names}
-        self.compiled = self._compiled(functions, addresses, engines)
+        self.compiled = self._link(functions, addresses, engines)
         self.original = Variant(instance, deadlock, self.program, self.compiled)
 
-    def _compiled(
+    def _link(
         self, functions: ProgramCompiler, addresses: dict[str, int], engines: list[Any]
     ) -> MachineCode:
         sites = sorted(self.sites, key=lambda s: self.sites[s])
@@ -205,15 +199,12 @@ class Variants:
     def fits(self, instance: Instance) -> bool:
         """Does the instance have the same variables, types and action names?"""
         types = {n: v.type for n, v in instance.vars.items()}
-        same = types == {n: v.type for n, v in self.instance.vars.items()}
-        return same and [a.name for a in instance.actions] == [
-            a.name for a in self.instance.actions
-        ]
+        if types != {n: v.type for n, v in self.instance.vars.items()}:
+            return False
+        return [a.name for a in instance.actions] == [a.name for a in self.instance.actions]
 
     def variant(self, instance: Instance, changed: Collection[int]) -> Variant:
-        """The variant for an instance that `fits` and differs from the original only in the actions
-        with the numbers `changed`.
-        """
+        """The variant for an instance that `fits` and differs only in the actions `changed`."""
         lowering = Lowering(instance)
         actions = list(self.program.actions)
         for i in changed:
@@ -221,25 +212,23 @@ class Variants:
         program = replace(self.program, instance=instance, actions=tuple(actions))
         functions = _Functions(program, self.symmetry, self.compiled.layout)
         functions.sites = self.sites
-        engine = _load(functions.changed(changed, self.compiled.addresses))
+        engine = _load(functions.generate_changed(changed, self.compiled.addresses))
         new = {n: engine.get_function_address(n) for n in ("expand", *(f"act{i}" for i in changed))}
-        compiled = self._compiled(
+        compiled = self._link(
             functions, {**self.compiled.addresses, **new}, [engine, *self.compiled.engines]
         )
         return Variant(instance, self.deadlock, program, compiled, frozenset(changed))
 
-    def recompiled(self, instance: Instance) -> Variant:
-        """The variant for an instance that `fits` and shares no code with the original, as its
-        properties differ, too.
-        """
+    def recompile(self, instance: Instance) -> Variant:
+        """The variant for an instance that `fits` but has other properties, compiled as a whole."""
         variant = Variants(instance, self.deadlock).original
         variant.changed = frozenset(range(len(instance.actions)))
         return variant
 
     def first_new(self, variant: Variant) -> int | None:
         """The number of the first state that the variant reaches and the original does not."""
-        known = self.original.rows
-        return next((i for row, i in variant.rows.items() if row not in known), None)
+        original_rows = self.original.rows
+        return next((i for row, i in variant.rows.items() if row not in original_rows), None)
 
     def misses(self, variant: Variant) -> bool:
         """Does the original reach a state that the variant does not?"""
@@ -251,15 +240,17 @@ class Variants:
         Stuttering steps do not count.
         """
         actions = [f"act{i}" for i in variant.changed]
-        doubtful = {
-            row for name in actions for row in self._different(name, variant, self.original.rows)
+        differing = {
+            row
+            for name in actions
+            for row in self._find_differing(name, variant, self.original.rows)
         }
-        return not any(self._different("expand", variant, doubtful))
+        return not any(self._find_differing("expand", variant, differing))
 
-    def _different(self, name: str, variant: Variant, rows: Iterable[bytes]) -> Iterator[bytes]:
-        """Those of the rows whose successors by the function `name` differ between the original and
-        the variant.
-        """
+    def _find_differing(
+        self, name: str, variant: Variant, rows: Iterable[bytes]
+    ) -> Iterator[bytes]:
+        """The rows for which the function `name` gives other successors in the variant."""
         old, new = (
             _Successors(v.compiled, name, len(v.program.actions)) for v in (self.original, variant)
         )
@@ -281,11 +272,12 @@ class _Successors:
         self.stats = np.zeros(max(1, actions), np.int64)
         # The fourth argument: `stats` for `expand`; for an action, the number of successors that
         # are already written.
-        self.given = self.stats.ctypes.data if name == "expand" else 0
+        self.fourth_argument = self.stats.ctypes.data if name == "expand" else 0
         self._allocate(first_cap(self.words))
 
     def _allocate(self, cap: int) -> None:
-        self.cap, self.out = cap, np.zeros((cap + 1) * self.words, np.uint64)
+        self.cap = cap
+        self.out = np.zeros((cap + 1) * self.words, np.uint64)
 
     def __call__(self, row: bytes) -> set[bytes]:
         source = np.frombuffer(row, np.uint64)
@@ -294,7 +286,7 @@ class _Successors:
                 source.ctypes.data,
                 self.out.ctypes.data,
                 self.cap,
-                self.given,
+                self.fourth_argument,
                 self.event.ctypes.data,
             )
             if n <= self.cap:

@@ -3,8 +3,7 @@
 The first words of a row hold the value of the view, and only they tell rows apart. The rest is the
 first state that had this value. With symmetry the first words are made canonical and the state is
 not renamed, so the orbits of the view are exact. Which state is the first depends on the order of
-the search. So there is one thread, and no unoptimised code that might have another order of
-steps.
+the search. So there is one thread, and no unoptimised code, which might order steps differently.
 """
 
 from __future__ import annotations
@@ -44,28 +43,28 @@ CANON = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 3)
 
 
 class ViewSearch(MemorySearch):
-    """A search that calls `look(row, out, how)` in place of `canonical`, to write the view into
-    each row. `how` points to the addresses of `canonical` and of its plan.
+    """A search that writes the view into each row, where others compute the canonical form.
+
+    It calls the compiled function `look(row, out, canonisation)`, whose last argument points to the
+    addresses of `canonical` and of its plan.
     """
 
-    def use_view(self, look: int, how: int, halts: tuple[int, ...]) -> None:
-        self.partition.put(CANON=look, PLAN=how)
+    def use_view(self, view_function: int, canonisation: int, halts: tuple[int, ...]) -> None:
+        self.partition.put(CANON=view_function, PLAN=canonisation)
         self.halt_with(halts)
 
     def _canonical(self, rows: Rows) -> Rows:
         viewed = np.array(rows, np.uint64)
         p = self.partition.p
-        look = CANON(int(p[k.CANON]))
+        view_function = CANON(int(p[k.CANON]))
         for row in viewed:
             if self._halt.cell[0]:
                 break
-            look(address_of(row), address_of(row), int(p[k.PLAN]))
+            view_function(address_of(row), address_of(row), int(p[k.PLAN]))
         return viewed
 
     def path(self, state_id: int) -> Rows:
-        """Follows the parents: a step from another predecessor may lead to the same view, but not
-        to the same state.
-        """
+        """Follows the parents, since another predecessor may reach another state with this view."""
         parents = self.partition.parent_ids()
         ids = [state_id]
         while (parent := int(parents[ids[-1]])) != k.NO_PARENT:
@@ -87,7 +86,7 @@ class ViewExploration(Exploration):
         self._view_parts = {str(i): e for i, e in enumerate(view.view_expressions(instance))}
         self._engines: list[Any] = []
         # the address of `canonical` and that of its plan; 0 without symmetry
-        self._how = np.zeros(2, np.int64)
+        self._canonisation = np.zeros(2, np.int64)
 
     @cached_property
     def _view(self) -> StateLayout:
@@ -116,14 +115,14 @@ class ViewExploration(Exploration):
     @cached_property
     def compiled(self) -> MachineCode:
         code = super().compiled
-        self._look = self._compile_view(code.layout, unoptimised=True)
+        self._view_function = self._compile_view(code.layout, unoptimised=True)
         if self.symmetry:
             self._renaming = compile_program(bare_program(self.program, self._view), True)
             at = self._renaming.addresses
             self._plan = CanonicalPlan(
                 self._view.words, self._renaming.sorts, at["refine"], at["permute"], at["key"]
             )
-            self._how[:] = get_kernels("canon").address("canonical"), self._plan.address
+            self._canonisation[:] = get_kernels("canon").address("canonical"), self._plan.address
         # the rest may be optimised already
         if self._is_unoptimised or (self.symmetry and self._renaming.break_even_seconds < math.inf):
             code.break_even_seconds = min(code.break_even_seconds, IMPROVED_AFTER)
@@ -131,36 +130,36 @@ class ViewExploration(Exploration):
 
     def _make_search(self, *settings: Any) -> MemorySearch:
         search = ViewSearch(*settings)
-        self._use(search)
+        self._install_view(search)
         return search
 
-    def _use(self, search: ViewSearch) -> None:
+    def _install_view(self, search: ViewSearch) -> None:
         halts = filter(None, (e.get_global_value_address("halt") for e in self._engines))
         search.use_view(
-            self._look,
-            address_of(self._how),
+            self._view_function,
+            address_of(self._canonisation),
             (*halts, *(self._renaming.halts if self.symmetry else ())),
         )
 
     def _optimise(self) -> Kernel:
         assert isinstance(self.search, ViewSearch)
-        self._look = self._compile_view(self.compiled.layout, unoptimised=False)
+        self._view_function = self._compile_view(self.compiled.layout, unoptimised=False)
         if self.symmetry:
             self._renaming.optimise()
             self._plan.use(
                 *(self._renaming.addresses[name] for name in ("refine", "permute", "key"))
             )
-        self._use(self.search)
+        self._install_view(self.search)
         return super()._optimise()
 
     def _compile_view(self, layout: StateLayout, unoptimised: bool) -> int:
         """Compiles `look`, and returns its address."""
-        engine, optimised = load_module(self._look_text(layout), unoptimised)
+        engine, optimised = load_module(self._generate_view_ir(layout), unoptimised)
         self._engines.append(engine)
         self._is_unoptimised = not optimised
         return int(engine.get_function_address("look"))
 
-    def _look_text(self, layout: StateLayout) -> str:
+    def _generate_view_ir(self, layout: StateLayout) -> str:
         """The LLVM IR of `look`, which writes the view of a state in front of it."""
         lowering = Lowering(self.instance)
         checks = lowering.uncertain(view.view_is_defined(self.instance))

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import threading
+from collections.abc import Iterator
+from itertools import combinations
 from typing import Any
 
 from spectrace.core.semantics.interpreter import EvaluationError, fit, render, sort_elements
@@ -50,6 +52,22 @@ def index_positions(sequence: tuple[Any, ...]) -> dict[Any, list[int]]:
     return positions
 
 
+class Subsets:
+    """The subsets of a set that have one of the given sizes, without building them all."""
+
+    def __init__(self, whole: frozenset[Any], sizes: tuple[int, ...]) -> None:
+        self.whole = whole
+        self.sizes = sizes
+
+    def __contains__(self, value: object) -> bool:
+        return isinstance(value, frozenset) and len(value) in self.sizes and value <= self.whole
+
+    def __iter__(self) -> Iterator[frozenset[Any]]:
+        items = sort_elements(self.whole)
+        for size in self.sizes:
+            yield from map(frozenset, combinations(items, size))
+
+
 MIN_CACHED = 32  # the set of items is cached only for sequences of at least this length
 MAX_CACHED = 16  # the most sets in the cache
 # The cache, by id(). Each entry holds its sequence, so that the id stays valid.
@@ -89,6 +107,7 @@ HELPERS: dict[str, Any] = {
     "NEW": object(),  # the value of a hoisted expression that is not computed yet
     "Rec": Rec,
     "Sparse": Sparse,
+    "Subsets": Subsets,
     "apply_operator": apply_operator,
     "compare": compare,
     "elements": elements,

@@ -9,10 +9,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from spectrace.core.instantiate.quorums import MAX_LISTED_IDENTITIES
+from spectrace.core.instantiate.subsets import MAX_LISTED, allowed_sizes
 from spectrace.core.semantics.interpreter import capacity_node
 from spectrace.core.typed import ir, types
 from spectrace.core.typed.instance import MessageType, Transition
 from spectrace.core.typed.operators.table import TRUE
+from spectrace.core.typed.subtyping import max_elements
 from spectrace.engines.python.expressions import ExpressionWriter
 from spectrace.engines.python.hoisting import is_costly
 from spectrace.engines.python.lines import NAME, format_tuple, indent
@@ -72,6 +75,7 @@ class StatementWriter(ExpressionWriter):
     def _write_choice(self, s: ir.Choose) -> None:
         """Writes a call of `pick`, with a generator that filters the options by the condition."""
         iterable = self.domains.try_subrange(s.name, s.domain, s.where)
+        iterable = iterable or self._try_lazy_subsets(s)
         iterable = iterable or self.domains.write_ordered(s.domain, lazily=True)
         site = self.module.add_site(s)
         chosen = self.env[s.name] = self.name(s.name)
@@ -94,6 +98,17 @@ class StatementWriter(ExpressionWriter):
         head = f"def {generator}({params}):  # as things are now"
         self.add_block(head, [f"for {chosen} in every:", *indent(body)])
         self.out.append(f"{chosen} = pick({site}, {iterable}, {generator})")
+
+    def _try_lazy_subsets(self, s: ir.Choose) -> str | None:
+        """The domain of a choice among the subsets of a large set, enumerated on demand."""
+        if not (isinstance(s.domain, ir.Apply) and s.domain.op == "subsets"):
+            return None
+        whole = s.domain.args[0]
+        most = max_elements(whole.type)
+        if most is None or not MAX_LISTED_IDENTITIES < most <= MAX_LISTED:
+            return None
+        sizes = tuple(allowed_sizes(s.where, s.name, most))
+        return f"Subsets({self.expr(whole)}, {sizes})"
 
     # assignments
 

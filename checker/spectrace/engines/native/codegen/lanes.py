@@ -33,7 +33,8 @@ from spectrace.engines.native.codegen.operands import element_type
 LANES = 64
 MAX_LINES = 300  # the most lines of code for one quantifier
 MAX_NODES = 1000  # the most nodes visited for one quantifier
-DRAFT_SPLITS = 1  # the nesting depth of case splits in unoptimised code, to generate it quickly
+UNOPTIMISED_SPLITS = 1  # the depth of case splits in unoptimised code, to generate it quickly
+DRAFT_SPLITS = UNOPTIMISED_SPLITS
 MAX_VALUES = 16  # the most values of a part of the state for a case split
 
 UNDEFINED: Value = object()
@@ -159,7 +160,7 @@ class LaneEmitter:
         self.count = len(next(iter(bindings.values())))
         self.full = signed(ones(self.count))  # the mask of all lanes
         self._gather = BitGatherer(gen, row, next_row).gather
-        self._splits_left = DRAFT_SPLITS if gen.module.unoptimised else MAX_NODES
+        self._splits_left = UNOPTIMISED_SPLITS if gen.module.unoptimised else MAX_NODES
         self._start = gen.fn.mark()
         self._work = 0  # nodes visited and expressions evaluated
         # These caches are keyed by id(). Their entries hold the objects, so the ids stay valid.

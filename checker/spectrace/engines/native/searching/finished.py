@@ -64,7 +64,7 @@ class FinishedLevels:
 
     @property
     def used_bytes(self) -> int:
-        return sum(array.nbytes for array in (*self.rows, *self.parents))
+        return sum(rows.nbytes for rows in self.rows) + sum(ids.nbytes for ids in self.parents)
 
     def close(self) -> None:
         """Frees the memory, even if this object is still referenced."""

@@ -245,7 +245,8 @@ class Partition:
 
     @property
     def buffer_bytes(self) -> int:
-        lanes = sum(array.nbytes for array in (*self.lane_rows, *self.lane_parents))
+        lanes = sum(rows.nbytes for rows in self.lane_rows)
+        lanes += sum(ids.nbytes for ids in self.lane_parents)
         return self.out.nbytes + self.hashes.nbytes + self.recent.nbytes + lanes
 
     @property

@@ -771,7 +771,7 @@ class MemorySearch(StateStore):
         }
         return SearchCounters(transitions, stats, cut, self._outside, witnesses)
 
-    def finished(self) -> FinishedLevels | None:
+    def export_levels(self) -> FinishedLevels | None:
         """The levels up to the one that was expanded last, with the counters from before that.
 
         None if no level was ready for expansion.
