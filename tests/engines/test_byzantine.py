@@ -68,12 +68,12 @@ def test_the_budget_limits_the_byzantine_sets(budget: int, sets: int) -> None:
 
 def test_any_message_can_be_sent_on_a_set_network() -> None:
     instance = gossip("set")
-    told = {
+    labels = {
         Display(instance).label(s, before)
         for s, before in byzantine_steps(instance, frozenset({2}))
     }
     words = {f"Byzantine Node 2 sends Word({n}, {of})" for n in (0, 1) for of in (1, 2, 3)}
-    assert told == words | {f"Byzantine Node 2 sends Ack to Node {to}" for to in (1, 2, 3)}
+    assert labels == words | {f"Byzantine Node 2 sends Ack to Node {to}" for to in (1, 2, 3)}
     assert not byzantine_steps(instance, frozenset())
 
 
@@ -81,7 +81,7 @@ def test_any_message_can_be_sent_on_a_set_network() -> None:
 def test_messages_arrive_at_once_on_other_networks(network: str) -> None:
     instance = gossip(network)
     steps = byzantine_steps(instance, frozenset({2}))
-    told = {Display(instance).label(s, before) for s, before in steps}
+    labels = {Display(instance).label(s, before) for s, before in steps}
     words = {
         f"Node {p} receives Word({n}, {of}) from Byzantine Node 2, choosing lucky = {lucky}"
         for p in (1, 3)
@@ -89,7 +89,7 @@ def test_messages_arrive_at_once_on_other_networks(network: str) -> None:
         for of in (1, 2, 3)
         for lucky in ("true", "false")
     }
-    assert told == words | {f"Node {p} receives Ack from Byzantine Node 2" for p in (1, 3)}
+    assert labels == words | {f"Node {p} receives Ack from Byzantine Node 2" for p in (1, 3)}
     sent = {m.name for s, _ in steps for m in s.sent}
     assert sent == {"Ack"}  # sent by the receiver
 

@@ -59,10 +59,10 @@ def test_compiled_calls_have_the_same_values_and_faults(monkeypatch: pytest.Monk
     for step in range(24):
         for action in instance.actions:
             both = compiled.successors(action, state), successors(instance, action, state)
-            found, wanted = (
+            actual, wanted = (
                 [(o.state, o.fault and o.fault.text) for o in outcomes] for outcomes in both
             )
-            assert found == wanted
-            faults |= {action.name for _, fault in found if fault}
+            assert actual == wanted
+            faults |= {action.name for _, fault in actual if fault}
         state = list(compiled.successors("Add", state))[step % 3 == 0].state
     assert faults == {"Beyond", "Circle", "Below", "Some"}

@@ -1,7 +1,7 @@
 """Canonical forms, compared with brute force and with the known numbers of graphs.
 
 A state is a directed graph, with one word of edges per node, whose nodes form one sort or several.
-That is the hard case for symmetry: each fact mentions two elements.  Each orbit must have one form,
+That is the hard case for symmetry: each fact mentions two elements. Each orbit must have one form,
 which is a member of the orbit, and highly symmetric graphs must not take n! permutations.
 """
 
@@ -41,7 +41,7 @@ def form(graph: Graph, *sorts: int) -> Graph:
     return tuple(int(word) for word in plan(sorts)(np.array(graph, np.uint64)))
 
 
-def renamed(graph: Graph, names: tuple[int, ...]) -> Graph:
+def rename_nodes(graph: Graph, names: tuple[int, ...]) -> Graph:
     image = [0] * len(graph)
     for a, b in itertools.product(range(len(graph)), repeat=2):
         image[names[a]] |= (graph[a] >> b & 1) << names[b]
@@ -98,7 +98,7 @@ def test_all_graphs_on_four_nodes_against_all_permutations() -> None:
     forms = set()
     while unseen:
         graph = next(iter(unseen))
-        orbit = {renamed(graph, names) for names in orders}
+        orbit = {rename_nodes(graph, names) for names in orders}
         unseen -= orbit
         (one,) = {form(member) for member in orbit}
         assert one in orbit
@@ -167,13 +167,13 @@ def test_symmetric_graphs_have_one_form_with_few_permutations(name: str) -> None
     forms = set()
     for _ in range(40):
         SYSTEM.memory[:ROW_BITS] = 0
-        forms.add(form(renamed(graph, random_names((n,), rng))))
+        forms.add(form(rename_nodes(graph, random_names((n,), rng))))
         assert SYSTEM.memory[PERMUTED] <= 4 * n * n  # permutations tried: twins and leaves
         assert SYSTEM.memory[REFINED] <= n**3  # refinements
     assert len(forms) == 1
 
 
-def test_what_refinement_cannot_tell_apart_has_different_forms() -> None:
+def test_graphs_with_equal_colourings_have_different_forms() -> None:
     """Pairs of regular graphs in which colour refinement gives all nodes the same colour."""
     assert form(cycles(6)) != form(cycles(3, 3))
     assert form(cycles(12)) != form(cycles(3, 3, 3, 3))
@@ -191,7 +191,7 @@ def test_random_graphs_have_one_form_under_any_names(sorts: tuple[int, ...]) -> 
         for _ in range(60):
             graph = tuple(sum((rng.random() < density) << b for b in range(n)) for _ in range(n))
             one = form(graph, *sorts)
-            assert form(renamed(graph, random_names(sorts, rng)), *sorts) == one
+            assert form(rename_nodes(graph, random_names(sorts, rng)), *sorts) == one
             assert form(one, *sorts) == one
             assert sorted(word.bit_count() for word in one) == sorted(
                 word.bit_count() for word in graph
@@ -210,7 +210,7 @@ def test_random_graphs_share_a_form_only_within_an_orbit(sorts: tuple[int, ...])
     ]
     for _ in range(60):
         graph = tuple(sum((rng.random() < 0.3) << b for b in range(n)) for _ in range(n))
-        assert form(graph, *sorts) in {renamed(graph, names) for names in orders}
+        assert form(graph, *sorts) in {rename_nodes(graph, names) for names in orders}
 
 
 # with a key, and in the search

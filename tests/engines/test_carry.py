@@ -1,5 +1,5 @@
-"""A search that outgrows a room continues from its finished levels, and gives the same result as
-one with enough room.
+"""A search that overflows a capacity continues from its finished levels, and gives the same result
+as one with sufficient capacities.
 """
 
 from __future__ import annotations
@@ -23,26 +23,26 @@ from spectrace.language.load import load_model
 def carried(monkeypatch: pytest.MonkeyPatch) -> list[int]:
     """Records how many states each search takes over.
 
-    Makes the first rooms tiny, and small searches act like large ones.
+    Makes the first capacities tiny, and small searches act like large ones.
     """
     monkeypatch.setattr("spectrace.core.typed.capacities.FIRST_ELEMENTS", 1)
     monkeypatch.setattr("spectrace.core.typed.capacities.FIRST_MAGNITUDE", 2)
     monkeypatch.setattr(carry, "MIN_TRANSITIONS", 0)
     monkeypatch.setattr(search, "PARALLEL_LEVEL", 8)
     monkeypatch.setattr(finished, "PIECE_BYTES", 400)
-    found = []
+    results = []
     run = search.MemorySearch.run
 
-    def counted(self: search.MemorySearch) -> search.SearchOutcome:
+    def run_and_count(self: search.MemorySearch) -> search.SearchOutcome:
         outcome = run(self)
-        found.append(self.carried_states)
+        results.append(self.carried_states)
         return outcome
 
-    monkeypatch.setattr(search.MemorySearch, "run", counted)
-    return found
+    monkeypatch.setattr(search.MemorySearch, "run", run_and_count)
+    return results
 
 
-def explored(
+def explore_text(
     text: str, capacities: dict[str, int] | None = None, limits: Limits | None = None, **settings
 ) -> Result:
     return spectrace.explore(
@@ -58,18 +58,18 @@ def facts(r: Result) -> tuple[object, ...]:
 
 
 def agree(text: str, **settings) -> Result:
-    """Explores, and asserts that a search that starts with the final rooms gives the same
+    """Explores, and asserts that a search that starts with the final capacities gives the same
     result.
     """
-    found = explored(text, witnesses=["Soon"], **settings)
-    again = explored(
+    result = explore_text(text, witnesses=["Soon"], **settings)
+    again = explore_text(
         text,
-        dict(found.reporter.instance.model.capacities),
+        dict(result.reporter.instance.model.capacities),
         symmetry=settings.get("symmetry", True),
     )
-    assert facts(found) == facts(again), text
-    assert len(found.witness_traces["Soon"]) == found.witnesses["Soon"]
-    return found
+    assert facts(result) == facts(again), text
+    assert len(result.witness_traces["Soon"]) == result.witnesses["Soon"]
+    return result
 
 
 def shape(rng: random.Random, depth: int) -> tuple[str, str, str]:
@@ -158,9 +158,9 @@ instance i: Node = 3
 
 @pytest.mark.parametrize("threads", [1, 3])
 def test_nothing_but_the_last_level_is_explored_again(carried: list[int], threads: int) -> None:
-    found = agree(LATE, symmetry=False, threads=threads)
-    assert (found.property, len(found.trace)) == ("Little", 8) and carried[1] == sum(
-        found.levels[:7]
+    result = agree(LATE, symmetry=False, threads=threads)
+    assert (result.property, len(result.trace)) == ("Little", 8) and carried[1] == sum(
+        result.levels[:7]
     )
 
 
@@ -171,7 +171,7 @@ def test_the_search_restarts_if_memory_is_short(
     assert agree(LATE, symmetry=False).property == "Little" and not any(carried)
 
 
-def test_a_set_that_gets_a_room_may_not_fit(carried: list[int], tmp_path: Path) -> None:
+def test_a_set_may_not_fit_its_new_capacity(carried: list[int], tmp_path: Path) -> None:
     text = "var s: set[int] = {}\nvar t: 0..5 = 0\naction A\n    require t < 5\n    t += 1\n"
     text += "    s := {-1, 0, 1} if t < 4 else {900}\nreachable Soon: t == 2\nterminal: true\n"
     assert agree(text, save=tmp_path / "saved").distinct_states == 6 and not carried[1]
@@ -181,30 +181,31 @@ def test_a_set_that_gets_a_room_may_not_fit(carried: list[int], tmp_path: Path) 
 def test_a_saved_search_is_carried_over(carried: list[int], tmp_path: Path, threads: int) -> None:
     settings = {"symmetry": False, "threads": threads}
     assert (
-        explored(LATE, limits=Limits(max_depth=4), save=tmp_path, **settings).stopped_by == "depth"
+        explore_text(LATE, limits=Limits(max_depth=4), save=tmp_path, **settings).stopped_by
+        == "depth"
     )
     assert (
-        explored(LATE, limits=Limits(max_depth=7), resume=tmp_path, **settings).stopped_by
+        explore_text(LATE, limits=Limits(max_depth=7), resume=tmp_path, **settings).stopped_by
         == "depth"
         and carried[-1]
     )
     assert not list(tmp_path.glob("*.new"))
-    found = explored(LATE, resume=tmp_path, **settings)
-    assert facts(found) == facts(
-        explored(LATE, dict(found.reporter.instance.model.capacities), **settings)
+    result = explore_text(LATE, resume=tmp_path, **settings)
+    assert facts(result) == facts(
+        explore_text(LATE, dict(result.reporter.instance.model.capacities), **settings)
     )
 
 
 def test_saved_levels_outlast_a_conversion_that_is_stopped(
     carried: list[int], tmp_path: Path, monkeypatch
 ) -> None:
-    def interrupted(*_: object):
+    def interrupt(*_: object):
         raise KeyboardInterrupt
         yield
 
-    explored(LATE, limits=Limits(max_depth=4), save=tmp_path)
+    explore_text(LATE, limits=Limits(max_depth=4), save=tmp_path)
     with monkeypatch.context() as patched:
-        patched.setattr(finished.CarriedLevels, "pieces", interrupted)
-        found = explored(LATE, resume=tmp_path)
-    assert found.stopped_by == "interrupt" and found.message.startswith("--resume")
-    assert explored(LATE, resume=tmp_path).property == "Little"
+        patched.setattr(finished.CarriedLevels, "pieces", interrupt)
+        result = explore_text(LATE, resume=tmp_path)
+    assert result.stopped_by == "interrupt" and result.message.startswith("--resume")
+    assert explore_text(LATE, resume=tmp_path).property == "Little"

@@ -39,7 +39,7 @@ LITTLE_MEMORY = 3_000_000  # bytes; too few for the states of LARGE
 
 @pytest.fixture(scope="module")
 def whole() -> spectrace.Result:
-    """The result of LARGE, explored in memory.  This also caches its machine code."""
+    """The result of LARGE, explored in memory. This also caches its machine code."""
     return spectrace.check(**LARGE, witnesses=["Committed"])
 
 
@@ -81,13 +81,13 @@ def test_the_same_counterexample(tmp_path: Path, spec: str, instance: str, symme
             threads=before,
             save=folder,
         )
-        found = spectrace.check(spec, instance, symmetry=symmetry, threads=after, resume=folder)
-        assert outcome(found) == outcome(whole) and found.trace.states == whole.trace.states
+        result = spectrace.check(spec, instance, symmetry=symmetry, threads=after, resume=folder)
+        assert outcome(result) == outcome(whole) and result.trace.states == whole.trace.states
 
 
 @pytest.mark.parametrize("how", ["save", "disk", "resume"])
 @pytest.mark.parametrize("name", ["index", "states", "lock"])
-def test_files_of_the_user_stay(tmp_path: Path, how: str, name: str) -> None:
+def test_user_files_are_never_replaced(tmp_path: Path, how: str, name: str) -> None:
     (tmp_path / name).write_text("mine")
     with pytest.raises(
         spectrace.Error, match="no saved search" if how == "resume" else f"would replace .*{name}"
@@ -96,7 +96,7 @@ def test_files_of_the_user_stay(tmp_path: Path, how: str, name: str) -> None:
     assert {path.name: path.read_text() for path in tmp_path.iterdir()} == {name: "mine"}
 
 
-def test_folders_of_the_user_stay(tmp_path: Path) -> None:
+def test_user_folders_are_never_removed(tmp_path: Path) -> None:
     for name in ("proof-of-concept/index", "1-of-3/notes", "0-of-3/index", "0-of-2/index"):
         (tmp_path / name).parent.mkdir()
         (tmp_path / name).touch()
@@ -121,13 +121,13 @@ def test_a_search_that_is_refused_changes_nothing(tmp_path: Path) -> None:
 def test_a_changed_setting_is_named(tmp_path: Path) -> None:
     folder = tmp_path / "levels"
     spectrace.check("two_phase_commit", max_depth=3, save=folder)
-    for changed, said in (
+    for changed, message in (
         ({"spec": "paxos"}, "spec = two_phase_commit, and this search has spec = paxos"),
         ({"sizes": {"RM": 4}}, "RM = 3, and this search has RM = 4"),
         ({"deadlock": False}, "deadlocks = true"),
         ({"faults": "crash(RM) <= 1"}, "faults = none"),
     ):
-        with pytest.raises(spectrace.Error, match=said):
+        with pytest.raises(spectrace.Error, match=message):
             spectrace.check(**{"spec": "two_phase_commit", **changed}, resume=folder)
     with pytest.raises(spectrace.Error, match="holds a saved search"):
         spectrace.check("two_phase_commit", save=folder)
@@ -164,10 +164,10 @@ def test_a_full_disk_keeps_what_was_saved(
     before = resource.getrlimit(resource.RLIMIT_FSIZE)
     resource.setrlimit(resource.RLIMIT_FSIZE, (most, before[1]))
     try:
-        found = spectrace.check(**LARGE, save=tmp_path)
+        result = spectrace.check(**LARGE, save=tmp_path)
     finally:
         resource.setrlimit(resource.RLIMIT_FSIZE, before)
-    assert (found.verdict, found.stopped_by, found.exit) == ("unknown", "disk", 20)
+    assert (result.verdict, result.stopped_by, result.exit) == ("unknown", "disk", 20)
     if (tmp_path / "checkpoint.json").exists():
         assert outcome(spectrace.check(**LARGE, resume=tmp_path)) == outcome(whole)
 
@@ -207,23 +207,23 @@ def test_kill_at_any_moment(tmp_path: Path, memory: str) -> None:
             time.sleep(0.03 * n)
             killed += process.poll() is None
             process.kill()
-    found = json.loads(
+    result = json.loads(
         subprocess.run([*given, "--resume", str(folder)], stdout=subprocess.PIPE).stdout
     )
-    assert killed and [found[name] for name in FIELDS[:5]] == [whole[name] for name in FIELDS[:5]]
-    assert found["fired"] == whole["fired"] and found["witnesses"] == whole["witnesses"]
+    assert killed and [result[name] for name in FIELDS[:5]] == [whole[name] for name in FIELDS[:5]]
+    assert result["fired"] == whole["fired"] and result["witnesses"] == whole["witnesses"]
 
 
 @pytest.mark.usefixtures("eager")
 @pytest.mark.parametrize("before, after", [("disk", 1), ("save", 2)])
-def test_a_search_that_went_on_from_disk(
+def test_resuming_a_search_that_spilled_to_disk(
     tmp_path: Path, before: str, after: int, whole: spectrace.Result
 ) -> None:
     """The search is stopped twice on disk, and finishes with more memory than it needs."""
     folder = tmp_path / "levels"
     given = {"disk": folder} if before == "disk" else {"disk": True, "save": folder}
-    found = spectrace.check(**LARGE, max_memory=LITTLE_MEMORY, max_depth=14, **given)
-    assert found.stopped_by == "depth" and f"--resume {folder} continues" in str(found)
+    result = spectrace.check(**LARGE, max_memory=LITTLE_MEMORY, max_depth=14, **given)
+    assert result.stopped_by == "depth" and f"--resume {folder} continues" in str(result)
     assert {path.name for path in folder.iterdir()} == {
         "checkpoint.json",
         "sorted",
@@ -237,8 +237,8 @@ def test_a_search_that_went_on_from_disk(
 
 
 def test_a_folder_is_removed_with_a_verdict(tmp_path: Path, whole: spectrace.Result) -> None:
-    found = spectrace.check(**LARGE, max_memory=LITTLE_MEMORY, disk=tmp_path / "levels")
-    assert outcome(found) == outcome(whole) and not list(tmp_path.iterdir())
+    result = spectrace.check(**LARGE, max_memory=LITTLE_MEMORY, disk=tmp_path / "levels")
+    assert outcome(result) == outcome(whole) and not list(tmp_path.iterdir())
     spectrace.check(**LARGE, max_memory=LITTLE_MEMORY, disk=tmp_path)
     assert tmp_path.exists() and not list(tmp_path.iterdir())
 
@@ -256,11 +256,11 @@ def test_saved_states_that_no_longer_fit_into_memory(
 ) -> None:
     monkeypatch.setattr(checkpoint, "CHUNK", 10_000)
     spectrace.check(**LARGE, save=tmp_path, max_depth=16)
-    found = spectrace.check(**LARGE, resume=tmp_path, max_memory=LITTLE_MEMORY, disk=True)
-    assert outcome(found) == outcome(whole)
+    result = spectrace.check(**LARGE, resume=tmp_path, max_memory=LITTLE_MEMORY, disk=True)
+    assert outcome(result) == outcome(whole)
 
 
-def test_a_behaviour_that_was_found_on_disk(tmp_path: Path, whole: spectrace.Result) -> None:
+def test_a_trace_that_was_found_on_disk(tmp_path: Path, whole: spectrace.Result) -> None:
     part = spectrace.check(
         **LARGE, max_memory=LITTLE_MEMORY, disk=tmp_path / "levels", witnesses=["Committed"]
     )
@@ -293,8 +293,8 @@ def test_reduction_on_disk(
     given = {**LARGE, "reduce": True}
     spectrace.check(**given, max_depth=1)  # compiling takes more memory than the limit below
     given |= {"max_memory": LITTLE_MEMORY, "disk": tmp_path / "levels"}
-    found = spectrace.check(**given, witnesses=["Committed"])
-    assert outcome(found) == outcome(whole) and len(found.witness_traces["Committed"]) == 22
+    result = spectrace.check(**given, witnesses=["Committed"])
+    assert outcome(result) == outcome(whole) and len(result.witness_traces["Committed"]) == 22
     assert spectrace.check(**given, max_depth=15).stopped_by == "depth" and not list(
         tmp_path.iterdir()
     )

@@ -49,7 +49,7 @@ instance i: Node = 3
 """
 
 
-def test_optimised_code_does_what_the_draft_does() -> None:
+def test_optimised_and_unoptimised_code_agree() -> None:
     """Only optimised code unrolls loops, but fault sites must have the same numbers in both."""
     unoptimised = Exploration(bind(load_model(Source("faulty.spec", FAULTY))))
     first = unoptimised.run()

@@ -13,6 +13,7 @@ import pytest
 from agreement import Oracle, TooLarge
 from hypothesis import HealthCheck, Phase, given, reject, settings
 from models import specs
+from rotation import chunks
 from shipped import load
 
 from spectrace import bind
@@ -50,7 +51,7 @@ COMMON = settings(deadline=None, database=None, suppress_health_check=list(Healt
 
 
 def comparable(o: ActionOutcome) -> Any:
-    """The parts of an outcome that must agree: not which of several faults comes first, nor the
+    """The parts of an outcome that must agree: not which of several errors comes first, nor the
     order in which a `for` sends.
     """
     after = None if o.state is None else frozenset(o.state.items())
@@ -79,9 +80,9 @@ def agree(instance: Instance, states: list[State]) -> int:
         world = EvaluationScope(instance, state)
         for action in instance.actions:
             expected = [comparable(o) for o in successors(instance, action, state)]
-            found = [comparable(o) for o in compiled.successors(action, state)]
-            assert Counter(found) == Counter(expected), action.name
-            n += len(found)
+            actual = [comparable(o) for o in compiled.successors(action, state)]
+            assert Counter(actual) == Counter(expected), action.name
+            n += len(actual)
         for p in compiled.predicates:
             if p.property.kind != "step":
                 says = value(evaluate, p.property.expr, {}, world)
@@ -89,8 +90,8 @@ def agree(instance: Instance, states: list[State]) -> int:
     return n
 
 
-def reached(instance: Instance, most: int, steps: float = math.inf) -> list[State]:
-    """Up to `most` reachable states.  Raises TooLarge if that takes more than `steps`."""
+def reach_states(instance: Instance, most: int, steps: float = math.inf) -> list[State]:
+    """Up to `most` reachable states. Raises TooLarge if that takes more than `steps`."""
     explorer = Oracle(instance, Limits(max_states=most))
     explorer.max_steps = steps
     explorer.run()
@@ -100,7 +101,7 @@ def reached(instance: Instance, most: int, steps: float = math.inf) -> list[Stat
 def check(text: str, most: int) -> None:
     try:
         instance = bind(load_model(Source("random", text)))
-        states = reached(instance, most, STEPS)
+        states = reach_states(instance, most, STEPS)
     except (BindError, TooLarge):
         reject()
     try:
@@ -114,7 +115,7 @@ def check(text: str, most: int) -> None:
 
 def local_agree(instance: Instance, states: list[State]) -> int:
     """Asserts that each step of a process, executed by its node, has the same choices, variables
-    and messages as in the instance.  Skips actions that share their name.  Returns the number of
+    and messages as in the instance. Skips actions that share their name. Returns the number of
     steps compared.
     """
     nodes = CompiledProcesses(bind_local(instance.model))
@@ -176,8 +177,12 @@ def cell(nodes: CompiledProcesses, var: str, value: Any, me: Any) -> Any:
 def messages_of(nodes: CompiledProcesses, s: SentMessage, me: Any) -> list[Rec]:
     """The messages in the network that one `send` stands for."""
     m = nodes.instance.messages[s.message]
-    to = [()] if m.to is None else [(s.to,)] if s.to is not None else [(v,) for v in values(m.to)]
-    sender = () if m.sender is None else (me if me is not None else next(values(m.sender)),)
+    to: list[tuple] = [()]
+    if m.to is not None:
+        to = [(s.to,)] if s.to is not None else [(v,) for v in values(m.to)]
+    sender: tuple = ()
+    if m.sender is not None:
+        sender = (me if me is not None else next(values(m.sender)),)
     return [Rec(s.message, (*s.fields, *t, *sender)) for t in to]
 
 
@@ -188,7 +193,7 @@ def runnable() -> list[str]:
 @pytest.mark.parametrize("name", runnable())
 def test_nodes_of_shipped_specs(name: str) -> None:
     instance = bind(load(name))
-    assert local_agree(instance, reached(instance, 20))
+    assert local_agree(instance, reach_states(instance, 20))
 
 
 @settings(COMMON, max_examples=12, derandomize=True, phases=[Phase.generate])
@@ -198,16 +203,17 @@ def test_random_specs(text: str) -> None:
 
 
 @pytest.mark.slow
-@settings(COMMON, max_examples=80, phases=[Phase.generate])
+@pytest.mark.parametrize("chunk", chunks(4, seconds=8))  # the test's id is its seed
+@settings(COMMON, max_examples=20, phases=[Phase.generate])
 @given(specs())
-def test_many_random_specs(text: str) -> None:
+def test_many_random_specs(chunk: int, text: str) -> None:
     check(text, 100)
 
 
 @pytest.mark.parametrize("name", shipped_specs())
 def test_shipped_specs(name: str) -> None:
     instance = bind(load(name))
-    assert agree(instance, reached(instance, 30))
+    assert agree(instance, reach_states(instance, 30))
 
 
 def test_given_parameters_restrict_the_successors() -> None:
@@ -225,7 +231,7 @@ def test_given_parameters_restrict_the_successors() -> None:
     assert not list(compiled.successors("on Prepared", state, received=received.received))
 
 
-def test_what_blocks_an_action_is_named() -> None:
+def test_the_blocking_guard_is_named() -> None:
     compiled = CompiledInstance(bind(load("two_phase_commit")))
     (state,) = compiled.initial()
     ((_, node),) = compiled.blocked("DecideCommit", state)
@@ -241,16 +247,17 @@ def test_nodes_of_random_specs(text: str) -> None:
 
 
 @pytest.mark.slow
-@settings(COMMON, max_examples=80, phases=[Phase.generate])
+@pytest.mark.parametrize("chunk", chunks(4, seconds=15))
+@settings(COMMON, max_examples=20, phases=[Phase.generate])
 @given(specs())
-def test_nodes_of_many_random_specs(text: str) -> None:
+def test_nodes_of_many_random_specs(chunk: int, text: str) -> None:
     check_nodes(text)
 
 
 def check_nodes(text: str) -> None:
     try:
         instance = bind(load_model(Source("random", text)))
-        local_agree(instance, reached(instance, 20, STEPS))
+        local_agree(instance, reach_states(instance, 20, STEPS))
     except (BindError, TooLarge):
         reject()
     except Exception as failure:
@@ -293,7 +300,7 @@ instance small: Node = 2
 def test_a_node_has_no_ghosts() -> None:
     """A missing key in a ghost variable is a spec fault, but a node still takes the step."""
     instance = bind(load_model(Source("ghosts", GHOSTS)))
-    states = reached(instance, 20)
+    states = reach_states(instance, 20)
     assert any(o.fault for s in states for o in CompiledInstance(instance).successors("Count", s))
     assert local_agree(instance, states)
     process = CompiledProcesses(bind_local(instance.model)).processes["Node"]
@@ -391,15 +398,15 @@ def test_properties_over_an_indexed_message_log(name: str, monkeypatch: pytest.M
     (state,) = compiled.initial()
     for _ in range(120):
         log = MessageLog()
-        found = {
+        actual = {
             m: {Rec(m.name, tuple(map(rng.choice, f))) for _ in range(rng.randrange(9))}
             for m, f in kinds.items()
         }
-        for x in sorted((x for xs in found.values() for x in xs), key=repr):
+        for x in sorted((x for xs in actual.values() for x in xs), key=repr):
             log.add(x, 2)
             log.add(x, -1)
         world = EvaluationScope(
-            instance, {**state, **{m.var: frozenset(xs) for m, xs in found.items()}}
+            instance, {**state, **{m.var: frozenset(xs) for m, xs in actual.items()}}
         )
         for p in compiled.predicates:
             if p.property.kind != "step":

@@ -1,7 +1,7 @@
 """One dense spec for each rare feature of the language, on which both engines must agree, with
 symmetry and threads.
 
-Random specs seldom have these features.  The oracle gives the expected results.
+Random specs seldom have these features. The reference interpreter gives the expected results.
 """
 
 from __future__ import annotations

@@ -155,7 +155,7 @@ COPY = """
     ["copy := n", "require n > copy\n        copy += 1", "copy += 1 // (n - copy)", "copy += 1"],
     ids=["copied", "required", "divided", "independent"],
 )
-def test_a_step_does_not_go_on_with_the_old_value(tmp_path: Path, rest: str) -> None:
+def test_a_step_does_not_continue_with_the_old_value(tmp_path: Path, rest: str) -> None:
     path = write(tmp_path, COPY.format(rest=rest))
     assert summary(check(path)) == ("holds", None, None, 3, 1)
     assert spectrace.prove(path, method="bmc", depth=4).verdict != "violated"
@@ -195,7 +195,7 @@ def test_an_overflow_in_a_loop(tmp_path: Path) -> None:
     assert summary(check(write(tmp_path, text))) == ("holds", None, None, 9, 11)
 
 
-def test_a_definition_that_cannot_take_the_value_is_no_fault(tmp_path: Path) -> None:
+def test_an_oversized_argument_is_not_an_evaluation_error(tmp_path: Path) -> None:
     text = """
         type Level = 0..2
         var level: Level = 0
@@ -240,7 +240,7 @@ RING = """
 
 
 @pytest.mark.parametrize("bound", ["at < 4", "at' >= at"])
-def test_the_way_back_may_lead_through_a_cut_step(tmp_path: Path, bound: str) -> None:
+def test_recovery_may_need_a_cut_step(tmp_path: Path, bound: str) -> None:
     result = check(write(tmp_path, RING.format(trap="false", bound=bound)))
     assert (result.verdict, result.stopped_by) == ("unknown", "bound")
     result = check(write(tmp_path, RING.format(trap="true", bound=bound)))

@@ -49,7 +49,7 @@ def from_disk(
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(partition, "MAX_IDS", 3000)
         search = DiskSearch(
-            kernel, Limits(**limits), threads, threads << 24, levels, first.known(), now
+            kernel, Limits(**limits), threads, threads << 24, levels, first.counters(), now
         )
         assert search.take(first.hand_over()) is None
         return search, search.run()
@@ -110,10 +110,10 @@ def test_path_find_and_sweep(tmp_path: Path, threads: int) -> None:
     memory, _ = in_memory(kernel)
     disk, _ = from_disk(kernel, tmp_path, threads)
     for row in next(memory.states())[::700]:
-        found = disk.find(row)
+        state_id = disk.find(row)
         known = memory.find(row)
-        assert found is not None and known is not None
-        path = disk.path(found)
+        assert state_id is not None and known is not None
+        path = disk.path(state_id)
         assert (
             np.array_equal(path, memory.path(known))
             and path[-1].tolist() == row.tolist()

@@ -240,7 +240,7 @@ def own_cache(
 def compare_many(examples: int, seen: list[Any]) -> None:
     """Compares the engines on random specs.
 
-    For each, appends to `seen` whether it has a filter, and a `find_redundant_filters` one.
+    For each, appends to `seen` whether it has a filter, and a redundant one.
     """
 
     @settings(COMMON, max_examples=examples)
@@ -259,14 +259,14 @@ def compare_many(examples: int, seen: list[Any]) -> None:
     run()
 
 
-def test_filters_are_what_the_definition_says(extracts: None) -> None:
+def test_filters_agree_with_the_interpreter(extracts: None) -> None:
     seen: list[Any] = []
     compare_many(3, seen)
     assert any(filters for filters, _ in seen)
 
 
 @pytest.mark.slow
-def test_many_filters_are_what_the_definition_says(extracts: None) -> None:
+def test_many_filters_agree_with_the_interpreter(extracts: None) -> None:
     seen: list[Any] = []
     compare_many(30, seen)
     assert {once for _, once in seen} == {True, False}  # some filters need not run in every step
@@ -282,7 +282,7 @@ def test_filters_of_sets_that_other_filters_read(examples: int) -> None:
     run()
 
 
-def test_a_filter_is_settled_only_if_every_action_ends_with_it() -> None:
+def test_a_filter_is_redundant_only_if_every_action_ends_with_it() -> None:
     parts = {
         "most": 2,
         "capacity": 3,

@@ -15,12 +15,12 @@ def test_no_forecast_from_small_or_few_levels() -> None:
 
 
 def test_no_estimate_while_levels_grow_steadily() -> None:
-    found = forecast([1000, 2000, 4000])
+    estimate = forecast([1000, 2000, 4000])
     assert (
-        found
-        and found.left is None
-        and "2.0 times" in str(found)
-        and found.short == "levels ×2.0, end unknown"
+        estimate
+        and estimate.left is None
+        and "2.0 times" in str(estimate)
+        and estimate.short == "levels ×2.0, end unknown"
     )
 
 
@@ -30,15 +30,17 @@ def test_levels_that_grow_less_and_less() -> None:
     """
     levels = spectrace.check("two_phase_commit", sizes={"RM": 7}, symmetry=False).levels
     half = next(i for i in range(len(levels)) if 2 * sum(levels[:i]) > sum(levels))
-    found = forecast(levels[:half], 20.0)
+    estimate = forecast(levels[:half], 20.0)
     left = sum(levels[half:])
-    assert found and found.left and found.growth >= 1 and left / 2 < found.left < 2 * left
-    assert "or a few times as many; they would take" in str(found) and "MB)" in found.short
+    assert (
+        estimate and estimate.left and estimate.growth >= 1 and left / 2 < estimate.left < 2 * left
+    )
+    assert "or a few times as many; they would take" in str(estimate) and "MB)" in estimate.short
 
 
 def test_no_estimate_if_the_end_is_far_away() -> None:
-    found = forecast([1000 * 3**i - i for i in range(9)])
-    assert found and found.left is None
+    estimate = forecast([1000 * 3**i - i for i in range(9)])
+    assert estimate and estimate.left is None
 
 
 def test_a_search_that_was_stopped_near_its_end() -> None:

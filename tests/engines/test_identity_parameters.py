@@ -52,7 +52,7 @@ instance i: Host = 3
 """
 
 
-def written(tmp_path, text):
+def write_spec(tmp_path, text):
     path = tmp_path / "spec.spec"
     path.write_text(text)
     return path
@@ -67,9 +67,9 @@ def written(tmp_path, text):
         "refines everyone",
     ],
 )
-def test_fairness_of_the_parameters_says_nothing_of_the_others(tmp_path, claim, symmetry):
+def test_fairness_of_a_parameter_does_not_extend_to_other_identities(tmp_path, claim, symmetry):
     (tmp_path / "everyone.spec").write_text(EVERYONE)
-    path = written(tmp_path, f"{RELAY}{claim}\n")
+    path = write_spec(tmp_path, f"{RELAY}{claim}\n")
     result = spectrace.check(path, symmetry=symmetry)
     assert result.verdict == "violated"
     assert [dict(result.trace.initial)] == list(initial_states(spectrace.bind(path)))
@@ -77,7 +77,7 @@ def test_fairness_of_the_parameters_says_nothing_of_the_others(tmp_path, claim, 
 
 @pytest.mark.parametrize("method", ["bmc", "k-induction"])
 def test_a_path_may_begin_with_an_identity_that_no_parameter_has(tmp_path, method):
-    path = written(
+    path = write_spec(
         tmp_path,
         f"{RELAY}invariant Ends: forall h in reached. h == source or h == sink or source in reached\n",
     )
@@ -86,12 +86,12 @@ def test_a_path_may_begin_with_an_identity_that_no_parameter_has(tmp_path, metho
 
 @pytest.mark.parametrize("symmetry", [False, True])
 def test_reduce_knows_the_local_states_of_all_identities(tmp_path, symmetry):
-    result = spectrace.check(written(tmp_path, ECHO), reduce=True, symmetry=symmetry)
+    result = spectrace.check(write_spec(tmp_path, ECHO), reduce=True, symmetry=symmetry)
     assert (result.verdict, len(result.trace)) == ("violated", 3)
 
 
 def test_a_scenario_may_give_a_parameter_any_name(tmp_path):
-    path = written(tmp_path, RELAY)
+    path = write_spec(tmp_path, RELAY)
     assert spectrace.scenario(path, ["Stray(Host1)", "Reach(Host3)"]).verdict == "possible"
     assert (
         spectrace.scenario(path, ["expect source == Host1", "Stray(Host1)"]).verdict == "impossible"
@@ -102,5 +102,5 @@ def test_a_scenario_may_give_a_parameter_any_name(tmp_path):
 def test_a_trace_that_begins_with_a_stored_state_has_the_parameters_in_place(tmp_path, monkeypatch):
     # as if there were too many initial states to search them
     monkeypatch.setattr(traces, "MAX_INITIAL", 0)
-    path = written(tmp_path, f"{RELAY}invariant Few: len(reached) < 3\n")
+    path = write_spec(tmp_path, f"{RELAY}invariant Few: len(reached) < 3\n")
     assert [dict(spectrace.check(path).trace.initial)] == list(initial_states(spectrace.bind(path)))

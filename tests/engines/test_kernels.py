@@ -18,14 +18,14 @@ SOURCES: list[Path] = WRITER["SOURCES"]
 
 
 def test_every_file_with_kernels_is_listed() -> None:
-    found = {
+    actual = {
         path.name for path in kernel_code.HERE.glob("*.py") if "\n@kernel(" in path.read_text()
     }
-    assert found == {source.name for source in SOURCES if source.parent == kernel_code.HERE}
+    assert actual == {source.name for source in SOURCES if source.parent == kernel_code.HERE}
 
 
 @pytest.mark.parametrize("source", SOURCES, ids=lambda source: source.stem)
-def test_generated_kernels_are_those_of_their_sources(source: Path) -> None:
+def test_generated_kernels_are_up_to_date(source: Path) -> None:
     assert read_generated_ir(source, hash_sources(source)), "run: python tests/generate_kernels.py"
 
 
@@ -56,7 +56,7 @@ def test_kernels_outside_the_package_depend_on_the_files_that_they_import(tmp_pa
 
 @pytest.mark.slow
 @pytest.mark.parametrize("source", SOURCES, ids=lambda source: source.stem)
-def test_generated_kernels_are_what_numba_makes(source: Path) -> None:
+def test_generated_kernels_match_a_fresh_build(source: Path) -> None:
     pytest.importorskip("numba")
     text = generated_file(source).read_text()
     if (python := f"Python {sys.version_info[0]}.{sys.version_info[1]};") not in text:

@@ -86,7 +86,7 @@ KNOWN = [
 
 
 @pytest.mark.parametrize(("spec", "how", "asked", "states", "rests"), KNOWN)
-def test_as_tlc_says(spec: str, how: str, asked: str, states: int, rests: bool) -> None:
+def test_verdicts_match_tlc(spec: str, how: str, asked: str, states: int, rests: bool) -> None:
     text = LOCK if spec == "lock" else read(spec).text
     model = load_model(
         Source(f"{spec}.spec", f"{text}\nliveness Asked: {asked}\ninstance fairly: {how}\n")

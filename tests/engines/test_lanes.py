@@ -1,6 +1,6 @@
 """Branch-free quantifiers, compared with the interpreter.
 
-Random conditions are evaluated in random states, with and without BMI2.  The state has every kind
+Random conditions are evaluated in random states, with and without BMI2. The state has every kind
 of variable that lanes can gather bits from.
 """
 
@@ -224,15 +224,15 @@ def compare_rows(seed: int, conditions: int = 12) -> None:
     random = Random(seed)
     lo, hi = random.choice(ROWS)
     heads = [f"{random.choice(('forall', 'exists'))} j: Row. " for _ in range(conditions)]
-    found = [head + about_rows(random, lo, hi) for head in heads]
+    texts = [head + about_rows(random, lo, hi) for head in heads]
     lines = [
         "# deadlock: off",
         f"type Row = {lo}..{hi}",
         "var u: set[Row] = {}",
         "var g: map Row -> bool = {j: false for j in Row}",
         "var x: 0..2 = 0",
-        *(f"action Act{i}\n    require {c}\n    x := 0" for i, c in enumerate(found)),
-        *(f"invariant I{i}: {c}" for i, c in enumerate(found)),
+        *(f"action Act{i}\n    require {c}\n    x := 0" for i, c in enumerate(texts)),
+        *(f"invariant I{i}: {c}" for i, c in enumerate(texts)),
         "instance main:\n",
     ]
     compare_text("\n".join(lines), seed)
@@ -260,16 +260,16 @@ def own_cache(
 
 @pytest.fixture
 def lane_results(monkeypatch: pytest.MonkeyPatch) -> list[object]:
-    """Records the result of `in_lanes` for each quantifier."""
-    found: list[object] = []
+    """Records for each quantifier whether it was compiled to lanes."""
+    results: list[object] = []
 
     def in_lanes(*args: Any, **how: Any) -> Any:
-        found.append(original(*args, **how))
-        return found[-1]
+        results.append(original(*args, **how))
+        return results[-1]
 
     original = expressions.evaluate_in_lanes
     monkeypatch.setattr(expressions, "evaluate_in_lanes", in_lanes)
-    return found
+    return results
 
 
 def compare_many(examples: int) -> None:
@@ -281,11 +281,11 @@ def compare_many(examples: int) -> None:
     run()
 
 
-def test_lanes_agree_with_the_definition(extracts: None, lane_results: list[object]) -> None:
+def test_lanes_agree_with_the_interpreter(extracts: None, lane_results: list[object]) -> None:
     compare_many(4)
     assert sum(bit is not None for bit in lane_results) > 10  # lanes were used
 
 
 @pytest.mark.slow
-def test_many_lanes_agree_with_the_definition(extracts: None) -> None:
+def test_many_lanes_agree_with_the_interpreter(extracts: None) -> None:
     compare_many(40)

@@ -49,7 +49,7 @@ def test_steps_are_left_out(tick: str, back: str, without: str | None, steps: in
             ticks = hours[edges.targets] == (hours[edges.sources] + 1) % 4
             left_out = {"Tick": ticks, "Back": ~ticks, None: None}[without]
             marks = np.full(edges.count, g.BEGINS | g.STAYS | g.VISITS, np.uint8)
-            found = LassoFinder(edges).find(marks, left_out=left_out)
-        assert (found and len(found[0].cycle)) == steps
+            lasso = LassoFinder(edges).find(marks, left_out=left_out)
+        assert (lasso and len(lasso[0].cycle)) == steps
     finally:
         exploration.close()

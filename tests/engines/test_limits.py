@@ -56,7 +56,7 @@ def run(text: str, limits: Limits, compiled: bool = False) -> Result:
         (Limits(max_states=50), "states", 50),
     ],
 )
-def test_initial_states_without_end(limits: Limits, why: str, states: int) -> None:
+def test_limits_stop_a_huge_set_of_initial_states(limits: Limits, why: str, states: int) -> None:
     result = run(MANY_STARTS, limits, compiled=why == "time")
     assert (result.verdict, result.stopped_by, result.distinct_states) == (
         Verdict.UNKNOWN,
@@ -65,7 +65,7 @@ def test_initial_states_without_end(limits: Limits, why: str, states: int) -> No
     )
 
 
-def test_a_condition_that_takes_for_ever_is_ended() -> None:
+def test_the_time_limit_stops_a_slow_condition() -> None:
     result = run(LONG_CONDITION, Limits(time_limit=0.3), compiled=True)
     assert (result.verdict, result.stopped_by, result.exhaustive) == (
         Verdict.UNKNOWN,
@@ -121,7 +121,7 @@ def test_a_long_module_is_compiled_in_a_subprocess(
     assert run(WIDE, Limits()).distinct_states == 3
 
 
-def test_a_behaviour_from_one_of_many_initial_states() -> None:
+def test_a_trace_from_one_of_many_initial_states() -> None:
     text = """type Byte = 0..255
 var a: Byte in Byte
 var b: Byte in Byte

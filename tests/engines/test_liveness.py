@@ -1,4 +1,6 @@
-"""Liveness: the native engine, the definition, and a validator of single counterexamples agree."""
+"""Liveness: the native engine, the reference interpreter, and a validator of single counterexamples
+agree.
+"""
 
 from __future__ import annotations
 
@@ -215,9 +217,9 @@ def passing_text(number: int) -> str:
 
 
 def small(instance: Instance) -> bool:
-    """Can the definition explore it completely, without a fault?"""
-    found = ReferenceSearch(instance, Limits(max_states=150), deadlock=False).run()
-    return found.verdict is Verdict.HOLDS
+    """Can the reference interpreter explore it completely, without a fault?"""
+    result = ReferenceSearch(instance, Limits(max_states=150), deadlock=False).run()
+    return result.verdict is Verdict.HOLDS
 
 
 def agree(text: str, threads: int = 1) -> dict[str, bool] | None:
@@ -232,15 +234,15 @@ def agree(text: str, threads: int = 1) -> dict[str, bool] | None:
         return None
     if not small(instance):
         return None
-    meant = meaning(instance)
+    meant = reference_verdicts(instance)
     for symmetry in (False, True) if any(n > 1 for n in instance.sorts.values()) else (False,):
         exploration = Exploration(instance, symmetry, deadlock=False)
         try:
             exploration.run(threads=threads)
-            judge = LivenessChecker(exploration)
+            checker = LivenessChecker(exploration)
             with exploration.search.halting():
                 for t in instance.temporal:
-                    trace = judge.counterexample(t)
+                    trace = checker.counterexample(t)
                     assert (trace is None) == meant[t.name], (
                         f"{t.name} with{'' if symmetry else 'out'} symmetry: {meant[t.name]}"
                     )
@@ -250,8 +252,8 @@ def agree(text: str, threads: int = 1) -> dict[str, bool] | None:
     return meant
 
 
-def meaning(instance: Instance) -> dict[str, bool]:
-    """Whether each property holds, by the definition."""
+def reference_verdicts(instance: Instance) -> dict[str, bool]:
+    """Whether each property holds, by the reference interpreter."""
     g = build_graph(instance)
     return {
         t.name: not (
@@ -264,15 +266,15 @@ def meaning(instance: Instance) -> dict[str, bool]:
 
 
 def compare(numbers: range, make: Callable[[int], str]) -> None:
-    found = dict[bool, int]()
+    tally = dict[bool, int]()
     for n in numbers:
         text = make(n)
         try:
             for holds in (agree(text, 1 + n % 2) or {}).values():
-                found[holds] = found.get(holds, 0) + 1
+                tally[holds] = tally.get(holds, 0) + 1
         except Exception as why:
             raise AssertionError(f"{n}: {type(why).__name__}: {why}\n\n{text}") from why
-    assert len(found) == 2, "all properties have the same verdict"
+    assert len(tally) == 2, "all properties have the same verdict"
 
 
 @pytest.mark.parametrize("make", [random_text, circling_text, passing_text])

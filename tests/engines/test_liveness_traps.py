@@ -1,5 +1,5 @@
 """Small specs on which other liveness checkers were once wrong, each with the verdict that follows
-from the definition.
+from the semantics.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ TRAPS = {
         "violated",
     ),
     # Every step of Other is also a step of Flip.
-    "a component is judged by its steps": (
+    "the fairness of a component depends on its steps": (
         "var y: bool = false\n"
         + FLIP.format("fair ")
         + "fair action Other\n    require x == 0\n    x := 1\n"
@@ -47,7 +47,7 @@ TRAPS = {
         "liveness L: always eventually x == 2",
         "violated",
     ),
-    "a deadlock is endless": (
+    "a deadlock stutters forever": (
         "var x: 0..2 = 0\nfair action Up\n    require x < 2\n    x += 1\n"
         "liveness L: always eventually x == 0",
         "violated",
@@ -70,15 +70,15 @@ def result(text: str, engine: str, limits: Limits | None = None) -> Result:
     )
     text = f"protocol trap\n{named}\n{head.rstrip()}\ninstance main: P = 2{instance}\n"
     bound = bind(load_model(Source("trap", text)))
-    found = explore(
+    actual = explore(
         bound, limits, deadlock=False, engine=engine.split()[0], symmetry="plain" not in engine
     )
-    if found.verdict is Verdict.VIOLATED:
-        assert found.trace is not None
+    if actual.verdict is Verdict.VIOLATED:
+        assert actual.trace is not None
         assert is_counterexample(
-            bound, next(t for t in bound.temporal if t.name == found.property), found.trace
+            bound, next(t for t in bound.temporal if t.name == actual.property), actual.trace
         )
-    return found
+    return actual
 
 
 @pytest.mark.parametrize("engine", ["native", "native plain", "python"])
@@ -91,18 +91,18 @@ def test_trap(name: str, engine: str) -> None:
 @pytest.mark.parametrize("engine", ["native", "native plain", "python"])
 def test_a_limit_hides_behaviours(engine: str) -> None:
     text, _ = TRAPS["something has to"]
-    found = result(text, engine, Limits(max_states=2))
-    assert (found.verdict, found.stopped_by) == (Verdict.UNKNOWN, "states")
+    actual = result(text, engine, Limits(max_states=2))
+    assert (actual.verdict, actual.stopped_by) == (Verdict.UNKNOWN, "states")
 
 
-def test_the_steps_count_as_memory() -> None:
+def test_edges_count_against_the_memory_limit() -> None:
     bound = bind("peterson", "served", {"Thread": 4})
     safety = explore(replace(bound, temporal=()), symmetry=False)
     both = explore(bound, symmetry=False)
     assert both.peak_memory_bytes > safety.peak_memory_bytes + 4 * both.transitions
     for more, verdict in ((4 * both.transitions, Verdict.UNKNOWN), (4_000_000, Verdict.HOLDS)):
-        found = explore(bound, Limits(max_memory=safety.peak_memory_bytes + more), symmetry=False)
-        assert (found.verdict, found.stopped_by) == (
+        actual = explore(bound, Limits(max_memory=safety.peak_memory_bytes + more), symmetry=False)
+        assert (actual.verdict, actual.stopped_by) == (
             verdict,
             "memory" if verdict is Verdict.UNKNOWN else None,
         )

@@ -14,6 +14,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from machine import compile_search
 from models import Dice, Impossible, write
+from rotation import chunks, rotating
 from test_filters import COMMON, discards, in_a_row, specs
 
 from spectrace.base.errors import BindError
@@ -204,16 +205,16 @@ def assert_like_unoptimised(shape, addressed):
         + "reachable Last: forall a: A. m[a] == 3"
     )
     exploration = Exploration(instance, symmetry=False, deadlock=False)
-    found = []
+    results = []
     for _ in range(2):
         result = exploration.run()
-        found.append(
+        results.append(
             (
                 numbers(result),
                 {row.tobytes() for rows in exploration.search.states() for row in rows},
             )
         )
-        assert found[0] == found[-1]
+        assert results[0] == results[-1]
         assert len(exploration.witness("Last")) == result.witnesses["Last"]
         exploration.close()
         if not exploration.compiled.addresses["successors"]:
@@ -229,13 +230,13 @@ def assert_like_unoptimised(shape, addressed):
     indirect=["extracts"],
 )
 def test_each_receiver_has_its_own_table(small_tables, shape, addressed, extracts, monkeypatch):
-    made = []
+    built = []
     reserved = filter_memos.reserve_tables
     monkeypatch.setattr(
-        filter_memos, "reserve_tables", lambda *args: made.append(reserved(*args)) or made[-1]
+        filter_memos, "reserve_tables", lambda *args: built.append(reserved(*args)) or built[-1]
     )
     assert_like_unoptimised(shape, addressed)
-    (tables,) = made
+    (tables,) = built
     by_elements = shape.startswith("elements")
     assert (tables.log_entry_bytes > 6, len(tables.starts)) == (
         by_elements,
@@ -264,7 +265,9 @@ def test_filters_whose_tables_do_not_fit(small_tables, shape, monkeypatch):
     assert_like_unoptimised(shape, True)
 
 
-@pytest.mark.parametrize("examples", [2, pytest.param(40, marks=pytest.mark.slow)])
+@pytest.mark.parametrize(
+    "examples", [2, pytest.param(10, marks=pytest.mark.slow), rotating(40, seconds=35)]
+)
 def test_random_filters(eager, examples):
     @settings(COMMON, max_examples=examples)
     @given(st.one_of(specs(), discards(), in_a_row()))
@@ -276,7 +279,7 @@ def test_random_filters(eager, examples):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(30))
+@pytest.mark.parametrize("seed", chunks(30, seconds=2, always=12))
 def test_random_specs(eager, seed):
     with suppress(TooLarge, BindError, Impossible):
         agree(write(Dice(random.Random(seed).randint)))

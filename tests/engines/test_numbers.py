@@ -123,7 +123,7 @@ def test_engines_agree_on_large_numbers(name: str) -> None:
     assert (seen.result.verdict, seen.states) == (verdict, states)
 
 
-def test_what_is_too_large_is_refused_with_its_place() -> None:
+def test_oversized_numbers_are_refused_with_their_location() -> None:
     squares = "".join(f"    let y{i} = y{i - 1} * y{i - 1}\n" for i in range(1, 9))
     text = (
         f"var x: 0..4294967296 = 2\naction Go\n    let y0 = x\n{squares}    require y8 > 3\n"

@@ -1,4 +1,6 @@
-"""Random walks by machine code are behaviours of the definition, and their findings are real."""
+"""Random walks by machine code are behaviours of the reference interpreter, and their findings are
+real.
+"""
 
 from __future__ import annotations
 
@@ -10,6 +12,7 @@ import pytest
 from agreement import instance_of
 from hypothesis import HealthCheck, Phase, given, reject, seed, settings
 from models import specs
+from rotation import rotating
 
 import spectrace
 from spectrace.base.errors import BindError
@@ -37,18 +40,18 @@ def compare(text: str) -> None:
         reject()
     explorer = ReferenceSearch(instance, Limits(max_states=STATES), True)
     whole = explorer.run()
-    found = spectrace.simulate(instance, traces=30, depth=8, seed=len(text))
+    result = spectrace.simulate(instance, traces=30, depth=8, seed=len(text))
     if whole.verdict is Verdict.HOLDS or (
         whole.verdict is Verdict.VIOLATED and whole.trace is None
     ):
-        assert found.verdict == "nothing_found", text
-        assert all(whole.fired[name] for name, n in found.result.fired.items() if n), text
+        assert result.verdict == "nothing_found", text
+        assert all(whole.fired[name] for name, n in result.result.fired.items() if n), text
         assert all(
-            found.result.witnesses[name] >= n
+            result.result.witnesses[name] >= n
             for name, n in whole.witnesses.items()
-            if name in found.result.witnesses
+            if name in result.result.witnesses
         ), text
-        for trace in map(strip_names, found.traces[:3]):
+        for trace in map(strip_names, result.traces[:3]):
             assert all(state_key(state) in explorer.states for state in trace.states), text
             assert all(state_key(a) != state_key(b) for a, b in pairwise(trace.states)), text
             # a walk ends early only where no step changes the state
@@ -58,12 +61,12 @@ def compare(text: str) -> None:
                     o.state == last for a in instance.actions for o in successors(instance, a, last)
                 ), text
     elif (
-        found.verdict != "nothing_found"
+        result.verdict != "nothing_found"
         and whole.trace is not None
-        and found.result.trace is not None
+        and result.result.trace is not None
     ):
         # the full search finds a shortest counterexample
-        assert len(found.result.trace) >= len(whole.trace), text
+        assert len(result.result.trace) >= len(whole.trace), text
 
 
 def test_random_specs() -> None:
@@ -71,8 +74,9 @@ def test_random_specs() -> None:
 
 
 @pytest.mark.slow
-def test_many_random_specs() -> None:
-    settings(COMMON, max_examples=SPECS)(seed(1000 + SEED)(given(specs())(compare)))()
+@pytest.mark.parametrize("examples", [SPECS // 4, rotating(SPECS, seconds=30)])
+def test_many_random_specs(examples: int) -> None:
+    settings(COMMON, max_examples=examples)(seed(1000 + SEED)(given(specs())(compare)))()
 
 
 UNEVEN_ACTIONS = """type Choice = 0..9
@@ -128,7 +132,7 @@ instance main:
 
 
 @pytest.mark.parametrize(("engine", "last"), [("native", 0), ("native", 199), ("python", 0)])
-def test_steps_that_change_nothing_are_left_out(engine: str, last: int) -> None:
+def test_stuttering_steps_are_left_out(engine: str, last: int) -> None:
     """Such steps do not make their action rarer, do not end a walk and are no deadlock.  `Idle`,
     which has no other
     steps, counts as fired once.
@@ -137,8 +141,8 @@ def test_steps_that_change_nothing_are_left_out(engine: str, last: int) -> None:
     fired = spectrace.simulate(instance, traces=1, depth=100, seed=3, engine=engine).result.fired
     assert fired["Rare"] + fired["Plain"] == 100 and 30 < fired["Rare"] < 70 and fired["Idle"] == 1
     if engine == "native":
-        found = spectrace.simulate(instance, traces=3, depth=300, seed=3)
-        assert (found.verdict, found.steps) == ("nothing_found", 600)
+        result = spectrace.simulate(instance, traces=3, depth=300, seed=3)
+        assert (result.verdict, result.steps) == ("nothing_found", 600)
 
 
 def test_a_state_that_only_stutters_is_no_shorter_counterexample() -> None:
@@ -151,14 +155,14 @@ def test_a_state_that_only_stutters_is_no_shorter_counterexample() -> None:
             x += 1
         invariant Low: x != 5
         instance main:"""
-    found = spectrace.simulate(instance_of(text.replace("\n        ", "\n")), seed=1)
-    assert found.verdict == "violated" and len(found.result.trace) == 5
+    result = spectrace.simulate(instance_of(text.replace("\n        ", "\n")), seed=1)
+    assert result.verdict == "violated" and len(result.result.trace) == 5
 
 
 def test_the_code_is_optimised_if_many_walks_are_left(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
-    """Optimised code fires each action as often as the draft does."""
+    """Optimised code fires each action as often as unoptimised code does."""
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
     instance = instance_of(UNEVEN_ACTIONS.replace("1000", "999"))
     improved = []
@@ -185,7 +189,7 @@ def test_an_action_with_a_tiny_weight_is_still_chosen() -> None:
     assert 0 < fired["Few"] < 100 < fired["Many"]
 
 
-def test_wrong_weights() -> None:
+def test_invalid_weights() -> None:
     instance = instance_of(UNEVEN_ACTIONS)
     with pytest.raises(spectrace.Error, match="no action `Fewer`"):
         spectrace.simulate(instance, weights={"Fewer": 1})
@@ -211,14 +215,15 @@ def test_the_counterexample_of_a_long_walk_is_shortened() -> None:
         invariant Near: y < 600
         instance main:
         """
-    found = spectrace.simulate(
+    result = spectrace.simulate(
         instance_of(text.replace("        ", "", 1).replace("\n        ", "\n")),
         traces=50,
         depth=3000,
         seed=1,
     )
     assert (
-        found.result.property == "Near" and len(found.result.trace) < len(found.traces[-1]) < 3000
+        result.result.property == "Near"
+        and len(result.result.trace) < len(result.traces[-1]) < 3000
     )
 
 

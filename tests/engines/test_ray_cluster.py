@@ -22,7 +22,7 @@ KILL_LEVEL = 5  # level in which a worker is killed
 
 
 @pytest.mark.slow
-def test_one_process_and_several_find_the_same(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_one_process_and_several_agree(monkeypatch: pytest.MonkeyPatch) -> None:
     ray: Any = pytest.importorskip("ray")
     monkeypatch.setattr(exploration, "LOCAL_STATES", 300)
     monkeypatch.setattr("spectrace.engines.native.searching.search.PARALLEL_LEVEL", 6)
@@ -47,7 +47,7 @@ def test_one_process_and_several_find_the_same(monkeypatch: pytest.MonkeyPatch) 
         for instance, symmetry, lost in ((holds, False, 1), (fails, False, 0)):
             expected = Exploration(instance, symmetry).run(Limits())
             search = exploration.DistributedExploration(instance, cluster, symmetry)
-            found = search.run(Limits())
+            result = search.run(Limits())
             assert isinstance(search.search, DistributedSearch) and search.search.lost == lost
             search.close()
             for name in (
@@ -60,8 +60,8 @@ def test_one_process_and_several_find_the_same(monkeypatch: pytest.MonkeyPatch) 
                 "witnesses",
                 "warnings",
             ):
-                assert getattr(found, name) == getattr(expected, name)
-            assert found.trace == expected.trace
+                assert getattr(result, name) == getattr(expected, name)
+            assert result.trace == expected.trace
         rows = spectrace.sweep(
             {"run": {"spec": "two_phase_commit", "sizes": {"RM": range(1, 4)}}}, ray="local"
         )

@@ -1,5 +1,5 @@
-"""Refinements: the native engine agrees with the definition, and the step that it reports really
-violates the refinement.
+"""Refinements: the native engine agrees with the reference interpreter, and the step that it
+reports really violates the refinement.
 """
 
 from __future__ import annotations
@@ -74,7 +74,7 @@ def spec(
 
 def pair(number: int, fair: bool = False) -> tuple[str, str]:
     """A random spec, and an abstract one derived from it: some guards are dropped or added, some
-    variables are hidden, and some are mapped differently.  With `fair`, the steps nearly always
+    variables are hidden, and some are mapped differently. With `fair`, the steps nearly always
     refine, and both specs have fairness.
     """
     rng = random.Random(number)
@@ -123,23 +123,25 @@ def agree(instance: Instance, **options: bool) -> bool:
     (r,) = instance.refinements
     expected = find_violation(instance, r)
     unfair = expected is None and find_fairness_violation(instance, r) is not None
-    found = explore(instance, **options)  # type: ignore[arg-type]
-    assert (found.verdict is Verdict.VIOLATED) == (expected is not None or unfair)
-    found.trace = None if found.trace is None else strip_names(found.trace)
+    result = explore(instance, **options)  # type: ignore[arg-type]
+    assert (result.verdict is Verdict.VIOLATED) == (expected is not None or unfair)
+    result.trace = None if result.trace is None else strip_names(result.trace)
     if unfair:
-        assert found.property == r.name and found.trace is not None and found.trace.loop is not None
-        cycle = found.trace.states[found.trace.loop :]
+        assert (
+            result.property == r.name and result.trace is not None and result.trace.loop is not None
+        )
+        cycle = result.trace.states[result.trace.loop :]
         assert (
             cycle[0] == cycle[-1]
-            and is_fair(instance, found.trace, cycle)
+            and is_fair(instance, result.trace, cycle)
             and find_broken_fairness(instance, r, cycle)
         )
     if expected is not None:
-        assert found.property == r.name and found.trace is not None
-        images = [map_state(instance, r, s) for s in found.trace.states]
+        assert result.property == r.name and result.trace is not None
+        images = [map_state(instance, r, s) for s in result.trace.states]
         steps = list(zip([None, *images], images, strict=False))
         assert [is_abstract_step(r, *step) for step in steps] == [True] * (len(steps) - 1) + [False]
-        assert len(found.trace.states) == len(expected)
+        assert len(result.trace.states) == len(expected)
     return expected is not None or unfair
 
 
@@ -198,25 +200,27 @@ def test_a_refinement_that_is_asked_for_is_reported_first(
 def test_a_mapping_that_never_changes_is_a_warning(tmp_path: Path) -> None:
     (tmp_path / "counter.spec").write_text(COUNTER, encoding="utf-8")
     text = STEPS.format(by=1, n="0").replace("x < 3", "x < 5")
-    found = explore(bind(load_model(Source(str(tmp_path / "steps.spec"), text)), "asked"))
-    assert found.verdict is Verdict.HOLDS
-    assert found.warnings == [
+    result = explore(bind(load_model(Source(str(tmp_path / "steps.spec"), text)), "asked"))
+    assert result.verdict is Verdict.HOLDS
+    assert result.warnings == [
         "refinement counter holds vacuously: no step changes the abstract state"
     ]
 
 
-def test_a_mapping_without_a_value_is_a_spec_fault(tmp_path: Path) -> None:
+def test_an_undefined_mapping_is_an_evaluation_error(tmp_path: Path) -> None:
     (tmp_path / "counter.spec").write_text(COUNTER, encoding="utf-8")
     text = STEPS.format(by=1, n="x + 3").replace("x < 3", "x < 5")
     instance = bind(load_model(Source(str(tmp_path / "steps.spec"), text)), "asked")
     for engine in ("native", "python"):
-        found = explore(instance, engine=engine)  # type: ignore[arg-type]
+        result = explore(instance, engine=engine)  # type: ignore[arg-type]
         assert (
-            found.verdict is Verdict.SPEC_FAULT
-            and found.trace is not None
-            and len(found.trace) == 2
+            result.verdict is Verdict.SPEC_FAULT
+            and result.trace is not None
+            and len(result.trace) == 2
         )
-        assert found.message.startswith("counter: ") and str(found.place).endswith("steps.spec:10")
+        assert result.message.startswith("counter: ") and str(result.place).endswith(
+            "steps.spec:10"
+        )
 
 
 def test_every_wrong_mapping_of_two_phase_commit_is_found() -> None:

@@ -69,7 +69,7 @@ instance main: A = 2, P = 2
         "holds",
         53,
     ),
-    "what has no value for some of the values that are looked at together": (
+    "what has no value for some of the values that are evaluated together": (
         """# deadlock: off
 sort A
 record R(n: 0..2)
@@ -85,7 +85,7 @@ instance main: A = 2
         "holds",
         16,
     ),
-    "a large property in pieces of which one looks at nothing": (
+    "a large property in pieces one of which reads nothing": (
         """sort Node
 quorum Some(q) of Node where len(q) >= 1
 var v: Node in Node
@@ -414,6 +414,6 @@ instance main: A = 1, B = 1
 
 
 @pytest.mark.parametrize("why", REFUSED)
-def test_instances_that_cannot_be(why: str) -> None:
+def test_invalid_instances(why: str) -> None:
     with pytest.raises(BindError, match=why):
         instance_of(REFUSED[why])

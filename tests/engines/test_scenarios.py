@@ -71,8 +71,8 @@ def steps(kind: str, state: frozenset[tuple[str, object]]) -> list[tuple[str, St
     """
     i = instance(kind)
     before = dict(state)
-    found = [as_step(a, o) for a, o in outcomes(i, before) if o.state is not None]
-    return [(Display(i).label(s, before), s.state) for s in found]
+    next_steps = [as_step(a, o) for a, o in outcomes(i, before) if o.state is not None]
+    return [(Display(i).label(s, before), s.state) for s in next_steps]
 
 
 @cache
@@ -84,15 +84,15 @@ def walk(kind: str, rnd: random.Random, length: int) -> list[str]:
     """The printed steps of a random behaviour."""
     state = rnd.choice(list(initial_states(instance(kind))))
     labels = list[str]()
-    while len(labels) < length and (found := steps(kind, state_key(state))):
-        text, state = rnd.choice(found)
+    while len(labels) < length and (options := steps(kind, state_key(state))):
+        text, state = rnd.choice(options)
         labels.append(text)
     return labels
 
 
 def possible(kind: str, lines: list[str]) -> bool:
-    """The definition: is there a behaviour whose printed steps are these, with any steps where
-    `...` stands?
+    """By brute force: is there a trace whose printed steps are these, with any steps in place
+    of `...`?
     """
     todo = [(state_key(s), 0) for s in initial_states(instance(kind))]
     seen = set(todo)
@@ -135,9 +135,7 @@ def test_printed_steps_are_possible(kind: str) -> None:
 
 
 def test_other_orders() -> None:
-    """Steps in another order, or with others between them: possible exactly if the definition says
-    so.
-    """
+    """Steps in another order, or with others between them: possible exactly if brute force agrees."""
     kind = "two_phase_commit"
     rnd = random.Random(2)
     verdicts = list[bool]()
@@ -200,13 +198,13 @@ def test_a_scenario_is_a_property() -> None:
     holds = spectrace.check(load_model(Source("lock.spec", LOCK)))
     assert holds.verdict == "holds" and "handed_over possible; stolen impossible" in str(holds)
     wrong = LOCK.replace("impossible scenario", "scenario")
-    found = spectrace.check(load_model(Source("lock.spec", wrong)))
+    result = spectrace.check(load_model(Source("lock.spec", wrong)))
     assert (
-        (found.verdict, found.property) == ("violated", "stolen")
-        and found.trace
-        and len(found.trace) == 1
+        (result.verdict, result.property) == ("violated", "stolen")
+        and result.trace
+        and len(result.trace) == 1
     )
-    assert "line 6: `holder == none` is false, as holder = ann" in str(found)
+    assert "line 6: `holder == none` is false, as holder = ann" in str(result)
     both = wrong.replace("expect holder == bob", "expect holder == ann\n    Take(bob)")
     every = spectrace.check(load_model(Source("lock.spec", both)), every=True)
     assert [every.property, *(r.property for r in every.others)] == ["handed_over", "stolen"]
@@ -236,24 +234,24 @@ def test_a_fault_in_another_action_is_ignored(monkeypatch: pytest.MonkeyPatch) -
 
 
 def test_all_scenarios_of_a_spec() -> None:
-    found = spectrace.scenario(load_model(Source("lock.spec", LOCK)))
+    result = spectrace.scenario(load_model(Source("lock.spec", LOCK)))
     assert (
-        found.verdict == "as_expected"
-        and found.exit == 0
-        and [f.status for f in found.found] == ["possible", "impossible"]
+        result.verdict == "as_expected"
+        and result.exit == 0
+        and [f.status for f in result.found] == ["possible", "impossible"]
     )
     one = spectrace.scenario(load_model(Source("lock.spec", LOCK)), "stolen")
     assert one.verdict == "impossible" and one.exit == 0
 
 
-def test_a_pasted_behaviour() -> None:
+def test_a_pasted_trace() -> None:
     """In the output of `check`, all lines but the steps are ignored."""
     printed = str(spectrace.check("lease_lock", "is_no_lock"))
-    found = spectrace.scenario("lease_lock", printed)
-    assert found.verdict == "possible" and len(found.trace or ()) == 7
+    result = spectrace.scenario("lease_lock", printed)
+    assert result.verdict == "possible" and len(result.trace or ()) == 7
 
 
-def test_mistakes() -> None:
+def test_usage_errors() -> None:
     lock = load_model(Source("lock.spec", LOCK))
     with pytest.raises(spectrace.SpecErrors, match="no process is called `eve`"):
         spectrace.scenario(lock, ["Take(ann)", "eve: Take"])
@@ -270,11 +268,11 @@ def test_mistakes() -> None:
 
 
 def test_scenarios_notice_changes_of_a_spec() -> None:
-    found = spectrace.weaken(load_model(Source("lock.spec", LOCK)), kinds=["require"])
-    assert found.properties["stolen"][0] == 1 and found.properties["handed_over"][0] == 0
+    result = spectrace.weaken(load_model(Source("lock.spec", LOCK)), kinds=["require"])
+    assert result.properties["stolen"][0] == 1 and result.properties["handed_over"][0] == 0
 
 
-def test_the_picture() -> None:
+def test_the_diagram() -> None:
     """The page shows the behaviour as far as it is possible, and then why the next line is not."""
     page = spectrace.scenario(load_model(Source("lock.spec", LOCK)), "stolen").html()
     assert (

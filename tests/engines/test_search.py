@@ -1,7 +1,7 @@
 """The native search on systems with known state spaces: counts, events, limits, threads, paths.
 
 The systems are in tests/support/systems.py: two-phase commit packed in one word, and a configurable
-lattice of three words.  The counts must not depend on threads, buffers or memory.
+lattice of three words. The counts must not depend on threads, buffers or memory.
 """
 
 import _thread
@@ -103,7 +103,7 @@ def summary(outcome: SearchOutcome) -> tuple[Any, ...]:
 
 @pytest.fixture(params=[1, pytest.param(2, marks=pytest.mark.slow), 4])
 def threads(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> int:
-    """Numbers of threads.  Even narrow levels are split among them, and rounds are short."""
+    """Numbers of threads. Even narrow levels are split among them, and rounds are short."""
     monkeypatch.setattr(native, "PARALLEL_LEVEL", 2)
     monkeypatch.setattr(native, "ROUND_TRANSITIONS", 1 << 12)
     return int(request.param)
@@ -176,7 +176,7 @@ def test_without_initial_states_the_search_is_exhaustive() -> None:
     )
 
 
-def test_what_a_bound_cuts_is_counted_and_is_no_deadlock(threads: int) -> None:
+def test_cut_steps_are_counted_and_cause_no_deadlock(threads: int) -> None:
     with lattice(BOUND=2, FIRST_CUT=7) as kernel:
         outcome = explore(kernel(check_deadlock=True), threads)
     assert outcome.distinct == 27
@@ -252,7 +252,7 @@ def test_a_deadlock_is_found_at_its_depth(threads: int) -> None:
     assert outcome.exhausted  # nothing was left to expand
 
 
-def test_a_terminal_state_is_no_deadlock(threads: int) -> None:
+def test_a_terminal_state_is_not_a_deadlock(threads: int) -> None:
     with lattice(MAY_END=15) as kernel:
         outcome = explore(kernel(check_deadlock=True), threads)
     assert (outcome.events, outcome.distinct, outcome.stopped_by) == ([], 216, None)
@@ -262,10 +262,10 @@ def test_every_fault_site_has_its_least_state(threads: int) -> None:
     with lattice(FAULT_SUM=3) as kernel:
         search = MemorySearch(kernel(check_deadlock=True), Limits(), threads)
         outcome = search.run()
-    found = {
+    actual = {
         (e.kind, e.which, e.depth): search.path(e.state_id)[-1].tolist() for e in outcome.events
     }
-    assert found == {("fault", a, 3): [a, 0, 3 - a] for a in range(4)}
+    assert actual == {("fault", a, 3): [a, 0, 3 - a] for a in range(4)}
     assert (outcome.stopped_by, outcome.distinct) == ("event", 20)
 
 
@@ -280,10 +280,10 @@ def test_a_violated_step_property_names_the_source(threads: int) -> None:
     with lattice(STEP_SUM=6) as kernel:
         search = MemorySearch(kernel(), Limits(), threads)
         outcome = search.run()
-    found = {
+    actual = {
         (e.kind, e.which, e.depth): search.path(e.state_id)[-1].tolist() for e in outcome.events
     }
-    assert found == {
+    assert actual == {
         ("step", 0, 6): [0, 1, 5],
         ("step", 1, 6): [0, 1, 5],
         ("step", 2, 6): [0, 2, 4],
@@ -312,7 +312,7 @@ def test_max_depth_leaves_its_level_unexpanded(threads: int, most: int, states: 
     assert (outcome.distinct, outcome.depth, outcome.stopped_by) == (states, most, "depth")
 
 
-def test_a_depth_that_is_never_reached_is_no_limit(threads: int) -> None:
+def test_an_unreached_max_depth_changes_nothing(threads: int) -> None:
     with lattice() as kernel:
         outcome = explore(kernel(), threads, max_depth=16)
     assert (outcome.distinct, outcome.depth, outcome.stopped_by, outcome.exhausted) == (
@@ -333,7 +333,7 @@ def test_memory_ends_the_search_within_its_limit(threads: int) -> None:
     assert outcome.distinct > 10_000
 
 
-def test_too_little_memory_for_anything_is_no_crash() -> None:
+def test_a_tiny_memory_limit_does_not_crash() -> None:
     outcome = explore(two_phase_kernel(5), max_memory=1000)
     assert (outcome.distinct, outcome.stopped_by) == (0, "memory")
 
@@ -382,7 +382,7 @@ def test_ctrl_c_ends_the_search_and_the_counts_stay_true(threads: int) -> None:
     assert len(np.unique(stored)) == len(stored) == outcome.distinct == sum(search.level_sizes)
 
 
-def test_an_interrupted_level_still_shows_what_it_found() -> None:
+def test_an_interrupted_level_keeps_its_events() -> None:
     kernel = two_phase_kernel(6, stop=0b100)
     assert explore(kernel, max_states=3).events == []
     assert [e.depth for e in explore(kernel, max_states=14).events] == [1]
@@ -405,7 +405,7 @@ def successors(kernel: Kernel, row: Any) -> set[int]:
     return {int(word) for word in out[:n]}
 
 
-def test_every_path_is_a_shortest_behaviour(threads: int, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_every_path_is_a_shortest_one(threads: int, monkeypatch: pytest.MonkeyPatch) -> None:
     kernel = two_phase_kernel(5)
     search = MemorySearch(kernel, Limits(), threads)
     search.run()
@@ -477,12 +477,14 @@ def test_optimised_functions_are_installed_once(threads: int) -> None:
     kernel = two_phase_kernel(5, watch=6)
     calls = list[Kernel]()
 
-    def better() -> Kernel:
+    def upgrade() -> Kernel:
         calls.append(kernel)
         return kernel
 
     without_check = replace(kernel, check=0)  # never called, since nothing is watched yet
-    search = MemorySearch(replace(without_check, watch=0), Limits(), threads, better=(0.0, better))
+    search = MemorySearch(
+        replace(without_check, watch=0), Limits(), threads, upgrade=(0.0, upgrade)
+    )
     search._slice = 300
     outcome = search.run()
     assert len(calls) == 1

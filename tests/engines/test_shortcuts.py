@@ -10,6 +10,7 @@ from dataclasses import fields, replace
 import pytest
 from agreement import instance_of, numbers
 from models import Dice, Impossible, write
+from rotation import chunks
 
 from spectrace.base.errors import BindError
 from spectrace.core.lower.lowering import lower
@@ -52,7 +53,7 @@ instance main: A = 2
 """
 
 
-def explored(instance: Instance, shortcuts: Shortcuts) -> tuple[object, list[bytes]]:
+def explore_with(instance: Instance, shortcuts: Shortcuts) -> tuple[object, list[bytes]]:
     """The deterministic parts of the result, and all states."""
     exploration = Exploration(instance, shortcuts=shortcuts)
     try:
@@ -68,9 +69,11 @@ def explored(instance: Instance, shortcuts: Shortcuts) -> tuple[object, list[byt
 
 def compare(text: str, each_alone: bool) -> None:
     instance = instance_of(text)
-    expected = explored(instance, ALL)
+    expected = explore_with(instance, ALL)
     for name, shortcuts in {**(WITHOUT if each_alone else {}), "all": NONE}.items():
-        assert explored(instance, shortcuts) == expected, f"another result without {name}:\n{text}"
+        assert explore_with(instance, shortcuts) == expected, (
+            f"another result without {name}:\n{text}"
+        )
 
 
 def test_every_shortcut_changes_the_code() -> None:
@@ -83,7 +86,7 @@ def test_every_shortcut_changes_the_code() -> None:
     assert len(set(code.values())) == len(code)
 
 
-def test_each_shortcut_finds_the_same() -> None:
+def test_no_shortcut_changes_the_result() -> None:
     compare(SPEC, each_alone=True)
 
 
@@ -98,7 +101,7 @@ def test_random_specs_without_shortcuts() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", range(4))
+@pytest.mark.parametrize("chunk", chunks(4, seconds=10))
 def test_many_random_specs_without_each_shortcut(chunk: int) -> None:
     start = 100 + 1000 * int(os.environ.get("SPECTRACE_SEED", "0")) + 5 * chunk
     compare_random(range(start, start + 5), each_alone=True)

@@ -114,7 +114,7 @@ def spread(
 ) -> tuple[DistributedSearch, SearchOutcome]:
     first = MemorySearch(kernel, Limits(max_depth=0))
     first.run()
-    known = first.known()
+    known = first.counters()
     now = SearchClock(time.perf_counter(), time.process_time(), None)
     shares = LocalShares(kernel, path, count, next(first.states())[0].copy(), iter(losses))
     search = DistributedSearch(kernel, Limits(**limits), shares, known, now, record=record)
@@ -140,9 +140,9 @@ def summary(search: Any, outcome: SearchOutcome) -> tuple[Any, ...]:
 
 def single_search(kernel: Kernel, **limits: Any) -> tuple[Any, ...]:
     search = MemorySearch(kernel, Limits(**limits))
-    found = summary(search, search.run())
+    actual = summary(search, search.run())
     search.close()
-    return found
+    return actual
 
 
 @pytest.mark.parametrize(("symmetry", "count", "losses"), [("", 3, (20, 9, 2)), ("refine", 2, ())])
@@ -157,9 +157,9 @@ def test_two_phase_commit(
     rows = np.concatenate(list(search.states()))
     assert len(np.unique(rows, axis=0)) == outcome.distinct
     for row in rows[:: len(rows) // 3]:
-        found = search.find(row)
-        assert found is not None
-        path = search.path(found)
+        state_id = search.find(row)
+        assert state_id is not None
+        path = search.path(state_id)
         assert symmetry or all(
             int(b[0]) in successors(kernel, a) for a, b in itertools.pairwise(path)
         )

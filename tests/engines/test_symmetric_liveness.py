@@ -78,13 +78,13 @@ def holds_without_renamings(instance: Instance) -> bool:
     exploration = Exploration(instance, deadlock=False)
     try:
         exploration.run()
-        judge = LivenessChecker(exploration)
+        checker = LivenessChecker(exploration)
         (t,) = instance.temporal
         with exploration.search.halting():
-            judge.edges.permutations[:] = np.arange(len(judge.edges.elements))
+            checker.edges.permutations[:] = np.arange(len(checker.edges.elements))
             return not any(
-                judge.lassos.find(judge.marks(t, envs).reshape(-1), moves)
-                for envs, moves in judge.cases(t)
+                checker.lassos.find(checker.marks(t, envs).reshape(-1), moves)
+                for envs, moves in checker.cases(t)
             )
     finally:
         exploration.close()

@@ -46,21 +46,21 @@ PROPERTIES = {  # for each property, the actions after which `is_unaffected` let
 
 
 @pytest.mark.parametrize("text", PROPERTIES)
-def test_what_an_action_cannot_make_false(text: str) -> None:
+def test_unaffected_step_properties(text: str) -> None:
     program = lower(instance_of(f"{SPEC}step P: {text}\n"))
     (step,) = program.steps
-    found = {
+    actual = {
         a.name: assigned_variables(a.body)
         for a in program.actions
         if is_unaffected(step, assigned_variables(a.body))
     }
-    assert set(found) == PROPERTIES[text]
+    assert set(actual) == PROPERTIES[text]
     names = list(program.vars)
     states = [
         dict(zip(names, x, strict=True))
         for x in product(*(values(t) for t in program.vars.values()))
     ]
-    for written in found.values():
+    for written in actual.values():
         for state in states[::3]:
             for after in states[::5]:
                 kept = {x: after[x] if x in written else state[x] for x in names}

@@ -50,8 +50,8 @@ action Nested
 
 
 def test_loops_over_subsets() -> None:
-    found = instance(LOOPS)
-    native, slow = (spectrace.explore(found, engine=engine) for engine in ("native", "python"))
+    bound = instance(LOOPS)
+    native, slow = (spectrace.explore(bound, engine=engine) for engine in ("native", "python"))
     assert slow.distinct_states > 40
     assert (native.distinct_states, native.transitions, native.fired) == (
         slow.distinct_states,
@@ -81,8 +81,8 @@ def test_subsets_of_a_set_of_many_possible_elements(elem: str) -> None:
         "len({s for s in subsets(x) if 2 * total(s) > total(x)})",
         "max(total(s) % 8 for s in subsets(x))",
     )
-    found = instance(text.replace("set[0..7]", f"set[{elem}]"))
-    native = spectrace.explore(found)
+    bound = instance(text.replace("set[0..7]", f"set[{elem}]"))
+    native = spectrace.explore(bound)
     slow = spectrace.explore(instance(text), engine="python")
     assert (native.distinct_states, native.transitions, native.fired) == (
         slow.distinct_states,

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 from rich_specs import write_rich
+from rotation import rotating
 
 import spectrace
 from spectrace.base.errors import BindError, SpecErrors, UsageError
@@ -33,19 +34,19 @@ def check(text: str, **settings) -> Result:
 
 
 def test_unbounded_clocks_have_few_views() -> None:
-    found = [
+    results = [
         check(CLOCKS, symmetry=False),
         check(CLOCKS, engine="python"),
         check(CLOCKS, threads=2),
     ]
-    assert [(r.verdict, r.distinct_states, r.exhaustive) for r in found] == [
+    assert [(r.verdict, r.distinct_states, r.exhaustive) for r in results] == [
         ("holds", n, False) for n in (152, 152, 36)
     ]
     assert (
-        found[2].data()["view"].startswith("view, {n: clock[n] - ")
-        and "one thread" in found[2].warnings[0]
+        results[2].data()["view"].startswith("view, {n: clock[n] - ")
+        and "one thread" in results[2].warnings[0]
     )
-    assert "up to the view" in str(found[0]) and "(without tries)" in str(found[0])
+    assert "up to the view" in str(results[0]) and "(without tries)" in str(results[0])
 
 
 def test_the_same_with_optimised_code_and_levels_that_are_carried_over(
@@ -59,8 +60,8 @@ def test_the_same_with_optimised_code_and_levels_that_are_carried_over(
         "sort N\nvar c: map N -> int = {n: 0 for n in N}\nvar all: int = 0\naction Up(n: N)\n"
         "    all += 1\n    c[n] += 1\n"
     )
-    found = check(text + "instance i: N = 2\n    view {n: c[n] % 4 for n in N}\n")
-    assert (found.distinct_states, found.depth) == (10, 6)
+    result = check(text + "instance i: N = 2\n    view {n: c[n] % 4 for n in N}\n")
+    assert (result.distinct_states, result.depth) == (10, 6)
 
 
 COUNTED = """
@@ -77,41 +78,43 @@ action Skip
 
 
 @pytest.mark.parametrize("engine", ENGINES)
-def test_a_counterexample_is_a_behaviour(engine: str) -> None:
-    found = check(
+def test_a_counterexample_is_a_real_trace(engine: str) -> None:
+    result = check(
         COUNTED + "invariant I: x < 2 or laps % 2 == 0\ninstance i: view x, laps % 2, q\n",
         engine=engine,
     )
-    assert [s.action for s in found.trace] == ["Skip", "Go", "Go"] and "shortest" not in str(found)
-    instance = found.reporter.instance
-    states = found.trace.states
+    assert [s.action for s in result.trace] == ["Skip", "Go", "Go"] and "shortest" not in str(
+        result
+    )
+    instance = result.reporter.instance
+    states = result.trace.states
     assert all(
         after in [o.state for _, o in outcomes(instance, s)] for s, after in pairwise(states)
     )
 
 
 @pytest.mark.parametrize("engine", ENGINES)
-def test_what_a_view_loses_is_not_claimed(engine: str) -> None:
+def test_properties_that_a_view_leaves_open_are_unknown(engine: str) -> None:
     text = COUNTED + (
         "invariant I: laps < 5 and q == []\nliveness L: eventually laps == 9\ninstance i: view x\n"
     )
-    found = check(text, engine=engine)
-    assert (found.verdict, found.exhaustive, found.distinct_states) == ("holds", False, 3)
-    assert "behaviours may be missing" in str(found) and "not checked: L" in str(found)
-    found = check(text + "reachable Far: laps == 5\n", engine=engine)
-    assert (found.verdict, found.stopped_by) == (
+    result = check(text, engine=engine)
+    assert (result.verdict, result.exhaustive, result.distinct_states) == ("holds", False, 3)
+    assert "behaviours may be missing" in str(result) and "not checked: L" in str(result)
+    result = check(text + "reachable Far: laps == 5\n", engine=engine)
+    assert (result.verdict, result.stopped_by) == (
         "unknown",
         "view",
-    ) and "not reached so far: Far" in str(found)
+    ) and "not reached so far: Far" in str(result)
 
 
 @pytest.mark.parametrize("engine", ENGINES)
-def test_a_view_without_a_value_is_a_fault(engine: str) -> None:
-    found = check(COUNTED + "instance i: view laps % 2, 4 // (2 - x), q\n", engine=engine)
-    assert (found.verdict, len(found.trace)) == ("spec_fault", 2) and found.message.startswith(
+def test_an_undefined_view_is_an_evaluation_error(engine: str) -> None:
+    result = check(COUNTED + "instance i: view laps % 2, 4 // (2 - x), q\n", engine=engine)
+    assert (result.verdict, len(result.trace)) == ("spec_fault", 2) and result.message.startswith(
         "the view: "
     )
-    assert "view.spec:11" in str(found)
+    assert "view.spec:11" in str(result)
 
 
 def test_many_initial_states_with_few_views() -> None:
@@ -156,7 +159,13 @@ def test_view_can_be_an_identifier() -> None:
 
 
 @pytest.mark.parametrize(
-    "seeds", [range(2), pytest.param(range(2, 40), marks=pytest.mark.slow)], ids=["few", "many"]
+    "seeds",
+    [
+        range(2),
+        pytest.param(range(2, 15), marks=pytest.mark.slow),
+        rotating(range(15, 40), seconds=15),
+    ],
+    ids=["few", "many", "more"],
 )
 def test_a_view_of_everything_changes_nothing(seeds: range) -> None:
     """With symmetry, this compares the orbits of views with those of states."""
@@ -168,14 +177,15 @@ def test_a_view_of_everything_changes_nothing(seeds: range) -> None:
             instances = bind(model), bind(replace(model, instances={decl.name: seen}))
         except (SpecErrors, BindError):
             continue
-        found = [
+        results = [
             spectrace.explore(i, Limits(max_depth=4), symmetry=seed % 4 > 0, deadlock=False)
             for i in instances
         ]
         plain, same = (
-            (r.verdict, r.distinct_states, r.transitions, r.cut, len(r.trace or ())) for r in found
+            (r.verdict, r.distinct_states, r.transitions, r.cut, len(r.trace or ()))
+            for r in results
         )
-        assert plain == same and found[1].viewed, seed
+        assert plain == same and results[1].viewed, seed
 
 
 def test_calls_are_exported_as_deep_as_the_view_needs() -> None:

@@ -69,7 +69,7 @@ def with_sizes(text: str) -> str:
 
 @pytest.fixture
 def narrow(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Begins with so little room that every size has to grow."""
+    """Begins with such small capacities that every size has to grow."""
     monkeypatch.setattr("spectrace.core.typed.capacities.FIRST_ELEMENTS", 1)
     monkeypatch.setattr("spectrace.core.typed.capacities.FIRST_MAGNITUDE", 1)
 
@@ -90,37 +90,37 @@ def counts(r: Result) -> tuple[object, ...]:
 
 @pytest.mark.parametrize("name", ["one", "cut"])
 def test_same_states_as_with_large_sizes(narrow: None, name: str) -> None:
-    wanted, found = (
+    wanted, actual = (
         counts(spectrace.explore(instance_of(text, name))) for text in (with_sizes(OPEN), OPEN)
     )
-    assert found == wanted and found[0] == "holds"
+    assert actual == wanted and actual[0] == "holds"
 
 
-def test_a_long_search_begins_again_with_what_is_needed(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_long_search_restarts_with_the_needed_capacities(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(widening, "TRIAL", Limits(max_states=100))
     wide = widening.capacities_of(instance_of(OPEN))
-    found = spectrace.explore(instance_of(OPEN))
-    assert found.verdict == "holds" and found.exhaustive
-    tight = widening.capacities_of(found.reporter.instance)  # type: ignore[union-attr]
+    result = spectrace.explore(instance_of(OPEN))
+    assert result.verdict == "holds" and result.exhaustive
+    tight = widening.capacities_of(result.reporter.instance)  # type: ignore[union-attr]
     assert (
         all(tight[name] <= wide[name] for name in wide if ".spec" not in name)
         and tight["network"] < wide["network"]
     )
 
 
-def test_says_what_was_needed() -> None:
-    found = spectrace.explore(instance_of(OPEN, "cut"))
-    data = found.data()["needed"]
+def test_the_needed_sizes_are_reported() -> None:
+    result = spectrace.explore(instance_of(OPEN, "cut"))
+    data = result.data()["needed"]
     assert (
         data["low"] == [-140, 0]
         and data["start"] == 6
         and data["Deep.heap"] == 3
         and data["Hello.words"] == 2
     )
-    assert "sizes that were needed: start 6, low -140..0, " in str(found)
+    assert "sizes that were needed: start 6, low -140..0, " in str(result)
 
 
-ENDLESS = """
+UNBOUNDED = """
 protocol clocks
 sort Node
 process Node
@@ -132,31 +132,31 @@ instance one: Node = 2
 """
 
 
-def test_names_what_grows_without_end() -> None:
-    found = spectrace.explore(instance_of(ENDLESS), Limits(max_states=20_000))
-    assert found.verdict == "unknown" and found.stopped_by == "states"
-    hint = found.data()["hint"]
+def test_unbounded_sizes_are_named() -> None:
+    result = spectrace.explore(instance_of(UNBOUNDED), Limits(max_states=20_000))
+    assert result.verdict == "unknown" and result.stopped_by == "states"
+    hint = result.data()["hint"]
     assert (
         hint.startswith("clock grows from level to level")
         and "`bound forall p: Node. clock[p] <= " in hint
     )
-    doubled = ENDLESS.replace("clock += 1", "clock := 2 * clock + 1")
-    found = spectrace.explore(instance_of(doubled))
-    assert (found.verdict, found.stopped_by, found.exhaustive) == ("unknown", "size", False)
-    assert found.data()["hint"].startswith("clock grows")
+    doubled = UNBOUNDED.replace("clock += 1", "clock := 2 * clock + 1")
+    result = spectrace.explore(instance_of(doubled))
+    assert (result.verdict, result.stopped_by, result.exhaustive) == ("unknown", "size", False)
+    assert result.data()["hint"].startswith("clock grows")
 
 
 def test_a_value_outside_of_a_given_range_is_still_a_fault() -> None:
     text = OPEN.replace("words: seq[int]", "words: seq[-100..100]")
     for spec in (text, with_sizes(text)):
-        found = spectrace.explore(instance_of(spec))
-        assert (found.verdict, len(found.trace or ())) == (
+        result = spectrace.explore(instance_of(spec))
+        assert (result.verdict, len(result.trace or ())) == (
             "spec_fault",
             1,
-        ) and "[-70, 70]" not in found.message
+        ) and "[-70, 70]" not in result.message
 
 
-def test_the_second_run_begins_with_what_was_needed(
+def test_the_second_run_uses_the_cached_capacities(
     tmp_path: object, monkeypatch: pytest.MonkeyPatch, narrow: None
 ) -> None:
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
@@ -179,16 +179,16 @@ def test_a_type_without_a_size_cannot_be_enumerated(listed: str) -> None:
         )
 
 
-def test_a_saved_search_keeps_its_room(tmp_path: Path, narrow: None) -> None:
+def test_a_saved_search_keeps_its_capacities(tmp_path: Path, narrow: None) -> None:
     limits = Limits(max_states=5)
     assert (
         spectrace.explore(instance_of(OPEN, "cut"), limits, save=tmp_path / "saved").verdict
         == "unknown"
     )
-    found = spectrace.explore(instance_of(OPEN, "cut"), resume=tmp_path / "saved")
+    result = spectrace.explore(instance_of(OPEN, "cut"), resume=tmp_path / "saved")
     assert (
-        found.verdict == "holds"
-        and found.distinct_states == spectrace.explore(instance_of(OPEN, "cut")).distinct_states
+        result.verdict == "holds"
+        and result.distinct_states == spectrace.explore(instance_of(OPEN, "cut")).distinct_states
     )
 
 
@@ -224,8 +224,8 @@ instance one: Item = 2
 def test_an_abstract_spec_needs_no_sizes_either(tmp_path: Path, narrow: None) -> None:
     (tmp_path / "queue.spec").write_text(QUEUE)
     (tmp_path / "stacks.spec").write_text(TWO_STACKS)
-    found = spectrace.check(tmp_path / "stacks.spec")
-    assert found.verdict == "holds" and found.data()["needed"] == {"front": 1, "back": 4}
+    result = spectrace.check(tmp_path / "stacks.spec")
+    assert result.verdict == "holds" and result.data()["needed"] == {"front": 1, "back": 4}
     (tmp_path / "stacks.spec").write_text(TWO_STACKS.replace("[last(back)]", "[back[0]]"))
     assert spectrace.check(tmp_path / "stacks.spec").property == "queue"
 
@@ -233,8 +233,10 @@ def test_an_abstract_spec_needs_no_sizes_either(tmp_path: Path, narrow: None) ->
 def test_numbers_are_large_without_limits(narrow: None) -> None:
     # nanoseconds since 1970 and later
     text = "var n: int = 0\naction Tick\n    n := 2000000000000000000 - n\ninstance one:\n"
-    found = [spectrace.explore(instance_of(text), engine=engine) for engine in ("native", "python")]  # type: ignore[arg-type]
-    assert [(r.verdict, r.distinct_states) for r in found] == [("holds", 2)] * 2
+    results = [
+        spectrace.explore(instance_of(text), engine=engine) for engine in ("native", "python")
+    ]  # type: ignore[arg-type]
+    assert [(r.verdict, r.distinct_states) for r in results] == [("holds", 2)] * 2
 
 
 def test_growing_sizes_are_named_if_a_limit_follows_a_restart() -> None:
@@ -243,13 +245,13 @@ def test_growing_sizes_are_named_if_a_limit_follows_a_restart() -> None:
     def explore(instance: Instance, limits: Limits, again: bool) -> Result:
         return Exploration(instance).run(Limits(time_limit=0) if again else limits)
 
-    _, found = widening.explore_with_widening(counter, Limits(), explore)
-    assert (found.verdict, found.stopped_by, found.distinct_states) == ("unknown", "time", 64)
-    assert list(found.growing.values()) == [64]
+    _, result = widening.explore_with_widening(counter, Limits(), explore)
+    assert (result.verdict, result.stopped_by, result.distinct_states) == ("unknown", "time", 64)
+    assert list(result.growing.values()) == [64]
 
 
 @pytest.mark.parametrize("claim, verdict", [("n <= 300", "holds"), ("n != 150", "not_inductive")])
-def test_a_proof_takes_no_more_room_than_is_needed(claim: str, verdict: str) -> None:
+def test_a_proof_uses_the_smallest_capacities(claim: str, verdict: str) -> None:
     text = (
         f"var n: int = 0\naction Up\n    require n <= 200\n    n += 100\ninvariant I: {claim}\n"
         "terminal: true\n"
@@ -260,10 +262,10 @@ def test_a_proof_takes_no_more_room_than_is_needed(claim: str, verdict: str) -> 
 @pytest.mark.parametrize(
     "guard, claim, verdict", [("true", 18, "unknown"), ("len(q) < 9", 10, "holds")]
 )
-def test_a_proof_does_not_rest_on_the_room(
+def test_a_proof_does_not_depend_on_a_capacity(
     guard: str, claim: int, verdict: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The first claim is false, although it holds for every sequence that fits the room."""
+    """The first claim is false, although it holds forevery sequence that fits the capacity."""
     monkeypatch.setattr(trial, "SIZING_LIMITS", Limits(max_states=3))
     text = (
         f"var q: seq[bool] = []\naction Put\n    require {guard}\n    q += [true]\n"
@@ -284,22 +286,22 @@ terminal: true
 """
 
 
-def test_walks_make_room() -> None:
+def test_walks_widen_capacities() -> None:
     walks = spectrace.simulate(instance_of(GROWS), traces=1, seed=0)
     assert walks.verdict == "nothing_found" and len(walks.traces[0]) == 20
 
 
-def test_weaken_does_not_count_lack_of_room_as_noticed() -> None:
-    found = spectrace.weaken(
+def test_weaken_does_not_count_an_overflow_as_noticed() -> None:
+    result = spectrace.weaken(
         load_model(Source("open.spec", GROWS)), kinds=["require", "assignment"]
     )
-    assert [(t.verdict, t.by) for t in found.trials] == [
+    assert [(t.verdict, t.by) for t in result.trials] == [
         ("undecided", []),
         *[("noticed", ["Even"])] * 2,
     ]
 
 
-def test_sizes_near_their_room_grow_together() -> None:
+def test_nearly_full_capacities_grow_together() -> None:
     text = (
         "var a: seq[0..1] = [1]\nvar b: seq[bool] = []\naction A\n    require len(b) < 9\n"
         "    a += [1]\n    b += [true]\n"
@@ -334,12 +336,12 @@ terminal: true
 
 
 @pytest.mark.parametrize("settings", [{}, {"engine": "python"}, {"reduce": True}], ids=str)
-def test_initial_values_that_are_chosen_or_depend_on_others_make_room(settings) -> None:
-    found = spectrace.explore(instance_of(CHOSEN_STARTS), **settings)
-    assert (found.verdict, found.distinct_states) == ("holds", 6)
+def test_chosen_and_dependent_initial_values_widen_capacities(settings) -> None:
+    result = spectrace.explore(instance_of(CHOSEN_STARTS), **settings)
+    assert (result.verdict, result.distinct_states) == ("holds", 6)
 
 
-def test_initial_values_make_room_in_simulate_and_weaken() -> None:
+def test_initial_values_widen_capacities_in_simulate_and_weaken() -> None:
     assert (
         spectrace.simulate(instance_of(CHOSEN_STARTS), traces=1, seed=0).verdict == "nothing_found"
     )
@@ -365,25 +367,25 @@ invariant I: B(x) in Either and [1000 * x for k in 0..20] in Log and ((x, 500 * 
 invariant J: (o in Count) == (o != none)
 terminal: true
 """
-    found = spectrace.explore(instance_of(text), engine=engine)
-    assert (found.verdict, found.distinct_states) == ("holds", 6)
+    result = spectrace.explore(instance_of(text), engine=engine)
+    assert (result.verdict, result.distinct_states) == ("holds", 6)
 
 
 def test_a_given_capacity_around_sizes_that_are_left_out_is_a_fault() -> None:
-    found = spectrace.explore(
+    result = spectrace.explore(
         instance_of("var q: seq[int, 2] = []\nvar n: int = 0\naction Put\n    q += [n]\n")
     )
-    assert (found.verdict, len(found.trace or ())) == (
+    assert (result.verdict, len(result.trace or ())) == (
         "spec_fault",
         2,
-    ) and "does not fit" in found.message
+    ) and "does not fit" in result.message
 
 
-def test_lack_of_room_cuts_no_step(narrow: None) -> None:
-    """The bound is false in the middle of the step, where the room overflows."""
+def test_an_overflow_cuts_no_step(narrow: None) -> None:
+    """The bound is false in the middle of the step, where the capacity overflows."""
     text = (
         "var a: int = 0\nvar b: 0..9 = 0\naction Both\n    require b < 9\n    a += 1\n"
         "    b += 1\nterminal: true\n"
     )
-    found = spectrace.explore(instance_of(text + "instance i: bound a <= b\n"))
-    assert (found.distinct_states, found.exhaustive) == (10, True)
+    result = spectrace.explore(instance_of(text + "instance i: bound a <= b\n"))
+    assert (result.distinct_states, result.exhaustive) == (10, True)
