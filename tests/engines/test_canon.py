@@ -89,6 +89,7 @@ def test_relations_between_two_sorts(sorts: tuple[int, int], count: int) -> None
     assert len(forms) == count
 
 
+@pytest.mark.slow(drafts=True)
 def test_all_graphs_on_four_nodes_against_all_permutations() -> None:
     """Two graphs have the same form exactly if some permutation maps one to the other; the form is
     one of them.

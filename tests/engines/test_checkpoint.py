@@ -52,6 +52,7 @@ def eager(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(search, "PARALLEL_LEVEL", 40)
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.usefixtures("eager")
 @pytest.mark.parametrize("before, after", [(1, 1), (1, 2), (2, 1), (3, 2)])
 @pytest.mark.parametrize("symmetry", [True, False])
@@ -282,6 +283,7 @@ def test_only_one_search_can_use_a_folder(tmp_path: Path, monkeypatch: pytest.Mo
     assert seen
 
 
+@pytest.mark.slow(drafts=True)
 def test_reduction_on_disk(
     tmp_path: Path, whole: spectrace.Result, monkeypatch: pytest.MonkeyPatch
 ) -> None:

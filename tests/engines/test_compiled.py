@@ -190,6 +190,7 @@ def runnable() -> list[str]:
     return [name for name in shipped_specs() if not find_obstacles(load(name))]
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("name", runnable())
 def test_nodes_of_shipped_specs(name: str) -> None:
     instance = bind(load(name))
@@ -210,6 +211,7 @@ def test_many_random_specs(chunk: int, text: str) -> None:
     check(text, 100)
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("name", shipped_specs())
 def test_shipped_specs(name: str) -> None:
     instance = bind(load(name))
@@ -240,6 +242,7 @@ def test_the_blocking_guard_is_named() -> None:
     )
 
 
+@pytest.mark.slow(drafts=True)
 @settings(COMMON, max_examples=8, derandomize=True, phases=[Phase.generate])
 @given(specs())
 def test_nodes_of_random_specs(text: str) -> None:

@@ -40,6 +40,7 @@ def assert_refused(folder, path):
     assert str(path) in refusal.value.text
 
 
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("kind", SAVES)
 def test_a_changed_bit_or_a_missing_end_is_refused(kind, tmp_path):
     limits, names = SAVES[kind]

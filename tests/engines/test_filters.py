@@ -259,6 +259,7 @@ def compare_many(examples: int, seen: list[Any]) -> None:
     run()
 
 
+@pytest.mark.slow(drafts=True)
 def test_filters_agree_with_the_interpreter(extracts: None) -> None:
     seen: list[Any] = []
     compare_many(3, seen)

@@ -281,6 +281,7 @@ def compare_many(examples: int) -> None:
     run()
 
 
+@pytest.mark.slow(drafts=True)
 def test_lanes_agree_with_the_interpreter(extracts: None, lane_results: list[object]) -> None:
     compare_many(4)
     assert sum(bit is not None for bit in lane_results) > 10  # lanes were used

@@ -136,6 +136,7 @@ instance main:
     assert result.trace.initial in list(initial_states(instance_of(text)))
 
 
+@pytest.mark.slow(drafts=True)
 def test_walks_end_if_the_bound_excludes_all_initial_states() -> None:
     """Sampling until an initial state is within the bound would never end."""
     text = (

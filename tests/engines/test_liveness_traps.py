@@ -81,6 +81,7 @@ def result(text: str, engine: str, limits: Limits | None = None) -> Result:
     return actual
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("engine", ["native", "native plain", "python"])
 @pytest.mark.parametrize("name", TRAPS)
 def test_trap(name: str, engine: str) -> None:

@@ -221,6 +221,7 @@ def assert_like_unoptimised(shape, addressed):
             exploration.compiled.optimise()
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     ("shape", "addressed", "extracts"),
     [
@@ -265,6 +266,7 @@ def test_filters_whose_tables_do_not_fit(small_tables, shape, monkeypatch):
     assert_like_unoptimised(shape, True)
 
 
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize(
     "examples", [2, pytest.param(10, marks=pytest.mark.slow), rotating(40, seconds=35)]
 )

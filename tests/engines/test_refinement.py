@@ -150,6 +150,7 @@ def compare(folder: Path, numbers: range, fair: bool = False, **options: bool) -
     assert len(numbers) / 5 < wrong < len(numbers) * 4 / 5
 
 
+@pytest.mark.slow(drafts=True)
 def test_random_pairs(tmp_path: Path) -> None:
     compare(tmp_path, range(20))
     compare(tmp_path, range(10), fair=True)

@@ -385,6 +385,7 @@ instance main:
 }
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("name", CASES)
 def test_engines_agree(name: str) -> None:
     text, verdict, states = CASES[name]

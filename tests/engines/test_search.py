@@ -405,6 +405,7 @@ def successors(kernel: Kernel, row: Any) -> set[int]:
     return {int(word) for word in out[:n]}
 
 
+@pytest.mark.slow(drafts=True)
 def test_every_path_is_a_shortest_one(threads: int, monkeypatch: pytest.MonkeyPatch) -> None:
     kernel = two_phase_kernel(5)
     search = MemorySearch(kernel, Limits(), threads)

@@ -65,6 +65,7 @@ def has_counterexample(instance, length: int) -> bool:
     return False
 
 
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize(("engine", "seeds"), [("python", range(60)), ("native", range(3, 25, 5))])
 def test_no_lasso_is_shorter(engine, seeds):
     violated = 0

@@ -145,6 +145,7 @@ def single_search(kernel: Kernel, **limits: Any) -> tuple[Any, ...]:
     return actual
 
 
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize(("symmetry", "count", "losses"), [("", 3, (20, 9, 2)), ("refine", 2, ())])
 @pytest.mark.usefixtures("narrow")
 def test_two_phase_commit(
@@ -167,6 +168,7 @@ def test_two_phase_commit(
     search.close()
 
 
+@pytest.mark.slow(drafts=True)
 @pytest.mark.usefixtures("narrow")
 def test_everything_that_ends_a_search(tmp_path: Path) -> None:
     cases: list[tuple[dict[str, int], dict[str, Any], dict[str, Any]]] = [
@@ -219,6 +221,7 @@ def test_an_event_of_a_level_that_a_limit_has_ended(
         search.close()
 
 
+@pytest.mark.slow(drafts=True)
 @pytest.mark.usefixtures("narrow")
 def test_a_later_search_resumes_from_copies(tmp_path: Path) -> None:
     """It uses only the copies, not the original folders, with the same number of shares and with a

@@ -25,6 +25,7 @@ var edges: set[Edge] in subsets(Edge) where forall a, b: Node. (a, b) in edges i
 """
 
 
+@pytest.mark.slow(drafts=True)
 def test_graphs() -> None:
     """Of the 2^25 sets of pairs of five nodes, 1,024 are undirected graphs; 34 up to
     isomorphism.

@@ -33,6 +33,7 @@ def check(text: str, **settings) -> Result:
     return spectrace.check(load_model(Source("view.spec", text)), **settings)
 
 
+@pytest.mark.slow(drafts=True)
 def test_unbounded_clocks_have_few_views() -> None:
     results = [
         check(CLOCKS, symmetry=False),
