@@ -21,7 +21,7 @@ DRAFTS = {"test_reduction"}
 def optimised_code(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
     module = request.module.__name__
     if module in OPTIMISED | {"test_lanes", "test_filters"}:
-        monkeypatch.setattr(lanes, "DRAFT_SPLITS", lanes.MAX_NODES)
+        monkeypatch.setattr(lanes, "UNOPTIMISED_SPLITS", lanes.MAX_NODES)
     is_slow = any(not marker.kwargs.get("drafts") for marker in request.node.iter_markers("slow"))
     if module in OPTIMISED or (is_slow and module not in DRAFTS):
         monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 0.0)

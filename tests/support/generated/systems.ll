@@ -1,4 +1,4 @@
-; made from 12b0ecaf82cb983bd97c8d4ad3ba83d9b9b1f5401014d92690a46da7691153ba
+; made from 8b96f433e98292fd513ea1ed68ad62aac23a14d95f5fd9262f6a6b8b877fabb8
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @memory = common global [32 x i64] zeroinitializer
 define i64 @two_phase_expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
