@@ -46,14 +46,14 @@ def test_bmc(cli, case):
     if "--method" not in args:
         args = [*args, "--method", "bmc"]
     assert cli("prove", *args).code == code
-    found = cli("prove", *args, "--json")
-    assert (found.code, found.err) == (code, "")
-    if "error" not in found.json:
-        assert found.json["method"] == "bmc"
-        assert found.json["verdict"] in ("holds", "violated", "deadlock", "spec_fault", "unknown")
+    result = cli("prove", *args, "--json")
+    assert (result.code, result.err) == (code, "")
+    if "error" not in result.json:
+        assert result.json["method"] == "bmc"
+        assert result.json["verdict"] in ("holds", "violated", "deadlock", "spec_fault", "unknown")
 
 
-def test_bmc_says_how_far_it_looked(cli):
+def test_bmc_reports_the_depth_that_it_checked(cli):
     assert (
         "no counterexample of up to 4 steps; longer"
         in cli("prove", "two_phase_commit", "--method", "bmc", "--depth", 4).out
@@ -98,9 +98,9 @@ INDUCTION = {
 def test_induction(cli, prove, case):
     args, code = INDUCTION[case]
     assert prove(*args).code == code
-    found = cli("prove", *args, "--json")
-    assert (found.code, found.err) == (code, "")
-    if "error" not in found.json:
+    result = cli("prove", *args, "--json")
+    assert (result.code, result.err) == (code, "")
+    if "error" not in result.json:
         assert {
             "verdict",
             "queries",
@@ -109,14 +109,14 @@ def test_induction(cli, prove, case):
             "lemmas",
             "implied",
             "seconds",
-        } <= found.json.keys()
+        } <= result.json.keys()
 
 
 def test_a_counterexample_to_induction(cli, prove):
-    found = cli("prove", "lock.spec", "--json").json
-    assert (found["verdict"], found["trace"]) == ("not_inductive", None)
-    assert found["cti"]["reachable"] is False and found["cti"]["minimal"]
-    assert len(found["cti"]["trace"]) == 2
+    result = cli("prove", "lock.spec", "--json").json
+    assert (result["verdict"], result["trace"]) == ("not_inductive", None)
+    assert result["cti"]["reachable"] is False and result["cti"]["minimal"]
+    assert len(result["cti"]["trace"]) == 2
     text = prove("lock.spec").out
     assert "the smallest state in which all lemmas and invariants hold" in text
     assert "in the network: " in text and "a lemma that excludes it is missing" in text
@@ -141,22 +141,22 @@ instance two: Node = 2
 """
 
 
-def test_a_behaviour_and_a_counterexample_to_induction_of_different_sizes(cli, tmp_path):
+def test_a_trace_and_a_counterexample_to_induction_of_different_sizes(cli, tmp_path):
     """The counterexample to induction is at the smallest size and unreachable; the instance has a
     real counterexample.
     """
     path = tmp_path / "elsewhere.spec"
     path.write_text(ELSEWHERE)
-    found = cli("prove", path, "--unbounded", "--json").json
-    assert (found["verdict"], found["trace_sizes"], found["trace"][-1]["action"]) == (
+    result = cli("prove", path, "--unbounded", "--json").json
+    assert (result["verdict"], result["trace_sizes"], result["trace"][-1]["action"]) == (
         "violated",
         {"Node": 2},
         "Two",
     )
-    assert (found["cti"]["sizes"], found["cti"]["reachable"]) == ({"Node": 1}, False)
-    assert found["cti"]["trace"][0]["state"]["odd"] is True
-    said = cli("prove", path, "--unbounded").out
-    assert "violated: Never (shortest counterexample: 3 steps), at Node = 2" in said
+    assert (result["cti"]["sizes"], result["cti"]["reachable"]) == ({"Node": 1}, False)
+    assert result["cti"]["trace"][0]["state"]["odd"] is True
+    output = cli("prove", path, "--unbounded").out
+    assert "violated: Never (shortest counterexample: 3 steps), at Node = 2" in output
 
 
 def test_a_proof_does_not_claim_that_a_reachable_property_is_reached(prove, tmp_path):
@@ -166,9 +166,9 @@ def test_a_proof_does_not_claim_that_a_reachable_property_is_reached(prove, tmp_
         "protocol valued\nvar n: 0..3? = 1\nreachable R: the(n) == 2\nterminal: true\n"
         "instance one:\n"
     )
-    for how in ((), ("--unbounded",)):
-        said = prove(path, *how).out
-        assert "no spec fault in R  proved" in said and "reachable R" not in said
+    for flags in ((), ("--unbounded",)):
+        output = prove(path, *flags).out
+        assert "no spec fault in R  proved" in output and "reachable R" not in output
 
 
 BEYOND = """protocol beyond
@@ -198,8 +198,8 @@ def test_what_lies_beyond_a_bound_is_not_called_unreachable(prove, tmp_path):
     path = tmp_path / "beyond.spec"
     path.write_text(BEYOND)
     assert "unreachable within the bound: only the initial state is reachable" in prove(path).out
-    found = prove(path, "--unbounded")
-    assert found.code == 15 and "not among the 1 state explored within the bound" in found.out
+    result = prove(path, "--unbounded")
+    assert result.code == 15 and "not among the 1 state explored within the bound" in result.out
 
 
 CLIMB = """protocol climb
@@ -231,23 +231,23 @@ def test_a_bound_limits_what_is_claimed(prove, tmp_path, method):
     path.write_text(
         CLIMB.replace("BOUND", "< 3").replace("reachable High: x == 4", "reachable High: x == 2")
     )
-    found = prove(path, *METHODS[method])
+    result = prove(path, *METHODS[method])
     assert (
-        found.code == 0
-        and "within the bound x < 3" in found.out
-        and "all behaviours" not in found.out
+        result.code == 0
+        and "within the bound x < 3" in result.out
+        and "all behaviours" not in result.out
     )
     assert prove(path, *METHODS[method], "--json").json["bound"] == "x < 3"
     path.write_text(CLIMB.replace("BOUND", "> 0"))
-    found = prove(path, *METHODS[method])
-    assert found.code == 20 and "no initial state is within the bound" in found.out
+    result = prove(path, *METHODS[method])
+    assert result.code == 20 and "no initial state is within the bound" in result.out
 
 
 def test_a_witness_may_lie_beyond_the_bound(prove, tmp_path):
     path = tmp_path / "climb.spec"
     path.write_text(CLIMB.replace("BOUND", "< 3"))
-    found = prove(path, *METHODS["bmc"])
-    assert found.code == 20 and "High was not reached within the bound" in found.out
+    result = prove(path, *METHODS["bmc"])
+    assert result.code == 20 and "High was not reached within the bound" in result.out
 
 
 TWICE = """protocol twice
@@ -279,14 +279,16 @@ def test_copies_of_a_message_are_explained(prove, tmp_path, network):
 
 
 def test_a_search_that_stops_early_does_not_say_unreachable(prove):
-    found = prove("lock.spec", "--max-states", "3", "--json").json
-    assert (found["verdict"], found["cti"]["reachable"]) == ("not_inductive", None)
+    result = prove("lock.spec", "--max-states", "3", "--json").json
+    assert (result["verdict"], result["cti"]["reachable"]) == ("not_inductive", None)
 
 
 def test_a_limit_before_the_first_state_leaves_reachability_unknown(prove, monkeypatch):
     monkeypatch.setattr("spectrace.proving.reachability._limits", lambda _: Limits(time_limit=1e-9))
-    found = prove("lock.spec")
-    assert found.code == 15 and "whether the first state is reachable was not checked" in found.out
+    result = prove("lock.spec")
+    assert (
+        result.code == 15 and "whether the first state is reachable was not checked" in result.out
+    )
 
 
 def test_an_action_that_the_lemmas_rule_out_gets_a_warning(prove, tmp_path):
@@ -295,9 +297,9 @@ def test_an_action_that_the_lemmas_rule_out_gets_a_warning(prove, tmp_path):
         "protocol empty\nvar n: 0..2 = 0\naction Up\n    require n == 1\n    n := 2\n"
         "lemma Zero: n == 0\ninvariant Low: n < 2\nterminal: true\ninstance one: slow\n"
     )
-    found = prove(spec, "--json")
-    assert found.code == 0
-    assert found.json["warnings"] == [
+    result = prove(spec, "--json")
+    assert result.code == 0
+    assert result.json["warnings"] == [
         "action Up cannot happen where the lemmas and invariants hold"
     ]
 
@@ -314,11 +316,11 @@ FOUND = {
 @pytest.mark.parametrize("case", FOUND)
 def test_exit_codes_and_json_of_find_lemmas(prove, case):
     args, code = FOUND[case]
-    found = prove(*args, "--json")
-    assert (found.code, found.err) == (code, "")
-    if "error" not in found.json:
-        assert bool(found.json["found_lemmas"]) == (case == "found")
-        assert bool(found.json["not_found"]) == (code != 0)
+    result = prove(*args, "--json")
+    assert (result.code, result.err) == (code, "")
+    if "error" not in result.json:
+        assert bool(result.json["found_lemmas"]) == (case == "found")
+        assert bool(result.json["not_found"]) == (code != 0)
 
 
 def test_found_lemmas_are_shown_as_lines_of_a_spec(prove):
@@ -331,9 +333,9 @@ def test_the_first_proof_is_shown_if_no_lemmas_are_found(prove, monkeypatch):
         raise TimeLimitExceeded
 
     monkeypatch.setattr("spectrace.proving.lemmas.find.Finder._search", late)
-    found = prove("tokens.spec", "--find-lemmas")
-    assert found.code == 15 and "not inductive: " in found.out
-    assert "no proof found: time limit reached" in found.out and "tried: " in found.out
+    result = prove("tokens.spec", "--find-lemmas")
+    assert result.code == 15 and "not inductive: " in result.out
+    assert "no proof found: time limit reached" in result.out and "tried: " in result.out
 
 
 @pytest.mark.parametrize(
@@ -341,10 +343,10 @@ def test_the_first_proof_is_shown_if_no_lemmas_are_found(prove, monkeypatch):
     [(TimeLimitExceeded, ["--time-limit", "5m"]), (MemoryLimitExceeded, ["--max-memory", "4G"])],
 )
 def test_what_was_proved_before_a_limit_is_shown(cli, monkeypatch, over, limit):
-    found = cli("prove", "two_phase_commit", "--time-limit", "1ms")
+    result = cli("prove", "two_phase_commit", "--time-limit", "1ms")
     assert (
-        found.code == 20
-        and "time limit reached before the proof obligations were encoded" in found.err
+        result.code == 20
+        and "time limit reached before the proof obligations were encoded" in result.err
     )
     ask = Induction.ask
     asked = []
@@ -356,9 +358,9 @@ def test_what_was_proved_before_a_limit_is_shown(cli, monkeypatch, over, limit):
         return ask(self, q, timeout)
 
     monkeypatch.setattr(Induction, "ask", late)
-    found = cli("prove", "two_phase_commit", "--jobs", "1", *limit, "--json")
-    statuses = [q["status"] for q in found.json["queries"]]
-    assert found.code == 20 and statuses.count("proved") == 5 and set(statuses[5:]) == {"unknown"}
+    result = cli("prove", "two_phase_commit", "--jobs", "1", *limit, "--json")
+    statuses = [q["status"] for q in result.json["queries"]]
+    assert result.code == 20 and statuses.count("proved") == 5 and set(statuses[5:]) == {"unknown"}
 
 
 @pytest.mark.parametrize(("flags", "seconds"), [(["--timeout", "3s"], 3), ([], 10)])
@@ -375,8 +377,8 @@ def test_an_attempt_at_any_size_has_the_whole_timeout(prove, monkeypatch, flags,
         return check(self, formulas, timeout, seed) if timeout >= seconds else z3.unknown
 
     monkeypatch.setattr(Unbounded, "_check", slow)
-    found = prove("append_register", "--unbounded", *flags, "--json")
-    assert (found.code, found.json["timeout"], max(given)) == (0, seconds, seconds)
+    result = prove("append_register", "--unbounded", *flags, "--json")
+    assert (result.code, result.json["timeout"], max(given)) == (0, seconds, seconds)
 
 
 def test_an_interrupt_is_reported(cli, monkeypatch):
@@ -384,8 +386,8 @@ def test_an_interrupt_is_reported(cli, monkeypatch):
         raise KeyboardInterrupt
 
     monkeypatch.setattr("spectrace.commands.prove.prove", interrupted)
-    found = cli("prove", "two_phase_commit")
-    assert (found.code, found.out, found.err) == (130, "", "error: interrupted\n")
+    result = cli("prove", "two_phase_commit")
+    assert (result.code, result.out, result.err) == (130, "", "error: interrupted\n")
 
 
 def test_an_interrupt_in_a_destructor_is_not_forgotten():

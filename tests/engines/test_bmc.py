@@ -45,42 +45,44 @@ def compare(text: str) -> None:
     if len(oracle.states) >= MAX_STATES:  # its last level is not finished
         reject()
     try:
-        found = check(instance, DEPTH, deadlock)
-        agree(instance, oracle, expected, found)
+        result = check(instance, DEPTH, deadlock)
+        agree(instance, oracle, expected, result)
     except TooLarge:
         event("too large")
         return
     except Exception as failure:
         raise AssertionError(f"{type(failure).__name__}: {failure}\n\n{text}") from failure
-    event(f"verdict {found.verdict}")
+    event(f"verdict {result.verdict}")
 
 
-def agree(instance: Instance, oracle: ReferenceSearch, expected: Result, found: Result) -> None:
+def agree(instance: Instance, oracle: ReferenceSearch, expected: Result, result: Result) -> None:
     within = expected.trace is not None and len(expected.trace) <= DEPTH
     if not within:
-        assert found.trace is None, (
-            f"{found.verdict} {found.property or found.message}, {expected.verdict} expected"
+        assert result.trace is None, (
+            f"{result.verdict} {result.property or result.message}, {expected.verdict} expected"
         )
-        assert {n: d for n, d in expected.witnesses.items() if d <= found.depth} == found.witnesses
+        assert {
+            n: d for n, d in expected.witnesses.items() if d <= result.depth
+        } == result.witnesses
         # no initial state is within the bound, or a witness may lie beyond it
-        if found.stopped_by == "bound":
+        if result.stopped_by == "bound":
             assert expected.cut + expected.excluded and expected.verdict != Verdict.HOLDS
-        elif found.stopped_by is None:
-            assert (expected.verdict, expected.property) == (found.verdict, found.property)
+        elif result.stopped_by is None:
+            assert (expected.verdict, expected.property) == (result.verdict, result.property)
         else:
-            assert (found.verdict, found.depth) == (Verdict.UNKNOWN, DEPTH)
+            assert (result.verdict, result.depth) == (Verdict.UNKNOWN, DEPTH)
         return
-    assert found.trace is not None, (
+    assert result.trace is not None, (
         f"{expected.verdict} {expected.property or expected.message} was not found"
     )
-    assert (found.verdict, found.property, len(found.trace)) == (
+    assert (result.verdict, result.property, len(result.trace)) == (
         expected.verdict,
         expected.property,
         len(expected.trace or ()),
     )
-    assert_behaviour(instance, found.trace)
-    if found.verdict == Verdict.SPEC_FAULT:
-        assert (found.message, found.place) in faults(oracle, len(found.trace))
+    assert_behaviour(instance, result.trace)
+    if result.verdict == Verdict.SPEC_FAULT:
+        assert (result.message, result.place) in faults(oracle, len(result.trace))
 
 
 @settings(COMMON, max_examples=6, derandomize=True, phases=[Phase.generate])
@@ -114,24 +116,24 @@ SHIPPED = [
 def test_bmc_agrees_with_check(spec: str, name: str) -> None:
     instance, _ = with_trial_capacities(spectrace.bind(spec, name))
     explored = spectrace.explore(instance)
-    found = check(instance, 20)
-    assert found.trace is not None and explored.trace is not None
-    assert (found.verdict, found.property, len(found.trace)) == (
+    result = check(instance, 20)
+    assert result.trace is not None and explored.trace is not None
+    assert (result.verdict, result.property, len(result.trace)) == (
         explored.verdict,
         explored.property,
         len(explored.trace),
     )
 
 
-def test_all_behaviours_without_idle_steps() -> None:
+def test_all_behaviours_without_stuttering_steps() -> None:
     """Two-phase commit terminates: its longest behaviour has ten steps that change the state."""
     instance = spectrace.bind("two_phase_commit", "three")
     assert (check(instance, 10).verdict, check(instance, 10).stopped_by) == (
         Verdict.UNKNOWN,
         "depth",
     )
-    found = check(instance, 11)
-    assert (found.verdict, found.exhaustive, found.witnesses) == (
+    result = check(instance, 11)
+    assert (result.verdict, result.exhaustive, result.witnesses) == (
         Verdict.HOLDS,
         True,
         {"Committed": 10},
@@ -140,14 +142,14 @@ def test_all_behaviours_without_idle_steps() -> None:
 
 def test_a_witness_trace_ends_in_the_witness() -> None:
     instance = spectrace.bind("lamport_paxos", "small")
-    found = check(instance, 6)
-    assert holds(instance, "SomethingChosen", last(found.witness_traces["SomethingChosen"]))
-    assert len(found.witness_traces["SomethingChosen"]) == 6
+    result = check(instance, 6)
+    assert holds(instance, "SomethingChosen", last(result.witness_traces["SomethingChosen"]))
+    assert len(result.witness_traces["SomethingChosen"]) == 6
 
 
 def test_a_time_limit_ends_in_unknown() -> None:
-    found = check(spectrace.bind("lamport_paxos", "small"), 50, time_limit=0.01)
-    assert (found.verdict, found.stopped_by) == (Verdict.UNKNOWN, "time")
+    result = check(spectrace.bind("lamport_paxos", "small"), 50, time_limit=0.01)
+    assert (result.verdict, result.stopped_by) == (Verdict.UNKNOWN, "time")
 
 
 IDENTITIES = [
@@ -192,9 +194,9 @@ instance one: Node = 3
 def test_symmetry_breaking_keeps_counterexamples(text: str) -> None:
     instance = instance_of(text)
     explored = spectrace.explore(instance)
-    found = check(instance, 8)
-    assert explored.trace is not None and found.trace is not None
-    assert (found.verdict, found.property, len(found.trace)) == (
+    result = check(instance, 8)
+    assert explored.trace is not None and result.trace is not None
+    assert (result.verdict, result.property, len(result.trace)) == (
         explored.verdict,
         explored.property,
         len(explored.trace),
@@ -205,7 +207,9 @@ def test_symmetry_breaking_keeps_counterexamples(text: str) -> None:
     ("chosen", "demanded"),
     [([0, 1, 0], (0, 2)), ([1, 0], (1, 2)), ([0, 2, 1], (2, 3)), ([2, 2], (2, 3)), ([], (0, 0))],
 )
-def test_what_a_choice_of_identities_demands(chosen: list[int], demanded: tuple[int, int]) -> None:
+def test_identities_in_use_before_and_after_a_choice(
+    chosen: list[int], demanded: tuple[int, int]
+) -> None:
     assert demand([Id("Node", i) for i in chosen]) == demanded
 
 
@@ -227,8 +231,8 @@ invariant Small: n <= 3
 instance one:
 """
     instance = instance_of(text)
-    found = check(instance, 8)
-    assert (found.verdict, found.property, found.trace is not None and len(found.trace)) == (
+    result = check(instance, 8)
+    assert (result.verdict, result.property, result.trace is not None and len(result.trace)) == (
         Verdict.VIOLATED,
         "Moves",
         4,

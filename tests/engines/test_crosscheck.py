@@ -34,9 +34,9 @@ def compare(text: str) -> None:
         instance = instance_of(text)
     except BindError:
         reject()
-    found = crosscheck(instance)
-    event("not compared" if found.why_not else "compared")
-    assert not found.disagreements, f"{found.disagreements[0]}\n\n{text}"
+    result = crosscheck(instance)
+    event("not compared" if result.why_not else "compared")
+    assert not result.disagreements, f"{result.disagreements[0]}\n\n{text}"
 
 
 def test_stored_states_are_compared_with_their_identity_parameters() -> None:
@@ -87,15 +87,15 @@ def test_skipped_parts_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
         raise TimeLimitExceeded
 
     monkeypatch.setattr(Template, "_rules_and_faults", property(late))
-    found = crosscheck(instance)
-    assert (found.left_out, found.properties, found.actions, found.disagreements) == (
+    result = crosscheck(instance)
+    assert (result.left_out, result.properties, result.actions, result.disagreements) == (
         True,
         7,
         0,
         [],
     )
     assert "0 actions (the others take too long to encode) in 80 reachable states" in str(
-        found.lines(instance)[0]
+        result.lines(instance)[0]
     )
     monkeypatch.setattr(Template, "_rules_and_faults", rules)
     monkeypatch.setattr(
@@ -103,9 +103,9 @@ def test_skipped_parts_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
         lambda end: 1.0 if next(asked) < 20 else late(end),
     )
     asked = count()
-    found = crosscheck(instance)
-    assert (found.states, found.chosen) == (20, 80) and "in 20 of 80 reachable states" in str(
-        found.lines(instance)[0]
+    result = crosscheck(instance)
+    assert (result.states, result.chosen) == (20, 80) and "in 20 of 80 reachable states" in str(
+        result.lines(instance)[0]
     )
     monkeypatch.setattr("spectrace.auditing.crosscheck.SECONDS", 0.0)
     assert "not cross-checked: " in str(crosscheck(instance).lines(instance)[0])
@@ -119,18 +119,18 @@ def test_no_time_for_machine_code(monkeypatch: pytest.MonkeyPatch) -> None:
 
     monkeypatch.setattr("spectrace.engines.native.codegen.compile.generate_ir", late)
     instance = replace(spectrace.bind("two_phase_commit", "three"))  # a copy has nothing cached
-    found = crosscheck(instance)
-    assert (found.states, found.chosen) == (0, 0)
-    assert "not cross-checked: the time or memory limit" in str(found.lines(instance)[0])
-    assert found.data(None)["agrees"] is None
+    result = crosscheck(instance)
+    assert (result.states, result.chosen) == (0, 0)
+    assert "not cross-checked: the time or memory limit" in str(result.lines(instance)[0])
+    assert result.data(None)["agrees"] is None
     assert sample_states(instance, Settings(), 100, 10.0) == ([], True, False)
 
 
 def test_agreement_is_reported() -> None:
-    found = CliRunner().invoke(app, ["check", "two_phase_commit", "--crosscheck", "--json"])
-    said = json.loads(found.stdout)
-    assert said["crosscheck"]["agrees"] is True and said["crosscheck"]["states"] == 80
-    assert (said["crosscheck"]["properties"], said["crosscheck"]["actions"]) == (7, 7)
+    result = CliRunner().invoke(app, ["check", "two_phase_commit", "--crosscheck", "--json"])
+    data = json.loads(result.stdout)
+    assert data["crosscheck"]["agrees"] is True and data["crosscheck"]["states"] == 80
+    assert (data["crosscheck"]["properties"], data["crosscheck"]["actions"]) == (7, 7)
 
 
 def test_a_wrong_term_is_found(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -141,11 +141,11 @@ def test_a_wrong_term_is_found(monkeypatch: pytest.MonkeyPatch) -> None:
         return negation(right(self, p)) if p.name == "Consistent" else right(self, p)
 
     monkeypatch.setattr(Template, "predicate", wrong)
-    found = CliRunner().invoke(app, ["check", "two_phase_commit", "--crosscheck", "--json"])
-    said = json.loads(found.stdout)["crosscheck"]
-    assert said["agrees"] is False and len(said["disagreements"]) == 80
+    result = CliRunner().invoke(app, ["check", "two_phase_commit", "--crosscheck", "--json"])
+    data = json.loads(result.stdout)["crosscheck"]
+    assert data["agrees"] is False and len(data["disagreements"]) == 80
     assert (
-        said["disagreements"][0]["what"]
+        data["disagreements"][0]["what"]
         == "Consistent is hit, says the solver; the native code says no"
     )
     shown = CliRunner().invoke(app, ["check", "two_phase_commit", "--crosscheck"])

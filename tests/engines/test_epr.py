@@ -17,8 +17,8 @@ def graph(instance: Instance) -> EprReport:
     return build_epr_report(instance, prepare(instance, Settings())[1])
 
 
-def pairs(found: EprReport) -> set[tuple[str, str]]:
-    return {(e.source, e.target) for e in found.edges}
+def pairs(report: EprReport) -> set[tuple[str, str]]:
+    return {(e.source, e.target) for e in report.edges}
 
 
 HEAD = (
@@ -51,13 +51,13 @@ def test_maps_in_both_directions_make_a_cycle() -> None:
         "protocol x\nsort A, B\nvar m: map A -> B? = {a: none for a in A}\n"
         "var n: map B -> A? = {b: none for b in B}\n"
     )
-    found = graph(instance_of(text + "action Go(a: A, b: B)\n    m[a] := b\n    n[b] := a" + TAIL))
-    assert pairs(found) == {("A", "B"), ("B", "A")}
-    assert cycles(found.edges) == [["A", "B", "A"]]
-    said = "\n".join(map(str, found.lines()))
+    report = graph(instance_of(text + "action Go(a: A, b: B)\n    m[a] := b\n    n[b] := a" + TAIL))
+    assert pairs(report) == {("A", "B"), ("B", "A")}
+    assert cycles(report.edges) == [["A", "B", "A"]]
+    output = "\n".join(map(str, report.lines()))
     assert (
-        "`m` has a value for every key (random:3)" in said
-        and "to break it here: compare the value" in said
+        "`m` has a value for every key (random:3)" in output
+        and "to break it here: compare the value" in output
     )
 
 

@@ -1,7 +1,7 @@
 """Nothing false is proved.
 
-The definition explores random specs at small sizes.  Every encoding must allow the steps found
-there, and no method may prove a property that is violated there.
+The reference interpreter explores random specs at small sizes. Every encoding must allow the steps
+that it finds, and no method may prove a property that it finds violated.
 """
 
 from __future__ import annotations
@@ -50,9 +50,7 @@ def model_of(text: str) -> Model | None:
 
 
 def excluded_event(seed: int, write=write) -> str | None:
-    """Describes an event of a small instance that the encoding without sizes excludes; None if
-    there is none in the sample.
-    """
+    """Describes a sampled event of a small instance that the encoding for any size excludes."""
     spec = write(seed, counted=False)
     rng = random.Random(seed)
     if (model := model_of(spec.text)) is None:
@@ -65,15 +63,13 @@ def excluded_event(seed: int, write=write) -> str | None:
         replace(model, capacities=UNLIMITED_CAPACITIES), [*spec.sorts, *spec.numbers], rng, 3
     ):
         for e in sample(list(events(instance)), rng):
-            if (what := excluded(encoded, e)) is not None:
-                return f"{what} at {instance.sizes}, from {e.before} to {e.after}\n\n{spec.text}"
+            if (problem := excluded(encoded, e)) is not None:
+                return f"{problem} at {instance.sizes}, from {e.before} to {e.after}\n\n{spec.text}"
     return None
 
 
 def sample(happened: list[Event], rng: random.Random) -> list[Event]:
-    """A sample of events: a random one, and the last ones of some actions, which have the longest
-    histories.
-    """
+    """A random event, and the last events of some actions, which have the longest histories."""
     last = list({(e.action, e.after is None): e for e in happened}.values())
     return [
         *rng.sample(happened, min(1, len(happened))),
@@ -82,9 +78,7 @@ def sample(happened: list[Event], rng: random.Random) -> list[Event]:
 
 
 def violated_instance(seed: int, write) -> tuple[Instance, Result] | None:
-    """An instance of a random spec in which the definition finds a violation or a fault, other than
-    a full network.
-    """
+    """An instance of a random spec with a violation, or with a fault other than a full network."""
     spec = write(seed)
     rng = random.Random(seed)
     if (model := model_of(spec.text)) is None:
@@ -108,15 +102,16 @@ def violated_instance(seed: int, write) -> tuple[Instance, Result] | None:
 
 
 def false_proof(seed: int, write=write) -> str | None:
-    """Describes a method that proves a violated property, or gives another verdict or length of
-    counterexample than the definition; None if there is none.
+    """Describes a method that disagrees with the reference interpreter about a violation.
+
+    It may prove the property, or give another verdict or length of counterexample.
     """
-    found = violated_instance(seed, write)
-    if found is None:
+    violation = violated_instance(seed, write)
+    if violation is None:
         return None
-    instance, result = found
+    instance, result = violation
     assert result.trace is not None
-    said = (
+    expected = (
         f"{result.verdict} of {result.property or result.message} at {instance.sizes}\n\n"
         f"{instance.model.source.text}"
     )
@@ -126,21 +121,22 @@ def false_proof(seed: int, write=write) -> str | None:
             result.verdict,
             len(result.trace),
         ):
-            return f"bmc: {other.verdict} after {other.depth + 1} steps, not {said}"
+            return f"bmc: {other.verdict} after {other.depth + 1} steps, not {expected}"
         for k in (1, 2):
             attempt = Attempt(instance, Settings(k, deadlock=False))
             attempt.ask()
             # `ask` leaves out the base case
             if (k == 1 or len(result.trace) > k) and attempt.proof.verdict is Verdict.HOLDS:
-                return f"{k}-induction: holds, not {said}"
+                return f"{k}-induction: holds, not {expected}"
     except TooLarge:
         return None
     return None
 
 
 def native_difference(seed: int, write) -> str | None:
-    """Describes how the native search, which uses rooms and unfolds calls, differs from the
-    definition; None if it does not.
+    """Describes how the native search differs from the reference interpreter, if it does.
+
+    The native search has fixed capacities and inlines calls.
     """
     if (model := model_of(write(seed).text)) is None:
         return None
@@ -152,17 +148,17 @@ def native_difference(seed: int, write) -> str | None:
         if expected.stopped_by == "states" or "without end" in expected.message:
             return None
         with suppress(UnsupportedError, BindError):
-            found = explore(instance, limits, deadlock=False, symmetry=False)
+            native = explore(instance, limits, deadlock=False, symmetry=False)
             ours, theirs = (
                 ("step", len(r.trace)) if r.trace is not None else r.distinct_states
-                for r in (found, expected)
+                for r in (native, expected)
             )
             return None if ours == theirs else f"{ours}, not {theirs}\n\n{model.source.text}"
     return None
 
 
 @pytest.mark.parametrize("first", range(0, 12, 3))
-def test_what_happens_at_small_sizes_is_possible_without_sizes(first: int) -> None:
+def test_the_encoding_for_any_size_allows_the_steps_of_small_instances(first: int) -> None:
     assert [x for x in map(excluded_event, range(first, first + 3)) if x] == []
 
 
@@ -171,18 +167,20 @@ def test_violated_properties_are_not_proved(first: int) -> None:
     assert [x for x in map(false_proof, range(first, first + 4)) if x] == []
 
 
-@pytest.mark.parametrize("what", [*ANY_SIZE, *ONE_SIZE])
-def test_each_mistake_in_an_encoding_is_found(monkeypatch: pytest.MonkeyPatch, what: str) -> None:
+@pytest.mark.parametrize("problem", [*ANY_SIZE, *ONE_SIZE])
+def test_each_injected_encoding_bug_is_found(monkeypatch: pytest.MonkeyPatch, problem: str) -> None:
     """If the generator changes, search from 0 for the first seed that detects the defect."""
-    defect, look = (
-        (ANY_SIZE[what], excluded_event) if what in ANY_SIZE else (ONE_SIZE[what], false_proof)
+    defect, find_problem = (
+        (ANY_SIZE[problem], excluded_event)
+        if problem in ANY_SIZE
+        else (ONE_SIZE[problem], false_proof)
     )
     for where, name, wrong_ in defect.places:
         monkeypatch.setattr(where, name, wrong_)
     try:
-        assert look(defect.seed) is not None
+        assert find_problem(defect.seed) is not None
     except (Disagreement, ValueError):
-        assert what in ONE_SIZE  # the solver's counterexample cannot be replayed
+        assert problem in ONE_SIZE  # the solver's counterexample cannot be replayed
 
 
 @pytest.mark.slow
@@ -192,7 +190,7 @@ def test_many_false_specs(chunk: int) -> None:
     assert [x for seed in seeds for x in (excluded_event(seed), false_proof(seed)) if x] == []
 
 
-@pytest.mark.parametrize("look", [excluded_event, false_proof, native_difference])
+@pytest.mark.parametrize("find_problem", [excluded_event, false_proof, native_difference])
 @pytest.mark.parametrize(
     "seeds",
     [
@@ -202,5 +200,5 @@ def test_many_false_specs(chunk: int) -> None:
     ],
     ids=["few", "many", "more"],
 )
-def test_specs_with_the_whole_language(look, seeds) -> None:
-    assert [x for seed in seeds if (x := look(seed, write_rich))] == []
+def test_specs_with_the_whole_language(find_problem, seeds) -> None:
+    assert [x for seed in seeds if (x := find_problem(seed, write_rich))] == []

@@ -55,7 +55,7 @@ class BruteForce:
         self.start = [s for s in initial_states(instance) if self.within_bound(s)]
         self.good = [s for s in self.all if self.holds(self.names, s)]
         self.after = {
-            i: [(s, o) for s in self.good for o in successors(instance, a, s)]
+            i: [(s, outcome) for s in self.good for outcome in successors(instance, a, s)]
             for i, a in enumerate(instance.actions)
         }
 
@@ -100,17 +100,17 @@ class BruteForce:
                     self.holds(q.given, s) and not self.holds([q.target], s) for s in self.all
                 )
             case p.PRESERVED:
-                new = [o.state for _, o in outcomes if o.state is not None]
+                new = [outcome.state for _, outcome in outcomes if outcome.state is not None]
                 return any(self.within_bound(s) and not self.holds([q.target], s) for s in new)
             case p.STEP:
                 assert prop
                 return any(
-                    o.state is not None
-                    and evaluate_property(self.instance, prop, s, o.state) is not True
-                    for s, o in outcomes
+                    outcome.state is not None
+                    and evaluate_property(self.instance, prop, s, outcome.state) is not True
+                    for s, outcome in outcomes
                 )
             case p.FAULT:
-                return any(o.fault for _, o in outcomes)
+                return any(outcome.fault for _, outcome in outcomes)
             case p.DEFINED:
                 assert prop
                 return any(
@@ -124,7 +124,7 @@ class BruteForce:
                     not evaluate(self.instance.terminal, {}, EvaluationScope(self.instance, s))
                     for s in stuck
                 )
-        return any(o.state is not None for _, o in outcomes)
+        return any(outcome.state is not None for _, outcome in outcomes)
 
 
 def compare(text: str, note: Callable[[str], object] = event) -> None:
@@ -144,7 +144,7 @@ def compare(text: str, note: Callable[[str], object] = event) -> None:
             assert found.status == ("refuted" if brute.possible(q) else "proved"), q
             note(f"{q.kind} {found.status}")
             if found.status == "refuted" and q.kind != p.POSSIBLE:
-                cti = find(induction, q)  # replayed by the definition
+                cti = find(induction, q)  # replayed by the reference interpreter
                 assert cti is not None and cti.minimal
     except TooLarge:
         note("too large")
@@ -254,7 +254,7 @@ def test_a_child_that_fails_is_an_error() -> None:
         list(answers([Query(p.FAULT, None, i) for i in range(8)], ask, 2, 60))
 
 
-def test_a_child_that_takes_too_much_memory_is_ended() -> None:
+def test_a_child_that_uses_too_much_memory_is_killed() -> None:
     def ask(q: Query, _: float | None) -> Answered:
         taken = bytearray(10**8) if q.action == 3 else b""
         while taken:
@@ -333,7 +333,7 @@ def test_counterexamples_with_channels_can_be_replayed() -> None:
     induction = Induction(instance_of(CHANNELS), k=2, deadlock=False)
     for q in induction.plan.rest(frozenset()):
         if q.kind != p.POSSIBLE and induction.ask(q).status == "refuted":
-            assert find(induction, q) is not None, q  # replayed by the definition
+            assert find(induction, q) is not None, q  # replayed by the reference interpreter
     assert all(
         induction.ask(q).status == "proved"
         for q in induction.plan.rest(frozenset())

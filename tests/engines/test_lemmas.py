@@ -1,6 +1,4 @@
-"""The search for lemmas: those that it finds parse and complete the proof, and a failure is
-reported.
-"""
+"""The lemma search: the lemmas that it finds parse and complete the proof, or it says why not."""
 
 from __future__ import annotations
 
@@ -43,13 +41,15 @@ def without_lemmas(spec: str) -> Source:
 def find_lemmas(
     source: Source, instance: str | None, unbounded: bool, seconds: float = 100.0
 ) -> tuple[Instance, FoundLemmas]:
-    bound = bind(load_model(source), instance)
-    return bound, Finder(bound, Settings(deadlock=not unbounded), unbounded, seconds).run()
+    bound_instance = bind(load_model(source), instance)
+    return bound_instance, Finder(
+        bound_instance, Settings(deadlock=not unbounded), unbounded, seconds
+    ).run()
 
 
-def pasted(source: Source, found: FoundLemmas, instance: Instance) -> Instance:
+def with_lemmas(source: Source, search: FoundLemmas, instance: Instance) -> Instance:
     return bind(
-        load_model(Source(source.name, "\n".join([source.text, *found.lemmas, ""]))), instance.name
+        load_model(Source(source.name, "\n".join([source.text, *search.lemmas, ""]))), instance.name
     )
 
 
@@ -65,10 +65,12 @@ ANY = [
 @pytest.mark.parametrize("spec", ANY)
 def test_lemmas_for_any_size_are_found(spec: str) -> None:
     source = without_lemmas(spec)
-    bound, found = find_lemmas(source, None, True)
-    assert found.proof is not None and found.lemmas, found.why
-    assert prove_any(bound, Settings()).verdict is not Verdict.HOLDS
-    assert prove_any(pasted(source, found, bound), Settings()).verdict is Verdict.HOLDS
+    bound_instance, search = find_lemmas(source, None, True)
+    assert search.proof is not None and search.lemmas, search.failure
+    assert prove_any(bound_instance, Settings()).verdict is not Verdict.HOLDS
+    assert (
+        prove_any(with_lemmas(source, search, bound_instance), Settings()).verdict is Verdict.HOLDS
+    )
 
 
 TEXT = """
@@ -97,9 +99,9 @@ instance three: Node = 3
 
 def test_lemmas_of_an_instance_are_found_and_can_be_pasted() -> None:
     source = Source("tokens.spec", TEXT)
-    bound, found = find_lemmas(source, None, False)
-    assert found.proof is not None, found.why
-    assert prove(pasted(source, found, bound), Settings()).verdict is Verdict.HOLDS
+    bound_instance, search = find_lemmas(source, None, False)
+    assert search.proof is not None, search.failure
+    assert prove(with_lemmas(source, search, bound_instance), Settings()).verdict is Verdict.HOLDS
 
 
 HANDLERS = """
@@ -127,9 +129,9 @@ instance three: Node = 3
 
 
 @pytest.mark.parametrize("unbounded", [False, True])
-def test_actions_of_the_same_name_are_told_apart(unbounded: bool) -> None:
-    _, found = find_lemmas(Source("handlers.spec", HANDLERS), None, unbounded)
-    assert found.proof is not None, found.why
+def test_actions_with_the_same_name_are_distinguished(unbounded: bool) -> None:
+    _, search = find_lemmas(Source("handlers.spec", HANDLERS), None, unbounded)
+    assert search.proof is not None, search.failure
 
 
 LOCK = """
@@ -196,8 +198,8 @@ instance two: Replica = 2, most = 2
     "text", [LOCK, ANSWERS, COPIES], ids=["four names", "words of the spec", "bag"]
 )
 def test_lemmas_of_other_shapes_are_found(text: str) -> None:
-    _, found = find_lemmas(Source("shapes.spec", text), None, True)
-    assert found.proof is not None, found.why
+    _, search = find_lemmas(Source("shapes.spec", text), None, True)
+    assert search.proof is not None, search.failure
 
 
 @pytest.mark.slow
@@ -206,9 +208,9 @@ def test_lemmas_of_other_shapes_are_found(text: str) -> None:
 )
 def test_lemmas_of_shipped_instances_are_found(spec: str, instance: str) -> None:
     source = read(spec) if spec == "peterson" else without_lemmas(spec)
-    bound, found = find_lemmas(source, instance, False)
-    assert found.proof is not None, found.why
-    assert prove(pasted(source, found, bound), Settings()).verdict is Verdict.HOLDS
+    bound_instance, search = find_lemmas(source, instance, False)
+    assert search.proof is not None, search.failure
+    assert prove(with_lemmas(source, search, bound_instance), Settings()).verdict is Verdict.HOLDS
 
 
 ODD = """
@@ -222,19 +224,19 @@ instance one:
 
 
 def test_an_inexpressible_lemma_is_not_found() -> None:
-    _, found = find_lemmas(Source("odd.spec", ODD), None, False)
-    assert found.proof is None and "no such lemma" in found.why
-    assert found.tried.bad > 0 and found.tried.states == 4
+    _, search = find_lemmas(Source("odd.spec", ODD), None, False)
+    assert search.proof is None and "no such lemma" in search.failure
+    assert search.statistics.counterexamples > 0 and search.statistics.states == 4
 
 
 def test_no_search_if_the_goal_is_false() -> None:
-    _, found = find_lemmas(without_lemmas("two_phase_commit"), "hasty", True)
-    assert found.proof is None and found.tried.bad == 0
+    _, search = find_lemmas(without_lemmas("two_phase_commit"), "hasty", True)
+    assert search.proof is None and search.statistics.counterexamples == 0
 
 
 def test_the_time_limit_ends_the_search() -> None:
-    _, found = find_lemmas(without_lemmas("two_phase_commit"), None, True, 0.001)
-    assert found.proof is None and found.why == "time limit reached"
+    _, search = find_lemmas(without_lemmas("two_phase_commit"), None, True, 0.001)
+    assert search.proof is None and search.failure == "time limit reached"
 
 
 @st.composite
@@ -251,15 +253,13 @@ def tables(draw: st.DrawFn) -> tuple[np.ndarray, np.ndarray]:
 @given(tables())
 @settings(max_examples=200, deadline=None)
 def test_covers_are_all_smallest_covers(table: tuple[np.ndarray, np.ndarray]) -> None:
-    """The covers include all smallest sets of columns in which the row differs from every other,
-    and no invalid set.
-    """
+    """The search yields every smallest cover, and nothing that is not a cover."""
     rows, bad = table
 
-    def tells(columns: tuple[int, ...]) -> bool:
+    def is_cover(columns: tuple[int, ...]) -> bool:
         return bool((rows[:, columns] != bad[list(columns)]).any(axis=1).all())
 
-    every = [c for n in (1, 2, 3) for c in combinations(range(len(bad)), n) if tells(c)]
-    found = {tuple(sorted(c)) for c in Covers(Rows(rows), bad, [1] * len(bad)).within(3, 3)}
-    least = min(map(len, every), default=0)
-    assert {c for c in every if len(c) == least} <= found <= set(every)
+    expected = [c for n in (1, 2, 3) for c in combinations(range(len(bad)), n) if is_cover(c)]
+    covers = {tuple(sorted(c)) for c in Covers(Rows(rows), bad, [1] * len(bad)).within(3, 3)}
+    least = min(map(len, expected), default=0)
+    assert {c for c in expected if len(c) == least} <= covers <= set(expected)

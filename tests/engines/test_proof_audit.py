@@ -1,6 +1,4 @@
-"""The audit of a proof: it stops the wrong `holds` of each known bug, and agrees with right
-ones.
-"""
+"""The audit of a proof stops the wrong `holds` of each known bug, and accepts correct ones."""
 
 from __future__ import annotations
 
@@ -36,9 +34,9 @@ def replacing(owner: Any, name: str, replacement: Any) -> Patch:
     return lambda monkeypatch: monkeypatch.setattr(owner, name, replacement)
 
 
-def check_only_fields(writer: Writer, send: Any, way: Any, env: Any) -> Any:
+def check_only_fields(writer: Writer, send: Any, path: Any, env: Any) -> Any:
     fields = writer.model.messages[send.message].payload.fields
-    here = writer._here(way)
+    here = writer._here(path)
     return all_of(
         here.expression_fits(t, a, env) for a, (_, t) in zip(send.args, fields, strict=True)
     )
@@ -46,7 +44,7 @@ def check_only_fields(writer: Writer, send: Any, way: Any, env: Any) -> Any:
 
 def read_everything_again(finder: find.Finder) -> Any:
     source = finder.model.source
-    return load_model(Source(source.name, "\n".join([source.text, *finder.found.lemmas, ""])))
+    return load_model(Source(source.name, "\n".join([source.text, *finder.result.lemmas, ""])))
 
 
 def drop_faults_of_lemmas(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -280,7 +278,7 @@ NOT_CLAIMED = {
 
 
 @pytest.mark.parametrize("case", NOT_CLAIMED)
-def test_what_a_proof_leaves_out_is_not_held_against_it(case: str, tmp_path: Path) -> None:
+def test_the_audit_ignores_what_a_proof_does_not_claim(case: str, tmp_path: Path) -> None:
     (tmp_path / "still.spec").write_text("protocol still\nvar x: bool = false\n")
     path = write(tmp_path, f"sort Node\n{NOT_CLAIMED[case]}instance two: Node = 2\n")
     result = spectrace.prove(path, unbounded=True)

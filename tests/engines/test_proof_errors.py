@@ -80,7 +80,7 @@ instance two: Node = 2
 
 @pytest.mark.parametrize("method", EACH_METHOD)
 @pytest.mark.parametrize("case", BAD_STARTS)
-def test_an_error_in_an_initial_value_is_that_of_check(
+def test_an_error_in_an_initial_value_is_reported_as_in_check(
     case: str, method: str, tmp_path: Path
 ) -> None:
     path = write(tmp_path, BAD_STARTS[case])
@@ -264,7 +264,7 @@ KNOWN_OF_PARAMETERS = {
 
 
 @pytest.mark.parametrize("case", KNOWN_OF_PARAMETERS)
-def test_what_binding_demands_is_assumed_for_any_size(case: str, tmp_path: Path) -> None:
+def test_the_constraints_of_binding_are_assumed_for_any_size(case: str, tmp_path: Path) -> None:
     declared, claim = KNOWN_OF_PARAMETERS[case]
     text = f"{declared}\nvar on_: bool = true\ninstance one: n = 3\ninvariant Known: {claim}"
     assert prove(write(tmp_path, text + "\n"), unbounded=True).verdict == "holds"

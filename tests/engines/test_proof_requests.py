@@ -1,4 +1,4 @@
-"""Every path through `prove` is about what was asked, and claims no more than it has shown."""
+"""Every path through `prove` proves what was requested, and claims no more than it has shown."""
 
 from __future__ import annotations
 

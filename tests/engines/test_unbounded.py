@@ -31,7 +31,7 @@ from spectrace.proving.api import Inductive, ProveArguments
 from spectrace.proving.induction import Proof, Settings
 
 
-def encoded(instance: Instance) -> Unbounded:
+def encode_instance(instance: Instance) -> Unbounded:
     switches = Proof(instance, Settings(), None, [], []).switches  # type: ignore[arg-type]
     return encode(instance.model, instance.model.instances[instance.name], switches)
 
@@ -44,9 +44,9 @@ SLOW = ["lease_lock", "lamport_paxos", "flexible_paxos", "paxos_log"]
     "spec", [*PROVED, *(pytest.param(s, marks=pytest.mark.slow) for s in SLOW)]
 )
 def test_shipped_specs_are_proved_for_any_size(spec: str) -> None:
-    found = prove_any(spectrace.bind(spec), Settings(timeout=60))
-    assert (found.verdict, found.impossible) == (Verdict.HOLDS, [])
-    assert not found.status("refuted") and not found.status("unknown")
+    proof = prove_any(spectrace.bind(spec), Settings(timeout=60))
+    assert (proof.verdict, proof.impossible) == (Verdict.HOLDS, [])
+    assert not proof.status("refuted") and not proof.status("unknown")
 
 
 BROKEN = [
@@ -63,14 +63,17 @@ BROKEN = [
 def test_a_broken_variant_is_shown_at_a_small_size(
     spec: str, name: str, broken: str, size: int
 ) -> None:
-    found = prove_any(spectrace.bind(spec, name), Settings(timeout=60))
+    proof = prove_any(spectrace.bind(spec, name), Settings(timeout=60))
     assert (
-        found.verdict is Verdict.VIOLATED
-        and found.label is not None
-        and found.label.reachable is not False
+        proof.verdict is Verdict.VIOLATED
+        and proof.reachability is not None
+        and proof.reachability.reachable is not False
     )
-    assert found.found is not None and found.found.result.property == broken
-    assert found.shown is not None and min(found.shown.sorts.values(), default=0) == size
+    assert proof.counterexample is not None and proof.counterexample.result.property == broken
+    assert (
+        proof.small_instance is not None
+        and min(proof.small_instance.sorts.values(), default=0) == size
+    )
 
 
 @pytest.mark.slow
@@ -78,13 +81,16 @@ def test_a_broken_variant_is_shown_at_a_small_size(
     ("spec", "name", "broken"),
     [("raft_election", "forgetful", "OneLeader"), ("flexible_paxos", "mixed_up", "Agreement")],
 )
-def test_a_broken_variant_is_shown_by_a_behaviour_of_its_instance(
+def test_a_broken_variant_gives_a_counterexample_in_its_instance(
     spec: str, name: str, broken: str
 ) -> None:
     """If small sizes give only a counterexample to induction, the instance itself is explored."""
-    found = prove_any(spectrace.bind(spec, name), Settings())
-    assert found.verdict is Verdict.VIOLATED and found.found is not None
-    assert found.found.result.property == broken and found.found.result.trace is not None
+    proof = prove_any(spectrace.bind(spec, name), Settings())
+    assert proof.verdict is Verdict.VIOLATED and proof.counterexample is not None
+    assert (
+        proof.counterexample.result.property == broken
+        and proof.counterexample.result.trace is not None
+    )
 
 
 def without(instance: Instance, lemma: str | None) -> Instance:
@@ -112,7 +118,7 @@ def test_what_is_proved_for_any_size_is_proved_for_a_small_one(
     whole = spectrace.bind(spec, name)
     small = bind(whole.model, name, {**whole.sizes, **sizes})
     for instance in (small, without(small, None)):
-        unbounded = encoded(instance)
+        unbounded = encode_instance(instance)
         finite = Induction(instance, deadlock=False)
         for q in unbounded.plan.rest(frozenset()):
             if q.kind != p.POSSIBLE and finite.ask(q).status == "refuted":
@@ -120,16 +126,16 @@ def test_what_is_proved_for_any_size_is_proved_for_a_small_one(
 
 
 def test_a_missing_lemma_gives_a_counterexample_that_is_unreachable() -> None:
-    found = prove_any(
+    proof = prove_any(
         without(spectrace.bind("two_phase_commit", "three"), "CommittedIsTold"),
         Settings(timeout=60),
     )
     assert (
-        found.verdict is Verdict.NOT_INDUCTIVE
-        and found.label is not None
-        and found.label.reachable is False
+        proof.verdict is Verdict.NOT_INDUCTIVE
+        and proof.reachability is not None
+        and proof.reachability.reachable is False
     )
-    assert found.shown is not None
+    assert proof.small_instance is not None
 
 
 def bind_text(text: str) -> Instance:
@@ -177,10 +183,10 @@ REFUSED = {
 
 
 @pytest.mark.parametrize("case", REFUSED)
-def test_what_cannot_be_encoded_is_refused_with_its_place(case: str) -> None:
-    text, said, line = REFUSED[case]
-    with pytest.raises(NotEncodable, match=said) as why:
-        encoded(bind_text(text))
+def test_what_cannot_be_encoded_is_refused_with_its_location(case: str) -> None:
+    text, message, line = REFUSED[case]
+    with pytest.raises(NotEncodable, match=message) as why:
+        encode_instance(bind_text(text))
     assert why.value.node is not None and why.value.node.span.line == line
 
 
@@ -195,7 +201,7 @@ def test_a_chain_of_connectives_has_linear_size(word: str) -> None:
     def size(f: Any) -> int:
         return 1 + size(f.body()) if z3.is_quantifier(f) else 1 + sum(size(c) for c in f.children())
 
-    assert size(encoded(bind_text(text)).good["I"].pos) < 100
+    assert size(encode_instance(bind_text(text)).good["I"].pos) < 100
 
 
 WRONG = {
@@ -262,9 +268,9 @@ WRONG = {
 
 
 @pytest.mark.parametrize("case", WRONG)
-def test_small_mistakes_are_found(case: str) -> None:
-    found = prove_any(bind_text(WRONG[case]), Settings(timeout=60))
-    assert found.verdict in (Verdict.VIOLATED, Verdict.SPEC_FAULT)
+def test_small_bugs_are_found(case: str) -> None:
+    proof = prove_any(bind_text(WRONG[case]), Settings(timeout=60))
+    assert proof.verdict in (Verdict.VIOLATED, Verdict.SPEC_FAULT)
 
 
 def test_assumptions_about_sizes_are_reported() -> None:
@@ -276,9 +282,9 @@ def test_assumptions_about_sizes_are_reported() -> None:
         "quorum Most(q) of Node where 3 * len(q) > 2 * len(Node) meets Most\n"
         "var s: set[Node] = {}\ninvariant I: s == {}"
     )
-    said = encoded(bind_text(text)).scope()
-    assert "assuming the claim that every two Pair meet (not at Node = 4)" in said
-    assert "every two Most meet, whatever the sizes" in said
+    scope = encode_instance(bind_text(text)).scope()
+    assert "assuming the claim that every two Pair meet (not at Node = 4)" in scope
+    assert "every two Most meet, whatever the sizes" in scope
 
 
 REMAINDERS = {
@@ -294,11 +300,11 @@ def test_a_remainder_may_wrap_any_number_of_times(case: str) -> None:
     """With an open divisor, the remainder is unconstrained after the first wrap-around, so the
     action stays possible.
     """
-    said, holds = REMAINDERS[case]
+    claim, holds = REMAINDERS[case]
     text = "param m: int\nassume m > 0\nvar n: 5..9 = 5\naction Go\n    n := 7\n"
-    text += f"invariant I: {said}\ninstance one: Node = 1, m = 2\n"
-    found = prove_any(bind_text(text), Settings(timeout=60))
-    assert (found.verdict is Verdict.HOLDS) == holds and found.impossible == []
+    text += f"invariant I: {claim}\ninstance one: Node = 1, m = 2\n"
+    proof = prove_any(bind_text(text), Settings(timeout=60))
+    assert (proof.verdict is Verdict.HOLDS) == holds and proof.impossible == []
 
 
 def test_full_networks_are_not_claimed() -> None:
@@ -306,10 +312,10 @@ def test_full_networks_are_not_claimed() -> None:
         "network set capacity 1\nmessage M(a: Node) capacity 1\naction Go(a: Node)\n"
         "    send M(a)\ninvariant I: true"
     )
-    found = Inductive(
+    result = Inductive(
         ProveArguments("x", unbounded=True), prove_any(bind_text(text), Settings(timeout=60))
     )
-    assert "no spec fault except network overflow" in str(found.lines()[1])
+    assert "no spec fault except network overflow" in str(result.lines()[1])
 
 
 def test_a_full_network_does_not_count_as_a_counterexample() -> None:
@@ -324,13 +330,13 @@ def test_a_full_network_does_not_count_as_a_counterexample() -> None:
     )
     text += "    on M(k)\n        h := g\n        g := true\n"
     text += "invariant I: forall a, b: Node. h[a] and h[b] implies a == b\ninstance one: Node = 1\n"
-    found = prove_any(bind_text(text), Settings(timeout=60))
+    proof = prove_any(bind_text(text), Settings(timeout=60))
     assert (
-        found.verdict is Verdict.NOT_INDUCTIVE
-        and found.shown is not None
-        and found.shown.sorts == {"Node": 2}
+        proof.verdict is Verdict.NOT_INDUCTIVE
+        and proof.small_instance is not None
+        and proof.small_instance.sorts == {"Node": 2}
     )
-    assert found.label is not None and found.label.reachable is None
+    assert proof.reachability is not None and proof.reachability.reachable is None
 
 
 IN_RANGE = {
@@ -357,7 +363,7 @@ def compare(text: str) -> None:
     """
     try:
         instance = instance_of(text)
-        unbounded = encoded(instance)
+        unbounded = encode_instance(instance)
         finite = Induction(instance, deadlock=False)
     except (BindError, NotEncodable, TooLarge) as why:
         event(type(why).__name__)

@@ -32,29 +32,33 @@ def model_of(text: str) -> Instance:
     )
 
 
-def encoded(instance: Instance) -> Unbounded:
+def encode_instance(instance: Instance) -> Unbounded:
     switches = Proof(instance, Settings(), None, [], []).switches  # type: ignore[arg-type]
     return encode(instance.model, instance.model.instances[instance.name], switches)
 
 
 def disagreements(instance: Instance) -> list[p.Query]:
     """The queries that are proved for any size, but refuted at the size of the instance."""
-    unbounded = encoded(instance)
+    unbounded = encode_instance(instance)
     finite = Induction(instance, deadlock=False)
     names = [a.name for a in finite.instance.actions]
-    asked = [
+    queries = [
         *(unbounded.plan.implied(n, frozenset()) for n in unbounded.plan.invariants),
         *unbounded.plan.rest(frozenset()),
     ]
     wrong = []
-    for q in asked:
-        known = q.action is None or q.action < len(instance.model.actions)
-        here = q if known else replace(q, action=names.index(unbounded.steps[q.action or 0].name))
+    for q in queries:
+        is_own_action = q.action is None or q.action < len(instance.model.actions)
+        finite_query = (
+            q
+            if is_own_action
+            else replace(q, action=names.index(unbounded.steps[q.action or 0].name))
+        )
         full = q.kind == p.FAULT and instance.model.limited  # full networks are not checked
         if (
             q.kind != p.POSSIBLE
             and not full
-            and finite.ask(here).status == "refuted"
+            and finite.ask(finite_query).status == "refuted"
             and unbounded.ask(q, 1).status == "proved"
         ):
             wrong.append(q)
@@ -837,14 +841,14 @@ RIGHT = TRUE | with_each_network(TRUE_OF_NETWORKS)
 @pytest.mark.slow
 @pytest.mark.parametrize("case", WRONG)
 def test_what_is_false_is_refuted(case: str) -> None:
-    found = prove_any(model_of(WRONG[case]), Settings(timeout=60, jobs=1))
-    assert found.verdict in (Verdict.VIOLATED, Verdict.SPEC_FAULT)
+    proof = prove_any(model_of(WRONG[case]), Settings(timeout=60, jobs=1))
+    assert proof.verdict in (Verdict.VIOLATED, Verdict.SPEC_FAULT)
 
 
 @pytest.mark.parametrize("case", RIGHT)
 def test_what_is_true_is_proved(case: str) -> None:
-    found = prove_any(model_of(RIGHT[case]), Settings(timeout=60, jobs=1))
-    assert (found.verdict, found.impossible) == (Verdict.HOLDS, [])
+    proof = prove_any(model_of(RIGHT[case]), Settings(timeout=60, jobs=1))
+    assert (proof.verdict, proof.impossible) == (Verdict.HOLDS, [])
 
 
 @pytest.mark.parametrize(
@@ -856,13 +860,13 @@ def test_nothing_is_proved_that_has_a_counterexample(case: str) -> None:
 
 
 def test_a_register_of_any_length_is_proved() -> None:
-    found = prove_any(spectrace.bind("append_register"), Settings(timeout=60))
-    assert (found.verdict, found.impossible) == (Verdict.HOLDS, [])
+    proof = prove_any(spectrace.bind("append_register"), Settings(timeout=60))
+    assert (proof.verdict, proof.impossible) == (Verdict.HOLDS, [])
     forgetful = prove_any(spectrace.bind("append_register", "forgets"), Settings(timeout=60))
     assert forgetful.verdict is Verdict.VIOLATED
 
 
 def test_the_scope_names_the_network_abstractions() -> None:
-    said = encoded(model_of(RIGHT["bag: faults"])).scope()
-    assert {"any number of messages lost", "any number of messages duplicated"} < set(said)
-    assert "any order of messages in the network, and any number of copies of each" in said
+    scope = encode_instance(model_of(RIGHT["bag: faults"])).scope()
+    assert {"any number of messages lost", "any number of messages duplicated"} < set(scope)
+    assert "any order of messages in the network, and any number of copies of each" in scope

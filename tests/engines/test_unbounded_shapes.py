@@ -111,7 +111,7 @@ invariant Latest: latest not in Nak
     "old, new", [("", ""), ("Ack(i.n, 1)", "Ack(i.n, 0)"), ("if i in Req", "if i not in Nak")]
 )
 def test_a_server(old, new):
-    found = spectrace.prove(
+    result = spectrace.prove(
         model_of(RECORDS + SERVER.replace(old, new)).model, unbounded=True, jobs=1
     )
-    assert (found.verdict == "holds") == (not old)
+    assert (result.verdict == "holds") == (not old)

@@ -13,7 +13,6 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from itertools import islice, product
-from typing import Any
 
 from spectrace.base.deadline import cap_timeout
 from spectrace.base.errors import BindError
@@ -96,9 +95,7 @@ def prove_any(
 
 
 def search_unencoded(proof: Proof) -> None:
-    """Explores the given instance if an expression that the proof had to leave out can have an
-    error.
-    """
+    """Explores the given instance if an expression that the proof left out can have an error."""
 
     def search() -> None:
         partial = {x.name for x in lower(proof.instance).predicates if x.kind == "fault"}
@@ -116,13 +113,13 @@ def _doubts_initial_values(proof: Proof) -> bool:
     """Is it not proved that all initial values are free of errors?"""
     if any(initial_value_name(name) in proof.unencoded for name in proof.instance.vars):
         return True
-    return any(a.query.kind == START and a.status != "proved" for a in proof.answered)
+    return any(
+        answer.query.kind == START and answer.status != "proved" for answer in proof.answered
+    )
 
 
 def _find_initial_error(proof: Proof) -> None:
-    """Raises the error of an initial value in the given instance or a small one, if there is
-    one.
-    """
+    """Raises any error of an initial value in the given instance or in a small one."""
     given = proof.instance
     _check_initial_values(given, proof.settings)
     for small in islice(small_instances(given.model, given), START_INSTANCES):
@@ -142,19 +139,18 @@ def _find_counterexample(proof: Proof, encoded: Unbounded) -> None:
     """Looks for counterexamples of unproved queries, at small sizes and in the given instance."""
     if not _open_queries(proof):
         return
-    for small, q, induction, finite in _refute_at_small_sizes(proof, encoded):
+    for small, query, induction, finite in _refute_at_small_sizes(proof, encoded):
         if proof.cti is None:
-            proof.cti = find(
-                induction, finite, cap_timeout(proof.settings.end, SMALL_TIMEOUT) or SMALL_TIMEOUT
-            )
+            timeout = cap_timeout(proof.settings.end, SMALL_TIMEOUT) or SMALL_TIMEOUT
+            proof.cti = find(induction, finite, timeout)
             if proof.cti is None:
                 continue
             proof.small_instance = small
-            proof.confirmed = {q}
+            proof.confirmed = {query}
             examine_counterexample(proof)
             if proof.counterexample is None:
                 _explore(proof)
-        proof.confirmed.add(q)
+        proof.confirmed.add(query)
     if proof.cti is None:
         _explore(proof)
 
@@ -184,15 +180,16 @@ def _open_queries(proof: Proof) -> list[Query]:
 
     START has its own search.
     """
-    unproved = [a.query for a in (*proof.status("refuted"), *proof.status("unknown"))]
-    return [q for q in unproved if q not in proof.confirmed and q.kind != START]
+    unproved = [answer.query for answer in (*proof.status("refuted"), *proof.status("unknown"))]
+    return [query for query in unproved if query not in proof.confirmed and query.kind != START]
 
 
 def _refute_at_small_sizes(
     proof: Proof, encoded: Unbounded
 ) -> Iterator[tuple[Instance, Query, Induction, Query]]:
-    """Yields (instance, query, encoding of the instance, query in that encoding) for each query
-    that a small instance refutes, the smallest instance first.
+    """Yields each query that a small instance refutes, the smallest instance first.
+
+    An item has the instance, the query, the instance's encoding, and the query in that encoding.
     """
     end = time.perf_counter() + SMALL_SECONDS
     decided = True
@@ -204,16 +201,16 @@ def _refute_at_small_sizes(
         except TooLarge:
             decided = False
             continue
-        for q in _open_queries(proof):
+        for query in _open_queries(proof):
             if time.perf_counter() > end:
                 return
-            finite = _finite_query(q, encoded, induction)
+            finite = _finite_query(query, encoded, induction)
             if finite is None:
                 continue
             status = induction.ask(finite, cap_timeout(proof.settings.end, SMALL_TIMEOUT)).status
             decided &= status == "proved"
             if status == "refuted":
-                yield small, q, induction, finite
+                yield small, query, induction, finite
                 end = min(end, time.perf_counter() + SMALL_TIMEOUT)
         if decided:
             proof.largest_proved = small
@@ -225,25 +222,25 @@ def _explore(proof: Proof) -> None:
 
 
 def _settle(proof: Proof) -> None:
-    """Queries with a counterexample at a small size are refuted; other refuted ones become
-    unknown.
-    """
-    for i, a in enumerate(proof.answered):
-        if a.query in proof.confirmed:
-            proof.answered[i] = replace(a, status="refuted")
-        elif a.status == "refuted" and a.query.kind != POSSIBLE:
-            proof.answered[i] = replace(a, status="unknown")
+    """Marks as refuted exactly the queries that have a counterexample at a small size."""
+    for i, answer in enumerate(proof.answered):
+        if answer.query in proof.confirmed:
+            proof.answered[i] = replace(answer, status="refuted")
+        elif answer.status == "refuted" and answer.query.kind != POSSIBLE:
+            proof.answered[i] = replace(answer, status="unknown")
 
 
-def _finite_query(q: Query, encoded: Unbounded, induction: Induction) -> Query | None:
-    """The same query for the instance of `induction`; None if that instance does not have the
-    query's action.
-    """
-    if q.action is None or q.action < len(encoded.model.actions):
-        return q
-    name = encoded.steps[q.action].name
+def _finite_query(query: Query, encoded: Unbounded, induction: Induction) -> Query | None:
+    """The same query for the instance of `induction`; None if that lacks the query's action."""
+    if query.action is None or query.action < len(encoded.model.actions):
+        return query
+    name = encoded.steps[query.action].name
     return next(
-        (replace(q, action=i) for i, a in enumerate(induction.instance.actions) if a.name == name),
+        (
+            replace(query, action=i)
+            for i, answer in enumerate(induction.instance.actions)
+            if answer.name == name
+        ),
         None,
     )
 
@@ -252,9 +249,8 @@ def _small_instances(instance: Instance) -> Iterator[Instance]:
     """The same model with the same switches at small sizes, the smallest first."""
     model = instance.model
     numbers = [n for n, d in model.params.items() if isinstance(d.type, Int)]
-    choices: list[list[Any]] = [list(range(1, MAX_SORT_SIZE + 1)) for _ in model.sorts] + [
-        list(range(MAX_SORT_SIZE)) for _ in numbers
-    ]
+    choices = [range(1, MAX_SORT_SIZE + 1) for _ in model.sorts]
+    choices += [range(MAX_SORT_SIZE) for _ in numbers]
     names = [*model.sorts, *numbers]
     for row in sorted(product(*choices), key=lambda r: (sum(r), max(r, default=0), r)):
         try:

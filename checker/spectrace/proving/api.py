@@ -400,7 +400,7 @@ def _claim_of_proof(result: Inductive, requested: Instance) -> Claim | None:
         return None
     queries = len(result.proof.answered)
     if result.lemma_search:
-        queries += result.lemma_search.tried.bad
+        queries += result.lemma_search.statistics.counterexamples
     if result.options.unbounded:
         return Claim(requested, queries, any_size=True, unencoded=result.proof.unencoded)
     return Claim(requested, queries, result.options.deadlock)

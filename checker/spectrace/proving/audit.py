@@ -1,7 +1,7 @@
 """Audits a proof: the reference interpreter searches for a counterexample to what was claimed.
 
-The claim is made from the request and not from the proof, so it also has whatever a proof has lost
-on its way, such as a fault or a switch.
+The claim is built from the request, not from the proof, so the audit also notices if a proof has
+dropped part of the request, such as a fault or a switch.
 """
 
 from __future__ import annotations
@@ -40,16 +40,16 @@ SECONDS_PER_QUERY = 0.01
 BREADTH_FIRST_SHARE = 0.5  # of the budget for an instance; the rest is for random walks
 MIN_WALK_STEPS = 100
 SEED = 0
-OWN_STEPS = ("action", "handler")  # the kinds of steps that are no faults
+OWN_STEPS = ("action", "handler")  # the kinds of steps that are not faults
 
 FIRST_INSTANCES = LEVELS + 1  # for any size, the smallest ones and the given one share the budget
-MAX_INSTANCES = 12  # further ones get what these leave
+MAX_INSTANCES = 12  # further ones get the rest of the budget
 UNITS_PER_BINDING = 5000  # charged for each further one
 
 
 @dataclass(frozen=True)
 class Claim:
-    """That a request has no violation of safety and no evaluation error."""
+    """The claim that a request has no safety violation and no evaluation error."""
 
     instance: Instance
     """As it was bound from the request."""
@@ -171,7 +171,7 @@ class ClaimSearch(ReferenceSearch):
 def _plan_searches(claim: Claim, units: float) -> Iterator[ClaimSearch]:
     """The searches of an audit.
 
-    Each must have run before the next is taken, which gets what is left.
+    Each must be run before the next is requested, since that gets the remaining budget.
     """
     if not claim.any_size:
         yield ClaimSearch(
@@ -191,9 +191,7 @@ def _plan_searches(claim: Claim, units: float) -> Iterator[ClaimSearch]:
 
 
 def _claimed_model(claim: Claim) -> Model:
-    """The model without what a proof for any size does not claim, and without guessed
-    capacities.
-    """
+    """The model without guessed capacities, and without what a proof for any size leaves out."""
     model = claim.instance.model
     instances = dict(model.instances)
     if (decl := instances.get(claim.instance.name)) is not None:

@@ -66,9 +66,8 @@ class Attempt:
     settings: Settings
     progress: Callable[[Answered], None] | None = None
     proof: Proof = field(init=False)
-    is_encoded: bool = field(
-        default=False, init=False
-    )  # `proof` may exist earlier, without any query
+    # `proof` may exist before this is true, but then it has no queries.
+    is_encoded: bool = field(default=False, init=False)
 
     def ask(self) -> bool:
         """Answers the queries within the time limit.
@@ -123,9 +122,8 @@ class Attempt:
         query = Query(p.START)
         settings = self.proof.settings
         if self.proof.plan.start and all(answer.query != query for answer in self.proof.answered):
-            _record(
-                self.proof, ask(query, cap_timeout(settings.end, settings.timeout)), self.progress
-            )
+            answer = ask(query, cap_timeout(settings.end, settings.timeout))
+            _record(self.proof, answer, self.progress)
 
     # stages of the proof of an instance; AttemptAny overrides them
 
@@ -222,9 +220,8 @@ def stages(proof: Proof, **stage_functions: Callable[[], None]) -> None:
                 try:
                     work()
                 finally:
-                    proof.seconds[name] = (
-                        proof.seconds.get(name, 0.0) + time.perf_counter() - started
-                    )
+                    elapsed = time.perf_counter() - started
+                    proof.seconds[name] = proof.seconds.get(name, 0.0) + elapsed
     except MemoryLimitExceeded:
         proof.cut_short()
     except TimeLimitExceeded:
@@ -315,10 +312,7 @@ def _find_counterexample(proof: Proof, induction: Induction) -> None:
     refuted = proof.status("refuted")
     if not refuted:
         return
-    proof.cti = find(
-        induction,
-        refuted[0].query,
-        cap_timeout(settings.end, settings.timeout or CTI_SECONDS) or CTI_SECONDS,
-    )
+    timeout = cap_timeout(settings.end, settings.timeout or CTI_SECONDS) or CTI_SECONDS
+    proof.cti = find(induction, refuted[0].query, timeout)
     if proof.cti is not None:
         examine_counterexample(proof)

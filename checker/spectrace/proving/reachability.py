@@ -38,12 +38,18 @@ def examine_counterexample(proof: Proof) -> None:
         proof.counterexample = proof.cti_report
         proof.reachability = Reachability(True, 1)
         return
-    label, real = _search_for_cti(proof.cti_instance, proof.cti, settings, proof.scope is None)
-    if proof.small_instance and real and real.error_kind is ErrorKind.NETWORK_FULL:
-        real = None  # proofs for any size ignore full networks
-    if real:
-        proof.counterexample = explain_result(proof, real)
-    proof.reachability = label
+    reachability, counterexample = _search_for_cti(
+        proof.cti_instance, proof.cti, settings, proof.scope is None
+    )
+    if (
+        proof.small_instance
+        and counterexample
+        and counterexample.error_kind is ErrorKind.NETWORK_FULL
+    ):
+        counterexample = None  # proofs for any size ignore full networks
+    if counterexample:
+        proof.counterexample = explain_result(proof, counterexample)
+    proof.reachability = reachability
 
 
 def _to_result(instance: Instance, cti: Cti) -> Result:

@@ -282,21 +282,21 @@ def _has_duplicate_messages(instance: Instance, state: State) -> bool:
     return False
 
 
-def _format_reachability(label: Reachability) -> str:
-    if label.why_not:
-        return f"whether the first state is reachable was not checked: {label.why_not}"
-    states = text.format_count(label.states, "state")
-    if label.symmetry:
+def _format_reachability(reachability: Reachability) -> str:
+    if reachability.why_not:
+        return f"whether the first state is reachable was not checked: {reachability.why_not}"
+    states = text.format_count(reachability.states, "state")
+    if reachability.symmetry:
         states += " up to symmetry"
-    within = " within the bound" if label.cut else ""
-    if label.reachable is False:
+    within = " within the bound" if reachability.cut else ""
+    if reachability.reachable is False:
         reason = "only the initial state is reachable"
-        if label.states > 1:
+        if reachability.states > 1:
             reason = f"the search covered all {states}"
         return f"the first state is unreachable{within}: {reason}; {MISSING_LEMMA}"
     return (
-        f"the first state is not among the {states} explored{within}, to depth {label.depth}: "
-        f"if it is unreachable, {MISSING_LEMMA}"
+        f"the first state is not among the {states} explored{within}, "
+        f"to depth {reachability.depth}: if it is unreachable, {MISSING_LEMMA}"
     )
 
 

@@ -70,10 +70,10 @@ def sizes_text(sizes: Sizes) -> str:
 
 
 def name_sizes(error: NoInitialValue, model: Model, sizes: Sizes) -> None:
-    """Says in an error at which sizes it occurs, since the user has not chosen them."""
+    """Adds to an error the sizes at which it occurs, since the user has not chosen them."""
     error.source = model.source
     if sizes:
-        error.hint = f"this is so at {sizes_text(sizes)}; an `assume` can exclude such sizes"
+        error.hint = f"this happens at {sizes_text(sizes)}; an `assume` can exclude such sizes"
 
 
 def _bind_if_valid(model: Model, given: Instance, sizes: Sizes) -> Iterator[Instance]:

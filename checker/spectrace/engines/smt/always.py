@@ -1,8 +1,8 @@
-"""Invariants that every instance has by construction: variables that no action writes keep their
-initial value, a message is in the channel from its sender to its receiver, and no more processes
-have stopped than the faults allow.
+"""Invariants that every instance has by construction.
 
-They are part of the hypothesis of every induction, as a spec cannot state them as lemmas.
+Variables that no action writes keep their initial value, a message is in the channel from its
+sender to its receiver, and no more processes have stopped than the faults allow. A spec cannot
+state these as lemmas, so they are part of every induction hypothesis.
 """
 
 from __future__ import annotations
@@ -38,78 +38,76 @@ def always(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
 
 
 def _unwritten(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
-    """Variables that no action writes keep their initial value; so a channel into which nobody
-    sends is empty.
-    """
-    done = [s for a in program.instance.actions for s in statements(a.body)]
-    written = {s.var for s in done if isinstance(s, Assign)}
-    written |= {program.instance.messages[s.message].var for s in done if isinstance(s, Send)}
+    """Variables that no action writes keep their initial value. This includes unused channels."""
+    executed = [s for a in program.instance.actions for s in statements(a.body)]
+    written = {s.var for s in executed if isinstance(s, Assign)}
+    written |= {program.instance.messages[s.message].var for s in executed if isinstance(s, Send)}
     constant: list[str] = []
-    for x in sort_by_dependency(program.instance.vars.values()):
-        if x.name not in written and reads(x.init) <= set(constant):
-            constant.append(x.name)
+    for var in sort_by_dependency(program.instance.vars.values()):
+        if var.name not in written and reads(var.init) <= set(constant):
+            constant.append(var.name)
     if not constant:
         return
-    start, rules = initial(program, [s for s in program.initial if _variable_of(s) in constant])
-    yield from rules
+    start, conditions = initial(
+        program, [s for s in program.initial if _variable_of(s) in constant]
+    )
+    yield from conditions
     yield from (equal(state[v], start[v]) for v in constant)
 
 
 def _variable_of(s: object) -> str:
     """The variable that an initial statement is about."""
-    if isinstance(s, Require | Check):  # a condition on its chosen initial value
-        return next(
-            (name.partition("#")[0] for name in sorted(free_names(s.cond)) if "#init" in name), ""
-        )
     if isinstance(s, Assign):
         return s.var
-    return s.name.partition("#")[0] if isinstance(s, Choose) else ""
+    if isinstance(s, Choose):
+        return s.name.partition("#")[0]
+    if isinstance(s, Require | Check):  # a condition on its chosen initial value
+        for name in sorted(free_names(s.cond)):
+            if "#init" in name:
+                return name.partition("#")[0]
+    return ""
 
 
 def _channels(instance: Instance, state: dict[str, Sym]) -> Iterator[Bit]:
-    """The messages in the channel from a to b are from a to b."""
-    for name, v in instance.vars.items():
-        if v.hidden == "network" and isinstance(v.type, MapOf):
-            rows = state[name]
-            assert isinstance(rows, FiniteMap)
-            for s, row in rows.cells.items():
-                for r, queue in row.cells.items():
-                    yield from (_is_addressed(x, s, r) for x in _items(queue))
+    """Every message in a channel has the channel's sender and receiver."""
+    for name, var in instance.vars.items():
+        if not (var.hidden == "network" and isinstance(var.type, MapOf)):
+            continue
+        channels = state[name]
+        assert isinstance(channels, FiniteMap)
+        for sender, outgoing in channels.cells.items():
+            for receiver, queue in outgoing.cells.items():
+                for present, message in _items(queue):
+                    yield _is_addressed(present, message, sender, receiver)
 
 
 def _items(queue: FiniteSequence) -> Iterator[tuple[Bit, Sym]]:
     """The messages in a channel, each with the condition that it exists."""
-    there: Bit = True
+    present: Bit = True
     for i, x in enumerate(queue.items):
-        there = both(there, negation(queue.length.cases.get(i, False)))
-        yield there, x
+        present = both(present, negation(queue.length.cases.get(i, False)))
+        yield present, x
 
 
-def _is_addressed(item: tuple[Bit, Sym], sender: object, receiver: object) -> Bit:
-    there, x = item
-    variants = x.variants.values() if isinstance(x, FiniteUnion) else [(True, x)]
-    out: Bit = True
-    for tag, m in variants:
-        assert isinstance(m, Product)
-        to, origin = m.parts[-2:]
-        out = both(
-            out,
-            either(
-                negation(both(there, tag)), both(is_value(to, receiver), is_value(origin, sender))
-            ),
-        )
-    return out
+def _is_addressed(present: Bit, message: Sym, sender: object, receiver: object) -> Bit:
+    variants = message.variants.values() if isinstance(message, FiniteUnion) else [(True, message)]
+    is_addressed: Bit = True
+    for tag, record in variants:
+        assert isinstance(record, Product)
+        to, origin = record.parts[-2:]
+        matches = both(is_value(to, receiver), is_value(origin, sender))
+        is_addressed = both(is_addressed, either(negation(both(present, tag)), matches))
+    return is_addressed
 
 
 def _budgets(instance: Instance, state: dict[str, Sym]) -> Iterator[Bit]:
     """No more processes have stopped than the faults allow."""
     decl = instance.model.instances.get(instance.name)
-    for f in decl.faults if decl else ():
-        gone = state.get(f"stopped {f.target}")
-        if f.kind == "stop" and isinstance(gone, Mask):
-            yield at_most(
-                Binder(instance.model, instance.sizes).closed(f.budget), gone.bits.values()
-            )
+    for fault in decl.faults if decl else ():
+        stopped = state.get(f"stopped {fault.target}")
+        if fault.kind == "stop" and isinstance(stopped, Mask):
+            budget = Binder(instance.model, instance.sizes).closed(fault.budget)
+            yield at_most(budget, stopped.bits.values())
 
 
 __all__ = ["always"]

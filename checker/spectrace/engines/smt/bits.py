@@ -76,7 +76,7 @@ def same(a: Bit, b: Bit) -> Bit:
     return True if x == y else boolean(direct.make_equal(CONTEXT_ADDRESS, x, y))
 
 
-def chosen(c: Bit, a: Bit, b: Bit) -> Bit:
+def if_then_else(c: Bit, a: Bit, b: Bit) -> Bit:
     """a if c else b."""
     if isinstance(c, bool):
         return a if c else b
@@ -92,8 +92,8 @@ def chosen(c: Bit, a: Bit, b: Bit) -> Bit:
 def exactly_one(bits: list[Bit]) -> Bit:
     """Exactly one of these is true. A ladder encoding: as many terms as bits."""
     seen: Bit = False
-    clash: list[Bit] = []
+    no_clash: list[Bit] = []
     for b in bits:
-        clash.append(negation(both(seen, b)))
+        no_clash.append(negation(both(seen, b)))
         seen = either(seen, b)
-    return all_of([seen, *clash])
+    return all_of([seen, *no_clash])

@@ -44,9 +44,7 @@ CASE = "case"
 
 @dataclass
 class CellReader:
-    """Decodes symbolic values from the next bits, and collects the rules that valid bits
-    satisfy.
-    """
+    """Builds symbolic values from a stream of bits, and collects the rules for valid encodings."""
 
     bits: Iterator[Bit]
     rules: list[Bit] = field(default_factory=list)
@@ -56,70 +54,72 @@ class CellReader:
     origin: dict[int, tuple[Sym, list[Bit]]] = field(default_factory=dict)
     used: list[Bit] = field(default_factory=list)
 
-    def read(self, t: types.Type, on: Bit = True) -> Sym:
+    def read(self, t: types.Type, active: Bit = True) -> Sym:
         """A value of type t; its bits are false unless `on`."""
         start = len(self.used)
-        out = self._read(t, on)
-        if not isinstance(out, bool | z3.BoolRef):
-            self.origin[id(out)] = out, self.used[start:]
-        return out
+        value = self._read(t, active)
+        if not isinstance(value, bool | z3.BoolRef):
+            self.origin[id(value)] = value, self.used[start:]
+        return value
 
-    def _next(self, on: Bit) -> Bit:
+    def _next(self, active: Bit) -> Bit:
         bit = next(self.bits)
         self.used.append(bit)
-        self.rules.append(either(negation(bit), on))
+        self.rules.append(either(negation(bit), active))
         return bit
 
-    def _read(self, t: types.Type, on: Bit) -> Sym:
+    def _read(self, t: types.Type, active: Bit) -> Sym:
         match t:
             case types.Option(e):
-                present = self._next(on)
+                present = self._next(active)
                 return Maybe(present, self.read(e, present))
             case types.Record(name, fs):
-                return Product(name, tuple(self.read(e, on) for _, e in fs))
+                return Product(name, tuple(self.read(e, active) for _, e in fs))
             case types.Tuple(es):
-                return Product(None, tuple(self.read(e, on) for e in es))
+                return Product(None, tuple(self.read(e, active) for e in es))
             case types.Union(vs):
-                tags = self._cases([v.name for v in vs], on)
-                return FiniteUnion(
-                    {v.name: (tag := tags.cases[v.name], self.read(v, both(on, tag))) for v in vs}
-                )
+                tags = self._cases([v.name for v in vs], active)
+                variants = {}
+                for record in vs:
+                    tag = tags.cases[record.name]
+                    variants[record.name] = tag, self.read(record, both(active, tag))
+                return FiniteUnion(variants)
             case types.Set(e, cap) if is_flat(t):
-                mask = Mask({v: self._next(on) for v in types.values(e)})
-                self.rules.append(
-                    at_most(cap, mask.bits.values()) if isinstance(cap, int) else True
-                )
+                mask = Mask({v: self._next(active) for v in types.values(e)})
+                if isinstance(cap, int):
+                    self.rules.append(at_most(cap, mask.bits.values()))
                 return mask
             case types.Set(e, int(cap)) | types.BagOf(e, int(cap)) | types.Seq(e, int(cap)):
-                return self._items(t, e, cap, on)
+                return self._items(t, e, cap, active)
             case types.MapOf(k, e):
-                return FiniteMap({x: self.read(e, on) for x in types.values(k)})
-        return self._next(on) if t == types.BOOL else self._cases(list(types.values(t)), on)
+                return FiniteMap({x: self.read(e, active) for x in types.values(k)})
+        return self._next(active) if t == types.BOOL else self._cases(list(types.values(t)), active)
 
-    def _cases(self, keys: list[Any], on: Bit) -> OneHot:
+    def _cases(self, keys: list[Any], active: Bit) -> OneHot:
         """A one-hot value. Two cases need only one bit, and a single case none."""
         if len(keys) <= 1:
             return OneHot(dict.fromkeys(keys, True))
         if len(keys) == 2:
-            bit = self._next(on)
+            bit = self._next(active)
             return OneHot({keys[0]: negation(bit), keys[1]: bit})
-        cases = {k: self._next(on) for k in keys}
-        self.rules.append(either(negation(on), exactly_one(list(cases.values()))))
+        cases = {k: self._next(active) for k in keys}
+        self.rules.append(either(negation(active), exactly_one(list(cases.values()))))
         return OneHot(cases)
 
-    def _items(self, t: types.Type, e: types.Type, cap: int, on: Bit) -> FiniteSequence | SlotList:
+    def _items(
+        self, t: types.Type, e: types.Type, cap: int, active: Bit
+    ) -> FiniteSequence | SlotList:
         """`cap` slots of which a prefix is in use; the items of a set are distinct."""
         items: list[tuple[Bit, Sym]] = []
         rows: list[list[Bit]] = []
         for _ in range(cap):
             start = len(self.used)
-            there = self._next(items[-1][0] if items else on)
-            items.append((there, self.read(e, there)))
+            present = self._next(items[-1][0] if items else active)
+            items.append((present, self.read(e, present)))
             rows.append(self.used[start:])
-        if not isinstance(t, types.Seq):
-            self.order += [_at_least(a, b) for a, b in pairwise(rows)]
         if isinstance(t, types.Seq):
             return FiniteSequence(_length([g for g, _ in items]), tuple(x for _, x in items), e)
+        self.order += [_at_least(a, b) for a, b in pairwise(rows)]
         if isinstance(t, types.Set):
             pairs = [(a, b) for j, b in enumerate(items) for a in items[:j]]
             self.rules += [negation(both(g, equal(x, y))) for (_, x), (g, y) in pairs]
@@ -128,27 +128,26 @@ class CellReader:
 
 def _at_least(xs: list[Bit], ys: list[Bit]) -> Bit:
     """Is xs >= ys, as numbers whose highest bit comes first?"""
-    out: Bit = True
+    at_least: Bit = True
     for x, y in reversed(list(zip(xs, ys, strict=True))):
-        out = either(both(x, negation(y)), both(either(x, negation(y)), out))
-    return out
+        at_least = either(both(x, negation(y)), both(either(x, negation(y)), at_least))
+    return at_least
 
 
-def _length(there: list[Bit]) -> OneHot:
-    edges = [True, *there, False]
-    return OneHot({n: both(edges[n], negation(edges[n + 1])) for n in range(len(there) + 1)})
+def _length(present: list[Bit]) -> OneHot:
+    edges = [True, *present, False]
+    return OneHot({n: both(edges[n], negation(edges[n + 1])) for n in range(len(present) + 1)})
 
 
 @dataclass
 class Row:
-    """Bits for some variables, their kinds, and the state that they encode. spans: the positions
-    of each variable's bits. rules, order, origin: as collected by `CellReader`.
-    """
+    """The bits of a state."""
 
     bits: list[Any]
-    kinds: list[str]
-    state: dict[str, Sym]
-    spans: dict[str, range]
+    kinds: list[str]  # FACT or CASE, for each bit
+    state: dict[str, Sym]  # the values that the bits encode
+    spans: dict[str, range]  # the positions of each variable's bits
+    # As collected by `CellReader`:
     rules: list[Bit]
     order: list[Bit]
     origin: dict[int, tuple[Sym, list[Bit]]]
@@ -165,20 +164,21 @@ class Row:
         return _changes(t, self.state[var], v, self.spans[var], self)
 
 
-def _changes(t: types.Type, old: Any, new: Any, at: range, row: Row) -> Iterator[tuple[int, Bit]]:
+def _changes(t: types.Type, old: Any, new: Any, span: range, row: Row) -> Iterator[tuple[int, Bit]]:
     if new is old:
         return
     if isinstance(t, types.MapOf) and len(old.cells) == len(new.cells):
-        width = len(at) // len(old.cells)
+        width = len(span) // len(old.cells)
         for i, (k, x) in enumerate(old.cells.items()):
-            yield from _changes(t.val, x, new.cells[k], at[i * width : (i + 1) * width], row)
+            yield from _changes(t.val, x, new.cells[k], span[i * width : (i + 1) * width], row)
         return
     if isinstance(new, Mask) and isinstance(old, Mask):
-        places = _bit_positions(t)
-        for k in (k for k, bit in old.bits.items() if new.bits.get(k) is not bit):
-            yield at[places[k]], new.bits.get(k, False)
+        positions = _bit_positions(t)
+        for element, bit in old.bits.items():
+            if new.bits.get(element) is not bit:
+                yield span[positions[element]], new.bits.get(element, False)
         return
-    for i, bit in zip(at, _bits(t, new, True, row.origin), strict=True):
+    for i, bit in zip(span, _bits(t, new, True, row.origin), strict=True):
         if bit is not row.bits[i] and (isinstance(bit, bool) or not bit.eq(row.bits[i])):
             yield i, bit
 
@@ -191,8 +191,8 @@ def _bit_positions(t: types.Set) -> dict[Value, int]:
 
 def unknown(vars: dict[str, types.Type], prefix: str = "") -> Row:
     """Unconstrained values of some variables."""
-    every = ((n, k, f"{prefix}{v}{n}") for v, t in vars.items() for n, k in _names(t))
-    named = list(islice(every, MAX_BITS + 1))  # naming all bits of a huge state would take long
+    all_names = ((n, k, f"{prefix}{v}{n}") for v, t in vars.items() for n, k in _names(t))
+    named = list(islice(all_names, MAX_BITS + 1))  # naming all bits of a huge state would take long
     if len(named) > MAX_BITS:
         raise TooLarge(f"a state has more than {MAX_BITS:,} bits")
     seen: set[str] = set()
@@ -240,9 +240,8 @@ def _names(t: types.Type) -> Iterator[tuple[str, str]]:
                 yield f".{i}!", FACT
                 yield from inner(i, e)
         case types.MapOf(k, e):
-            yield from (
-                (f"[{_text(x)}]{n}", kind) for x in types.values(k) for n, kind in _names(e)
-            )
+            for key in types.values(k):
+                yield from ((f"[{_text(key)}]{name}", kind) for name, kind in _names(e))
         case _ if t == types.BOOL:
             yield "", FACT
         case _ if types.card(t) > MAX_CASES:
@@ -263,39 +262,42 @@ def _text(v: Value) -> str:
     return render(v)
 
 
-# any value of the type, into bits
+# encoding values as bits
 
 
 def _bits(
-    t: types.Type, v: Any, on: Bit, origin: dict[int, tuple[Sym, list[Bit]]]
+    t: types.Type, v: Any, active: Bit, origin: dict[int, tuple[Sym, list[Bit]]]
 ) -> Iterator[Bit]:
-    known = origin.get(id(v))
-    if known is not None and known[0] is v:
-        yield from (both(on, bit) for bit in known[1])
+    """The bits of a value of type t, all false unless `on`."""
+    decoded, original_bits = origin.get(id(v), (None, []))
+    if decoded is v:
+        yield from (both(active, bit) for bit in original_bits)
         return
 
-    def inner(e: types.Type, x: Any, here: Bit) -> Iterator[Bit]:
-        return _bits(e, x, here, origin)
+    def inner(e: types.Type, x: Any, part_active: Bit) -> Iterator[Bit]:
+        return _bits(e, x, part_active, origin)
 
     match t:
         case types.Option(e):
-            present = both(on, v.present)
+            present = both(active, v.present)
             yield present
             yield from inner(e, v.payload, present)
         case types.Record(_, fs):
-            yield from (b for (_, e), x in zip(fs, v.parts, strict=True) for b in inner(e, x, on))
+            yield from (
+                b for (_, e), x in zip(fs, v.parts, strict=True) for b in inner(e, x, active)
+            )
         case types.Tuple(es):
-            yield from (b for e, x in zip(es, v.parts, strict=True) for b in inner(e, x, on))
+            yield from (b for e, x in zip(es, v.parts, strict=True) for b in inner(e, x, active))
         case types.Union(vs):
-            tags = {n: both(on, tag) for n, (tag, _) in v.variants.items()}
-            yield from _case_bits([r.name for r in vs], tags, on)
+            tags = {n: both(active, tag) for n, (tag, _) in v.variants.items()}
+            yield from _case_bits([r.name for r in vs], tags, active)
             for r in vs:
                 tag = tags.get(r.name, False)
                 yield from _blank(r) if tag is False else inner(r, v.variants[r.name][1], tag)
         case types.Set(e) if is_flat(t):
-            yield from (both(on, v.bits.get(k, False)) for k in types.values(e))
+            yield from (both(active, v.bits.get(k, False)) for k in types.values(e))
         case types.Set(e, int(cap)) | types.BagOf(e, int(cap)):
-            items = compacted(e, [(both(on, g), x) for g, x in v.items], origin)[:cap]
+            items = _compact(e, [(both(active, g), x) for g, x in v.items], origin)[:cap]
             for there, bits in items:
                 yield there
                 yield from bits
@@ -303,47 +305,47 @@ def _bits(
                 yield from (False, *_blank(e))
         case types.Seq(e, int(cap)):
             for i in range(cap):
-                there = both(on, v.longer(i))
+                there = both(active, v.longer(i))
                 yield there
                 yield from _blank(e) if there is False else inner(e, v.items[i], there)
         case types.MapOf(_, e):
-            yield from (b for x in v.cells.values() for b in inner(e, x, on))
+            yield from (b for x in v.cells.values() for b in inner(e, x, active))
         case _ if t == types.BOOL:
-            yield both(on, v)
+            yield both(active, v)
         case _:
-            yield from _case_bits(list(types.values(t)), v.cases, on)
+            yield from _case_bits(list(types.values(t)), v.cases, active)
 
 
-def _case_bits(keys: list[Any], cases: dict[Any, Bit], on: Bit) -> Iterator[Bit]:
+def _case_bits(keys: list[Any], cases: dict[Any, Bit], active: Bit) -> Iterator[Bit]:
     if len(keys) == 2:
-        yield both(on, cases.get(keys[1], False))
+        yield both(active, cases.get(keys[1], False))
     elif len(keys) > 2:
-        yield from (both(on, cases.get(k, False)) for k in keys)
+        yield from (both(active, cases.get(k, False)) for k in keys)
 
 
 def _blank(t: types.Type) -> list[Bit]:
     return [False for _ in _names(t)]
 
 
-def compacted(
-    e: types.Type, items: list[tuple[Bit, Sym]], origin: Any
+def _compact(
+    elem: types.Type, items: list[tuple[Bit, Sym]], origin: Any
 ) -> list[tuple[Bit, list[Bit]]]:
-    """The bits of the items that are present, moved to the front."""
-    rows = [(g, list(_bits(e, x, True, origin))) for g, x in items if g is not False]
+    """Moves the items that are present to the front. Returns the guard and bits of each slot."""
+    rows = [(guard, list(_bits(elem, x, True, origin))) for guard, x in items if guard is not False]
     rank: list[Bit] = [True]  # rank[n]: n of the items before this one are present
-    places: list[list[tuple[Bit, list[Bit]]]] = []
-    for g, bits in rows:
-        places.append([])
-        for n, here in enumerate(rank):
-            places[n].append((both(g, here), bits))
-        moved = [both(g, here) for here in rank]
-        stays = [both(negation(g), here) for here in rank]
-        rank = [either(a, b) for a, b in zip([*stays, False], [False, *moved], strict=True)]
+    slots: list[list[tuple[Bit, list[Bit]]]] = []  # for each slot, the items that may land in it
+    for guard, bits in rows:
+        slots.append([])
+        present = [both(guard, has_rank) for has_rank in rank]
+        absent = [both(negation(guard), has_rank) for has_rank in rank]
+        for slot, lands in zip(slots, present, strict=True):
+            slot.append((lands, bits))
+        rank = [either(a, b) for a, b in zip([*absent, False], [False, *present], strict=True)]
+
     width = len(rows[0][1]) if rows else 0
-    return [
-        (
-            any_of(g for g, _ in found),
-            [any_of(both(g, bits[i]) for g, bits in found) for i in range(width)],
-        )
-        for found in places
-    ]
+    compacted = []
+    for slot in slots:
+        is_used = any_of(lands for lands, _ in slot)
+        content = [any_of(both(lands, bits[i]) for lands, bits in slot) for i in range(width)]
+        compacted.append((is_used, content))
+    return compacted

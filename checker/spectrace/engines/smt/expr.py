@@ -1,7 +1,7 @@
-"""Total core expressions → symbolic values. Quantifiers are expanded over the possible elements of
-their domain, and constants are folded.
+"""Evaluates total core expressions to symbolic values.
 
-The rules of operators are in the operator table. Where an expression is undefined, its value is
+Quantifiers are expanded over the possible elements of their domain, and constants are folded. The
+rules of operators are in the operator table. Where an expression is undefined, its value is
 arbitrary: core/lower/lowering.py has put a Check before it.
 """
 
@@ -13,14 +13,14 @@ from spectrace.core.typed import ir
 from spectrace.core.typed.operators import TABLE
 from spectrace.core.typed.types import MapOf, Seq, Type, values
 from spectrace.engines.smt.bits import Bit, all_of, any_of, both, either, negation
-from spectrace.engines.smt.terms import FiniteMap, OneHot, Sym, junk, known
+from spectrace.engines.smt.terms import FiniteMap, OneHot, Sym, arbitrary, constant_value
 from spectrace.engines.smt.values import SymbolicOperations
 
 Env = dict[str, Sym]
 
 
 class FiniteExpressions(SymbolicOperations):
-    """Expressions over the variables of a state, and for step properties of the state after."""
+    """Evaluates expressions in a state. Primed variables are read from `after`."""
 
     def __init__(self, state: dict[str, Sym], after: dict[str, Sym] | None = None) -> None:
         self.state = state
@@ -49,13 +49,10 @@ class FiniteExpressions(SymbolicOperations):
                 return self._fold(e, env)
             case ir.Mapping():
                 assert isinstance(e.type, MapOf)
-                key = e.type.key
-                return FiniteMap(
-                    {
-                        k: self.value(e.body, {**env, e.name: self.constant(key, k)})
-                        for k in values(key)
-                    }
-                )
+                cells = {}
+                for key in values(e.type.key):
+                    cells[key] = self.value(e.body, {**env, e.name: self.constant(e.type.key, key)})
+                return FiniteMap(cells)
             case ir.Let():
                 return self.value(e.body, {**env, e.name: self.value(e.value, env)})
             case ir.Fit():
@@ -70,23 +67,29 @@ class FiniteExpressions(SymbolicOperations):
 
     def _quant(self, e: ir.Quant, env: Env) -> Bit:
         domain = self.each(e.domain.type, self.value(e.domain, env))
-        bodies = ((g, self.value(e.body, {**env, e.name: x})) for g, x in domain if g is not False)
+        bodies = (
+            (guard, self.value(e.body, {**env, e.name: x}))
+            for guard, x in domain
+            if guard is not False
+        )
         if e.kind == "forall":
-            return all_of(either(negation(g), b) for g, b in bodies)
-        return any_of(both(g, b) for g, b in bodies)
+            return all_of(either(negation(guard), b) for guard, b in bodies)
+        return any_of(both(guard, b) for guard, b in bodies)
 
     def _guarded_bodies(self, e: ir.SetOf | ir.Fold, env: Env) -> list[tuple[Bit, Sym]]:
         """(guard, body) for every element that may be in the domain and satisfy `where`."""
-        out = []
+        bodies = []
         domain = self.each(e.domain.type, self.value(e.domain, env))
         if isinstance(e, ir.Fold) and e.kind == "concat":
-            domain.sort(key=lambda one: known(one[1]))
-        for g, x in domain:
+            domain.sort(key=lambda pair: constant_value(pair[1]))
+        for guard, x in domain:
+            if guard is False:
+                continue
             inner = {**env, e.name: x}
-            kept = both(g, self.value(e.where, inner)) if g is not False else g
+            kept = both(guard, self.value(e.where, inner))
             if kept is not False:
-                out.append((kept, self.value(e.body, inner)))
-        return out
+                bodies.append((kept, self.value(e.body, inner)))
+        return bodies
 
     def _fold(self, e: ir.Fold, env: Env) -> Any:
         match e.kind:
@@ -96,34 +99,40 @@ class FiniteExpressions(SymbolicOperations):
                 bodies = self._guarded_bodies(e, env)
                 return self.set_of(
                     e.type,
-                    ((both(g, h), x) for g, s in bodies for h, x in self.each(e.body.type, s)),
+                    (
+                        (both(guard, h), x)
+                        for guard, s in bodies
+                        for h, x in self.each(e.body.type, s)
+                    ),
                 )
             case "concat":
                 assert isinstance(e.type, Seq)
                 bodies = self._guarded_bodies(e, env)
                 if isinstance(e.body, ir.Apply) and e.body.op == "seq" and len(e.body.args) == 1:
-                    return self.seq_of(e.type, [(g, s.items[0]) for g, s in bodies])
-                out = self.constant(e.type, ())
-                for g, s in bodies:
-                    out = self.choose(g, self.seq_concat(e.type, out, s), out)
-                return out
+                    return self.seq_of(e.type, [(guard, s.items[0]) for guard, s in bodies])
+                joined = self.constant(e.type, ())
+                for guard, s in bodies:
+                    joined = self.choose(guard, self.seq_concat(e.type, joined, s), joined)
+                return joined
         return self._extreme(e, env)
 
     def _sum(self, e: ir.Fold, env: Env) -> OneHot:
         zero = OneHot({0: True})
         total = zero
-        for g, x in self._guarded_bodies(e, env):
-            total = self.arith("add", total, self.choose(g, x, zero))
+        for guard, x in self._guarded_bodies(e, env):
+            total = self.arith("add", total, self.choose(guard, x, zero))
         return total
 
     def _extreme(self, e: ir.Fold, env: Env) -> Sym:
         t: Type = e.type
-        best: Sym = junk(t)
+        best: Sym = arbitrary(t)
         nonempty: Bit = False
-        for g, x in self._guarded_bodies(e, env):
-            better = e.kind == "only" or (
-                self.less(t, x, best) if e.kind == "min" else self.less(t, best, x)
-            )
-            best = self.choose(both(g, either(negation(nonempty), better)), x, best)
-            nonempty = either(nonempty, g)
+        for guard, x in self._guarded_bodies(e, env):
+            better: Bit = True  # for "only"
+            if e.kind == "min":
+                better = self.less(t, x, best)
+            elif e.kind == "max":
+                better = self.less(t, best, x)
+            best = self.choose(both(guard, either(negation(nonempty), better)), x, best)
+            nonempty = either(nonempty, guard)
         return best

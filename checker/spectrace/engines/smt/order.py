@@ -1,5 +1,4 @@
-"""Symmetry breaking for paths: the solver need not examine all paths that differ only by a
-permutation of identities.
+"""Symmetry breaking for paths: of those that differ by a permutation of identities, few remain.
 
 Permuting the identities of a sort gives a path of the same length with the same violations. So it
 suffices to examine paths in which the identities of each sort are first chosen in ascending order.
@@ -20,9 +19,10 @@ from spectrace.engines.smt.template import SymbolRenaming, Template, term
 
 
 def demand(xs: list[Id]) -> tuple[int, int]:
-    """Returns (need, used) for a step that chooses the identities xs of one sort. need: how many
-    must be in use before the step, so that xs skips none. used: the least number in use after
-    it.
+    """How many identities of a sort are in use around a step that chooses xs.
+
+    Returns how many must be in use before the step, so that xs skips none, and the least number in
+    use after it.
     """
     need = used = 0
     for x in xs:
@@ -33,18 +33,15 @@ def demand(xs: list[Id]) -> tuple[int, int]:
 
 
 class Order:
-    """Adds a bit to the template for each state of a path, sort and n: have n identities of the
-    sort been used?
-    """
+    """The symmetry-breaking constraints, over extra bits "n identities of a sort are in use"."""
 
     def __init__(self, template: Template) -> None:
         self.template = template
         self.counts = [
             (s, n) for s, size in template.program.instance.sorts.items() for n in range(1, size)
         ]
-        self.before, self.after = (
-            dict(zip(self.counts, self._row(p), strict=True)) for p in ("now", "next")
-        )
+        self.before = dict(zip(self.counts, self._row("now"), strict=True))
+        self.after = dict(zip(self.counts, self._row("next"), strict=True))
 
     def _row(self, at: int | str) -> list[z3.BoolRef]:
         return [z3.Bool(f"{at} {n} of {s} used") for s, n in self.counts]
@@ -56,27 +53,25 @@ class Order:
         return [z3.Not(used) for (sort, n), used in bits if Id(sort, n - 1) not in fixed]
 
     def at(self, step: int) -> z3.BoolRef:
-        """The constraint on step `step` of a path: each identity that it chooses is in use already,
-        or the least unused one.
-        """
+        """The constraint that each identity a step chooses is in use, or is the next unused one."""
         old = [*self.template.selectors, *self.before.values(), *self.after.values()]
-        return SymbolRenaming(
-            old, [*self.template.selected(step), *self._row(step), *self._row(step + 1)]
-        )(self.relation)
+        new = [*self.template.selected(step), *self._row(step), *self._row(step + 1)]
+        return SymbolRenaming(old, new)(self.relation)
 
     @cached_property
     def relation(self) -> z3.BoolRef:
-        need: dict[tuple[str, int], list[Bit]] = {c: [] for c in self.counts}
-        give: dict[tuple[str, int], list[Bit]] = {c: [] for c in self.counts}
-        for r, selected in zip(self.template.rules, self.template.selectors, strict=True):
-            for sort in {x.sort for x in r.chosen}:
-                before, after = demand([x for x in r.chosen if x.sort == sort])
+        needed_by: dict[tuple[str, int], list[Bit]] = {c: [] for c in self.counts}
+        provided_by: dict[tuple[str, int], list[Bit]] = {c: [] for c in self.counts}
+        for rule, selected in zip(self.template.rules, self.template.selectors, strict=True):
+            for sort in {x.sort for x in rule.chosen}:
+                before, after = demand([x for x in rule.chosen if x.sort == sort])
                 if before:
-                    need[sort, before].append(selected)
+                    needed_by[sort, before].append(selected)
                 for n in range(1, after + 1):
-                    give.get((sort, n), []).append(selected)
-        allowed = [either(self.before[c], negation(any_of(need[c]))) for c in self.counts]
+                    provided_by.get((sort, n), []).append(selected)
+        allowed = [either(self.before[c], negation(any_of(needed_by[c]))) for c in self.counts]
         counted = [
-            either(negation(self.after[c]), any_of([self.before[c], *give[c]])) for c in self.counts
+            either(negation(self.after[c]), any_of([self.before[c], *provided_by[c]]))
+            for c in self.counts
         ]
         return term(all_of([*allowed, *counted]))

@@ -1,8 +1,8 @@
-"""Actions → rules, by symbolic execution. Each combination of choices (parameters, the message,
-`choose`) gives a rule: a guard, and new values for the variables that it writes.
+"""Translates actions into rules by symbolic execution.
 
-The program must be total (core/lower/lowering.py): a failing Check gives a fault, with the
-condition under which it is reached.
+Each combination of choices (parameters, the message, `choose`) gives a rule: a guard, and new
+values for the variables that it writes. The program must be total (core/lower/lowering.py): a
+failing Check gives a fault, with the condition under which it is reached.
 """
 
 from __future__ import annotations
@@ -27,22 +27,27 @@ from spectrace.core.typed.types import MapOf, Record, Seq, Type
 from spectrace.core.typed.values import Id, Rec, Value
 from spectrace.engines.smt.bits import Bit, all_of, both, either, negation
 from spectrace.engines.smt.expr import Env, FiniteExpressions
-from spectrace.engines.smt.terms import Mask, Sym, TooLarge, chosen_of, is_flat, junk, known
+from spectrace.engines.smt.terms import (
+    Mask,
+    Sym,
+    TooLarge,
+    arbitrary,
+    constant_value,
+    is_flat,
+    merge,
+)
 
 MAX_RULES = 1 << 13
 
 
 @dataclass(frozen=True)
 class Rule:
-    """One path through an action.
-
-    after: the new values of written variables. chosen: the identities among the choices.
-    """
+    """One path through an action."""
 
     action: int
     guard: Bit
-    after: dict[str, Sym]
-    chosen: tuple[Id, ...] = ()
+    after: dict[str, Sym]  # the new values of the variables that it writes
+    chosen: tuple[Id, ...] = ()  # the identities among its choices
 
 
 @dataclass(frozen=True)
@@ -112,10 +117,10 @@ class RuleBuilder:
     ) -> Iterator[ExecutionPath]:
         domain = here.value(s.domain, path.env)
         flat = isinstance(domain, Mask) and is_flat(s.domain.type)  # then each choice is a constant
-        for g, x in here.each(s.domain.type, domain):
-            chosen = (*path.chosen, *identities(known(x))) if flat else path.chosen
+        for in_domain, x in here.each(s.domain.type, domain):
+            chosen = (*path.chosen, *identities(constant_value(x))) if flat else path.chosen
             yield replace(
-                path, guard=both(path.guard, g), env={**path.env, s.name: x}, chosen=chosen
+                path, guard=both(path.guard, in_domain), env={**path.env, s.name: x}, chosen=chosen
             )
 
     def _fault(self, guard: Bit, s: Check) -> None:
@@ -135,11 +140,8 @@ class RuleBuilder:
                 return here.with_part(old, i, put(here.part(old, i), t.fields[i][1], rest[1:]))
             assert isinstance(t, MapOf | Seq)
             key = here.value(at, path.env)
-            return here.with_index(
-                old,
-                key,
-                put(here.index(old, key), t.val if isinstance(t, MapOf) else t.elem, rest[1:]),
-            )
+            item_type = t.val if isinstance(t, MapOf) else t.elem
+            return here.with_index(old, key, put(here.index(old, key), item_type, rest[1:]))
 
         new = put(path.state[s.var], self.vars[s.var], s.path)
         return replace(path, state={**path.state, s.var: new}, written=path.written | {s.var})
@@ -147,45 +149,45 @@ class RuleBuilder:
     def _if(
         self, s: IfStmt, path: ExecutionPath, here: FiniteExpressions
     ) -> Iterator[ExecutionPath]:
-        """Branches without `choose` or `require` are merged into one path; otherwise each becomes a
-        path of its own.
-        """
-        c: Bit = here.value(s.cond, path.env)
-        if isinstance(c, bool):
-            yield from self.run(s.then if c else s.orelse, path)
+        """Runs an `if`. Its branches are merged, unless one has a `choose` or a `require`."""
+        condition: Bit = here.value(s.cond, path.env)
+        if isinstance(condition, bool):
+            yield from self.run(s.then if condition else s.orelse, path)
             return
-        yes = replace(path, guard=both(path.guard, c))
-        no = replace(path, guard=both(path.guard, negation(c)))
+        then_path = replace(path, guard=both(path.guard, condition))
+        else_path = replace(path, guard=both(path.guard, negation(condition)))
         if not (_has_single_path(s.then) and _has_single_path(s.orelse)):
-            yield from self.run(s.then, yes)
-            yield from self.run(s.orelse, no)
+            yield from self.run(s.then, then_path)
+            yield from self.run(s.orelse, else_path)
             return
-        ends = [*self.run(s.then, yes), *self.run(s.orelse, no)]
+        ends = [*self.run(s.then, then_path), *self.run(s.orelse, else_path)]
         if len(ends) < 2:
             yield from ends
             return
         a, b = ends
         written = a.written | b.written
-        state = {**path.state, **{v: _merge(c, a.state[v], b.state[v]) for v in written}}
+        state = {**path.state, **{v: _merge(condition, a.state[v], b.state[v]) for v in written}}
         yield ExecutionPath(either(a.guard, b.guard), state, path.env, written, path.chosen)
 
     def _for_all(self, s: ForAll, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:
         """Unrolls the loop. The front end has checked that the body has a single path."""
-        for g, x in here.each(s.domain.type, here.value(s.domain, path.env)):
-            if g is False or path.guard is False:
+        for in_domain, x in here.each(s.domain.type, here.value(s.domain, path.env)):
+            if in_domain is False or path.guard is False:
                 continue
-            inner = replace(path, guard=both(path.guard, g), env={**path.env, s.name: x})
+            inner = replace(path, guard=both(path.guard, in_domain), env={**path.env, s.name: x})
             ends = list(self.run(s.body, inner))
-            out = both(path.guard, negation(g))
+            skipped = both(path.guard, negation(in_domain))
             if not ends:
-                path = replace(path, guard=out)
+                path = replace(path, guard=skipped)
                 continue
             (end,) = ends
             state = {
-                v: _merge(g, end.state[v], x) if v in end.written else x
+                v: _merge(in_domain, end.state[v], x) if v in end.written else x
                 for v, x in path.state.items()
             }
-            path = ExecutionPath(either(end.guard, out), state, path.env, end.written, path.chosen)
+            path = ExecutionPath(
+                either(end.guard, skipped), state, path.env, end.written, path.chosen
+            )
         return path
 
 
@@ -202,16 +204,17 @@ def identities(v: Value) -> Iterator[Id]:
 
 
 def _merge(c: Bit, a: Sym, b: Sym) -> Sym:
-    return a if a is b else chosen_of(c, a, b)
+    return a if a is b else merge(c, a, b)
 
 
 def _has_single_path(body: tuple[Stmt, ...]) -> bool:
     """Is the block free of `require` and `choose`, so that it has a single path?"""
-    return not any(
-        isinstance(s, Require | Choose)
-        or (isinstance(s, IfStmt) and not (_has_single_path(s.then) and _has_single_path(s.orelse)))
-        for s in body
-    )
+    for s in body:
+        if isinstance(s, Require | Choose):
+            return False
+        if isinstance(s, IfStmt) and not _has_single_path((*s.then, *s.orelse)):
+            return False
+    return True
 
 
 def rules(program: Program, state: dict[str, Sym]) -> tuple[list[Rule], list[FaultRule]]:
@@ -230,8 +233,9 @@ def rules(program: Program, state: dict[str, Sym]) -> tuple[list[Rule], list[Fau
 
 
 class _InitialRunner(RuleBuilder):
-    """Runs the initial statements. A choice becomes a solver variable instead of a fork, since
-    processes choose independently.
+    """Runs the initial statements.
+
+    A choice becomes a solver variable instead of a fork, since processes choose independently.
     """
 
     def __init__(self, vars: dict[str, Type], prefix: str = "start") -> None:
@@ -256,20 +260,21 @@ class _InitialRunner(RuleBuilder):
 def initial(
     program: Program, body: Sequence[Stmt] | None = None
 ) -> tuple[dict[str, Sym], list[Bit]]:
-    """The initial state (or the state after `body`, a part of the initial statements), and the
-    constraints on its variables.
+    """The initial state, and the constraints on its choices.
+
+    body: if given, only these initial statements are run.
     """
-    starter = _InitialRunner(program.vars)
-    nothing = {v: junk(t) for v, t in program.vars.items()}
-    ends = list(
-        starter.run(
-            program.initial if body is None else tuple(body), ExecutionPath(True, nothing, {})
-        )
-    )
+    runner = _InitialRunner(program.vars)
+    start = _uninitialised(program)
+    ends = list(runner.run(program.initial if body is None else tuple(body), start))
     if not ends:
-        return nothing, [False]
+        return start.state, [False]
     (end,) = ends
-    return end.state, [end.guard, *starter.rules]
+    return end.state, [end.guard, *runner.rules]
+
+
+def _uninitialised(program: Program) -> ExecutionPath:
+    return ExecutionPath(True, {name: arbitrary(t) for name, t in program.vars.items()}, {})
 
 
 def initial_faults(program: Program) -> list[ExecutionPath]:
@@ -277,6 +282,5 @@ def initial_faults(program: Program) -> list[ExecutionPath]:
     if not any(isinstance(s, Check) for s in program.initial):
         return []
     runner = _InitialRunner(program.vars, "before a fault")
-    nothing = {v: junk(t) for v, t in program.vars.items()}
-    list(runner.run(program.initial, ExecutionPath(True, nothing, {})))
+    list(runner.run(program.initial, _uninitialised(program)))
     return [path for path in runner.failed if path.guard is not False]

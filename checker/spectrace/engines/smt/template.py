@@ -24,6 +24,7 @@ from spectrace.engines.smt.cells import Row, unknown
 from spectrace.engines.smt.direct import CONTEXT, variable
 from spectrace.engines.smt.expr import FiniteExpressions
 from spectrace.engines.smt.rules import FaultRule, Rule, initial, rules
+from spectrace.engines.smt.terms import plain
 
 
 def term(b: Bit) -> z3.BoolRef:
@@ -48,15 +49,11 @@ class SymbolRenaming:
 
 @dataclass(frozen=True)
 class Bad:
-    """A violation.
+    """A possible violation."""
 
-    rank, index: decide which of several is reported (verdict.Finding). when: the condition for it
-    to occur.
-    """
-
-    rank: str
+    rank: str  # with `index`, decides which of several violations is reported
     index: int
-    when: Bit
+    when: Bit  # the condition under which it occurs
     property: str | None = None
     site: ErrorSite | None = None
     action: int | None = None
@@ -115,9 +112,9 @@ class Template:
         return all_of([*rule, *(self._has_value(v, state[v]) for v in self.program.vars)])
 
     def _has_value(self, var: str, value: object) -> Bit:
-        mine = self.pre.spans[var]
+        positions = self.pre.spans[var]
         new = self.pre.write(var, self.program.vars[var], value)
-        return all_of(same(self.pre.bits[i], b) for i, b in zip(mine, new, strict=True))
+        return all_of(same(self.pre.bits[i], b) for i, b in zip(positions, new, strict=True))
 
     @cached_property
     def inside(self) -> Bit:
@@ -128,7 +125,7 @@ class Template:
     @cached_property
     def enabled(self) -> Bit:
         """Some action is enabled, or runs into a fault."""
-        return any_of([*(r.guard for r in self.rules), *(f.guard for f in self.faults)])
+        return any_of([*(rule.guard for rule in self.rules), *(f.guard for f in self.faults)])
 
     @cached_property
     def stuck(self) -> Bit:
@@ -163,17 +160,14 @@ class Template:
         """Violations of a step: of step properties, and their faults."""
         violations: list[Bad] = []
         for i, s in enumerate(self.program.steps):
-            defined, faults = self._checked(s)
-            violations.append(
-                Bad("step", i, both(defined, negation(self._step.value(s.expr, {}))), s.name)
-            )
+            defined, faults = self._definedness(s)
+            violated = both(defined, negation(self._step.value(s.expr, {})))
+            violations.append(Bad("step", i, violated, s.name))
             violations += [Bad("fault", STEP_RANK + i, bit, s.name, site) for bit, site in faults]
         return violations
 
-    def _checked(self, s: StepCheck) -> tuple[Bit, list[tuple[Bit, ErrorSite]]]:
-        """The condition under which a step property is defined, and its faults with their
-        conditions.
-        """
+    def _definedness(self, s: StepCheck) -> tuple[Bit, list[tuple[Bit, ErrorSite]]]:
+        """The condition that a step property is defined, and that of each of its faults."""
         defined: Bit = True
         faults = []
         for c in s.checks:
@@ -186,27 +180,28 @@ class Template:
 
     @cached_property
     def relation(self) -> list[Bit]:
-        """At most one rule is selected; its guard is true, and only the bits that it writes
-        change.
+        """The transition relation.
+
+        At most one rule is selected; its guard is true, and only the bits that it writes change.
         """
         writers: list[list[z3.BoolRef]] = [[] for _ in self.pre.bits]
-        out = _at_most_one(self.selectors, self.ladder)
-        for r, s in zip(self.rules, self.selectors, strict=True):
-            out.append(either(negation(s), r.guard))
-            for i, new in self.writes(r):
+        constraints = _at_most_one(self.selectors, self.ladder)
+        for rule, s in zip(self.rules, self.selectors, strict=True):
+            constraints.append(either(negation(s), rule.guard))
+            for i, new in self.writes(rule):
                 writers[i].append(s)
-                out.append(either(negation(s), same(self.post.bits[i], new)))
+                constraints.append(either(negation(s), same(self.post.bits[i], new)))
         frame = (
             either(same(old, new), any_of(w))
             for old, new, w in zip(self.pre.bits, self.post.bits, writers, strict=True)
         )
-        return [b for b in (*out, *frame) if b is not True]
+        return [b for b in (*constraints, *frame) if b is not True]
 
-    def writes(self, r: Rule) -> list[tuple[int, Bit]]:
+    def writes(self, rule: Rule) -> list[tuple[int, Bit]]:
         """(position, new value) of each bit that a rule changes."""
         return [
             change
-            for v, value in r.after.items()
+            for v, value in rule.after.items()
             for change in self.pre.changes(v, self.program.vars[v], value)
         ]
 
@@ -217,7 +212,9 @@ class Template:
 
     def action(self, i: int) -> Bit:
         """A rule of this action is selected."""
-        return any_of(s for r, s in zip(self.rules, self.selectors, strict=True) if r.action == i)
+        return any_of(
+            s for rule, s in zip(self.rules, self.selectors, strict=True) if rule.action == i
+        )
 
     @cached_property
     def changes(self) -> Bit:
@@ -229,9 +226,7 @@ class Template:
     # paths
 
     def at(self, b: Bit, step: int) -> z3.BoolRef:
-        """A term of the template, renamed for step `step` of a path (0: from the first state to the
-        second).
-        """
+        """Renames a term of the template for a step of a path. Step 0 leaves the first state."""
         return term(b) if isinstance(b, bool) else self._renaming(step)(b)
 
     def _renaming(self, step: int) -> SymbolRenaming:
@@ -275,16 +270,13 @@ class Template:
     def state(self, model: z3.ModelRef, n: int) -> State:
         """State n of a path in a model of Z3."""
         bits = zip(self._bit_names, self.row(n), strict=True)
-        return self.plain(
-            {name: z3.is_true(model.eval(x, model_completion=True)) for name, x in bits}
-        )
+        values = {name: z3.is_true(model.eval(bit, model_completion=True)) for name, bit in bits}
+        return self.plain(values)
 
-    def plain(self, on: dict[str, bool]) -> State:
-        """The state that some bits encode. on: the value of each bit, by its name."""
-        value = _Evaluator(on)
-        from spectrace.engines.smt.terms import plain
-
-        return {v: plain(value, s) for v, s in self.pre.state.items()}
+    def plain(self, values: dict[str, bool]) -> State:
+        """Decodes a state from the value of each bit, by its name."""
+        is_true = _Evaluator(values)
+        return {var: plain(is_true, value) for var, value in self.pre.state.items()}
 
 
 class _Evaluator:
@@ -305,9 +297,9 @@ class _Evaluator:
 
 def _at_most_one(bits: list[z3.BoolRef], seen: list[z3.BoolRef]) -> list[Bit]:
     """The ladder encoding of at-most-one: seen[i] is true if any of bits[0..i] is."""
-    out: list[Bit] = [either(negation(b), s) for b, s in zip(bits, seen, strict=False)]
-    out += [either(negation(a), b) for a, b in pairwise(seen)]
-    return out + [negation(both(s, b)) for s, b in zip(seen, bits[1:], strict=True)]
+    constraints: list[Bit] = [either(negation(b), s) for b, s in zip(bits, seen, strict=False)]
+    constraints += [either(negation(a), b) for a, b in pairwise(seen)]
+    return constraints + [negation(both(s, b)) for s, b in zip(seen, bits[1:], strict=True)]
 
 
 __all__ = ["Bad", "FaultRule", "Template", "term"]

@@ -13,7 +13,16 @@ from typing import Any
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.typed import types
 from spectrace.core.typed.values import Bag, Map, Rec, Value
-from spectrace.engines.smt.bits import Bit, all_of, any_of, both, chosen, either, negation, same
+from spectrace.engines.smt.bits import (
+    Bit,
+    all_of,
+    any_of,
+    both,
+    either,
+    if_then_else,
+    negation,
+    same,
+)
 
 MAX_CASES = 1 << 16  # the most cases of a value, and the most pairs of cases in an operation
 MASK_DOMAIN = 256  # sets over a domain up to this size have a bit for each possible element
@@ -97,7 +106,7 @@ class FiniteSequence:
         return any_of(bit for n, bit in self.length.cases.items() if n > i)
 
 
-Sym = Any  # Bit | OneHot | Maybe | Product | OneOf | Mask | Slots | Table | Sequence
+Sym = Any  # a Bit, or one of the classes above
 
 
 def is_flat(t: types.Type) -> bool:
@@ -108,35 +117,37 @@ def is_flat(t: types.Type) -> bool:
         return True
 
 
-def junk(t: types.Type) -> Sym:
+def arbitrary(t: types.Type) -> Sym:
     """An arbitrary value of a type."""
     match t:
         case types.Bool():
             return False
         case types.Option(e):
-            return Maybe(False, junk(e))
+            return Maybe(False, arbitrary(e))
         case types.Record(name, fs):
-            return Product(name, tuple(junk(e) for _, e in fs))
+            return Product(name, tuple(arbitrary(e) for _, e in fs))
         case types.Tuple(es):
-            return Product(None, tuple(map(junk, es)))
+            return Product(None, tuple(map(arbitrary, es)))
         case types.Set() | types.BagOf():
             return Mask({}) if is_flat(t) else SlotList((), isinstance(t, types.BagOf))
         case types.MapOf(k, e):
-            return FiniteMap({x: junk(e) for x in types.values(k)})
+            return FiniteMap({x: arbitrary(e) for x in types.values(k)})
         case types.Seq(e):
             return FiniteSequence(OneHot({0: True}), (), e)
     return FiniteUnion({}) if hasattr(t, "variants") else OneHot({})
 
 
-def one_hot(found: Iterable[tuple[Any, Bit]]) -> OneHot:
+def one_hot(pairs: Iterable[tuple[Any, Bit]]) -> OneHot:
     """A one-hot value from (value, condition) pairs."""
-    every: dict[Any, list[Bit]] = {}
-    for k, bit in found:
+    conditions: dict[Any, list[Bit]] = {}
+    for value, bit in pairs:
         if bit is not False:
-            every.setdefault(k, []).append(bit)
-    bits = {k: any_of(bs) for k, bs in every.items()}
-    sure = next((k for k, bit in bits.items() if bit is True), None)
-    return OneHot(bits) if sure is None else OneHot({sure: True})
+            conditions.setdefault(value, []).append(bit)
+    bits = {value: any_of(alternatives) for value, alternatives in conditions.items()}
+    for value, bit in bits.items():
+        if bit is True:
+            return OneHot({value: True})
+    return OneHot(bits)
 
 
 def at_most(n: int, bits: Iterable[Bit]) -> Bit:
@@ -148,94 +159,90 @@ def at_most(n: int, bits: Iterable[Bit]) -> Bit:
 
 
 def count(bits: Iterable[Bit]) -> OneHot:
-    """How many are true."""
-    sure, out = 0, {0: True}  # type: tuple[int, dict[int, Bit]]
-    for b in bits:
-        if isinstance(b, bool):
-            sure += b
-        else:
-            steps = [((n, both(x, negation(b))), (n + 1, both(x, b))) for n, x in out.items()]
-            out = one_hot(step for pair in steps for step in pair).cases
-    return OneHot({n + sure: x for n, x in out.items()})
+    """The number of true bits."""
+    constant = 0  # of those that are known to be true
+    totals: dict[int, Bit] = {0: True}  # of the others
+    for bit in bits:
+        if isinstance(bit, bool):
+            constant += bit
+            continue
+        pairs = []
+        for n, has_total in totals.items():
+            pairs.append((n, both(has_total, negation(bit))))
+            pairs.append((n + 1, both(has_total, bit)))
+        totals = one_hot(pairs).cases
+    return OneHot({n + constant: has_total for n, has_total in totals.items()})
 
 
 # choosing
 
 
-def chosen_of(c: Bit, a: Sym, b: Sym) -> Sym:
+def merge(c: Bit, a: Sym, b: Sym) -> Sym:
     """a if c else b, part by part."""
     if isinstance(c, bool):
         return a if c else b
     if _is_bit(a):
-        return chosen(c, a, b)
+        return if_then_else(c, a, b)
     return _mux([(c, a), (negation(c), b)])
 
 
 def pick(alternatives: list[tuple[Bit, Sym]], among: FiniteMap | FiniteSequence) -> Sym:
-    """The value whose guard is true; if there is none, an arbitrary value of the element type of
-    `among`.
-    """
+    """The value whose guard is true, or else an arbitrary value of the item type of `among`."""
     alternatives = [(g, x) for g, x in alternatives if g is not False]
-    sure = [x for g, x in alternatives if g is True]
-    if sure:
-        return sure[0]
+    certain = [x for g, x in alternatives if g is True]
+    if certain:
+        return certain[0]
     if alternatives:
         return _mux(alternatives)
-    return next(iter(among.cells.values())) if isinstance(among, FiniteMap) else junk(among.elem)
+    return (
+        next(iter(among.cells.values())) if isinstance(among, FiniteMap) else arbitrary(among.elem)
+    )
 
 
-def _mux(found: list[tuple[Bit, Any]]) -> Any:
-    first = found[0][1]
-    if all(x is first for _, x in found):
+def _mux(choices: list[tuple[Bit, Any]]) -> Any:
+    """A multiplexer: the value whose guard is true. The guards must exclude each other."""
+    first = choices[0][1]
+    if all(x is first for _, x in choices):
         return first
     match first:
         case OneHot():
-            return one_hot((k, both(g, bit)) for g, x in found for k, bit in x.cases.items())
+            return one_hot((k, both(g, bit)) for g, x in choices for k, bit in x.cases.items())
         case Maybe():
-            return Maybe(
-                _mux([(g, x.present) for g, x in found]), _mux([(g, x.payload) for g, x in found])
-            )
+            present = _mux([(g, x.present) for g, x in choices])
+            payload = _mux([(g, x.payload) for g, x in choices])
+            return Maybe(present, payload)
         case Product():
-            return Product(
-                first.name,
-                tuple(_mux([(g, x.parts[i]) for g, x in found]) for i in range(len(first.parts))),
-            )
+            parts = [_mux([(g, x.parts[i]) for g, x in choices]) for i in range(len(first.parts))]
+            return Product(first.name, tuple(parts))
         case FiniteUnion():
-            return FiniteUnion(
-                {
-                    n: _mux_variant(n, found)
-                    for n in dict.fromkeys(n for _, x in found for n in x.variants)
-                }
-            )
+            names = dict.fromkeys(name for _, x in choices for name in x.variants)
+            return FiniteUnion({name: _mux_variant(name, choices) for name in names})
         case Mask():
-            keys = dict.fromkeys(k for _, x in found for k in x.bits)
-            return Mask({k: any_of(both(g, x.bits.get(k, False)) for g, x in found) for k in keys})
+            keys = dict.fromkeys(k for _, x in choices for k in x.bits)
+            bits = {k: any_of(both(g, x.bits.get(k, False)) for g, x in choices) for k in keys}
+            return Mask(bits)
         case SlotList():
-            return SlotList(
-                tuple(_mux_slot(i, found) for i in range(max(len(x.items) for _, x in found))),
-                first.bag,
-            )
+            longest = max(len(x.items) for _, x in choices)
+            return SlotList(tuple(_mux_slot(i, choices) for i in range(longest)), first.bag)
         case FiniteMap():
-            return FiniteMap({k: _mux([(g, x.cells[k]) for g, x in found]) for k in first.cells})
+            return FiniteMap({k: _mux([(g, x.cells[k]) for g, x in choices]) for k in first.cells})
         case FiniteSequence():
-            length = _mux([(g, x.length) for g, x in found])
-            longest = max(len(x.items) for _, x in found)
-            items = tuple(
-                _mux([(g, x.items[i]) for g, x in found if i < len(x.items)])
-                for i in range(longest)
-            )
-            return FiniteSequence(length, items, first.elem)
-    return any_of(both(g, x) for g, x in found)
+            length = _mux([(g, x.length) for g, x in choices])
+            items = []
+            for i in range(max(len(x.items) for _, x in choices)):
+                items.append(_mux([(g, x.items[i]) for g, x in choices if i < len(x.items)]))
+            return FiniteSequence(length, tuple(items), first.elem)
+    return any_of(both(g, x) for g, x in choices)
 
 
-def _mux_variant(name: str, found: list[tuple[Bit, Any]]) -> tuple[Bit, Any]:
-    have = [(g, *x.variants[name]) for g, x in found if name in x.variants]
-    return any_of(both(g, tag) for g, tag, _ in have), _mux([(g, x) for g, _, x in have])
+def _mux_variant(name: str, choices: list[tuple[Bit, Any]]) -> tuple[Bit, Any]:
+    present = [(g, *x.variants[name]) for g, x in choices if name in x.variants]
+    return any_of(both(g, tag) for g, tag, _ in present), _mux([(g, x) for g, _, x in present])
 
 
-def _mux_slot(i: int, found: list[tuple[Bit, Any]]) -> tuple[Bit, Any]:
-    have = [(g, *x.items[i]) for g, x in found if i < len(x.items)]
-    return any_of(both(g, there) for g, there, _ in have), _mux([(g, x) for g, _, x in have])
+def _mux_slot(i: int, choices: list[tuple[Bit, Any]]) -> tuple[Bit, Any]:
+    present = [(g, *x.items[i]) for g, x in choices if i < len(x.items)]
+    return any_of(both(g, used) for g, used, _ in present), _mux([(g, x) for g, _, x in present])
 
 
 # equality
@@ -248,21 +255,21 @@ def _is_bit(v: Sym) -> bool:
 
 
 def equal(a: Any, b: Any) -> Bit:
-    """The same value?"""
+    """a == b"""
     match a:
         case OneHot():
             return _equal_cases(a.cases, b.cases)
         case Maybe():
-            return both(
-                same(a.present, b.present), either(negation(a.present), equal(a.payload, b.payload))
-            )
+            same_presence = same(a.present, b.present)
+            return both(same_presence, either(negation(a.present), equal(a.payload, b.payload)))
         case Product():
             return all_of(equal(x, y) for x, y in zip(a.parts, b.parts, strict=True))
         case FiniteUnion():
             pairs = [(*a.variants[n], *b.variants[n]) for n in a.variants if n in b.variants]
             return any_of(
-                all_of((p, q, equal(x, y))) if p is not False and q is not False else False
-                for p, x, q, y in pairs
+                all_of((a_tag, b_tag, equal(x, y)))
+                for a_tag, x, b_tag, y in pairs
+                if a_tag is not False and b_tag is not False
             )
         case Mask():
             return _all_same(a.bits, b.bits)
@@ -298,33 +305,32 @@ def occurs(x: Sym, items: Iterable[tuple[Bit, Sym]]) -> Bit:
 
 def _equal_slots(a: SlotList, b: SlotList) -> Bit:
     if not a.bag:
-        return both(
-            *(
-                all_of(either(negation(g), occurs(x, q.items)) for g, x in p.items)
-                for p, q in ((a, b), (b, a))
-            )
-        )
-    numbers = (
-        [count(both(g, equal(e, x)) for g, e in v.items).cases for v in (a, b)]
-        for _, x in (*a.items, *b.items)
-    )
+        return both(_is_subset(a, b), _is_subset(b, a))
     return all_of(
-        either(negation(g), _all_same(*ns))
-        for (g, _), ns in zip((*a.items, *b.items), numbers, strict=True)
+        either(negation(guard), _all_same(multiplicity(x, a).cases, multiplicity(x, b).cases))
+        for guard, x in (*a.items, *b.items)
     )
+
+
+def _is_subset(a: SlotList, b: SlotList) -> Bit:
+    return all_of(either(negation(guard), occurs(x, b.items)) for guard, x in a.items)
+
+
+def multiplicity(x: Sym, bag: SlotList) -> OneHot:
+    """How often x occurs in a bag."""
+    return count(both(guard, equal(item, x)) for guard, item in bag.items)
 
 
 def is_value(v: Any, x: Value) -> Bit:
-    """Is it this plain value?"""
+    """Is the symbolic value v equal to the plain value x?"""
     match v:
         case OneHot():
             return v.cases.get(x, False)
         case Maybe():
             return negation(v.present) if x is None else both(v.present, is_value(v.payload, x))
         case Product():
-            return all_of(
-                is_value(p, y) for p, y in zip(v.parts, x.values if v.name else x, strict=True)
-            )
+            pairs = zip(v.parts, x.values if v.name else x, strict=True)
+            return all_of(is_value(part, y) for part, y in pairs)
         case FiniteUnion():
             tag, record = v.variants.get(x.name, (False, None))
             return False if tag is False else both(tag, is_value(record, x))
@@ -344,10 +350,10 @@ def is_value(v: Any, x: Value) -> Bit:
     return same(v, bool(x))
 
 
-def within_mask(x: Sym, s: Mask) -> Bit:
-    """Is it an element?"""
+def in_mask(x: Sym, s: Mask) -> Bit:
+    """Is x an element of the set?"""
     try:
-        return s.bits.get(known(x), False)
+        return s.bits.get(constant_value(x), False)
     except ValueError:
         return any_of(both(bit, is_value(x, k)) for k, bit in s.bits.items())
 
@@ -361,12 +367,10 @@ def cases(v: Any) -> list[tuple[Value, Bit]]:
         case OneHot():
             return list(v.cases.items())
         case Maybe():
-            some = (
-                []
-                if v.present is False
-                else [(x, both(v.present, bit)) for x, bit in cases(v.payload)]
-            )
-            return [(x, bit) for x, bit in [(None, negation(v.present)), *some] if bit is not False]
+            options: list[tuple[Value, Bit]] = [(None, negation(v.present))]
+            if v.present is not False:
+                options += [(x, both(v.present, bit)) for x, bit in cases(v.payload)]
+            return [(x, bit) for x, bit in options if bit is not False]
         case Product():
             return [(Rec(v.name, xs) if v.name else xs, bit) for xs, bit in _cross(v.parts)]
         case FiniteUnion():
@@ -397,24 +401,24 @@ def cases(v: Any) -> list[tuple[Value, Bit]]:
 
 
 def _cross(parts: Iterable[Any]) -> list[tuple[tuple[Value, ...], Bit]]:
-    out: list[tuple[tuple[Value, ...], Bit]] = [((), True)]
+    """Every combination of plain values of the parts, with its condition."""
+    combinations: list[tuple[tuple[Value, ...], Bit]] = [((), True)]
     for p in parts:
         inner = cases(p)
-        check_cases(len(out) * len(inner), "distinct values")
-        out = [((*xs, x), both(b, bit)) for xs, b in out for x, bit in inner]
-    return out
+        check_cases(len(combinations) * len(inner), "distinct values")
+        combinations = [((*xs, x), both(b, bit)) for xs, b in combinations for x, bit in inner]
+    return combinations
 
 
 def _slot_cases(v: SlotList) -> list[tuple[Value, Bit]]:
-    every: dict[Value, list[Bit]] = {}
+    conditions: dict[Value, list[Bit]] = {}
     for slots, bit in _cross(Maybe(g, Product(None, (x,))) for g, x in v.items):
-        every.setdefault(_collect(v, [slot[0] for slot in slots if slot is not None]), []).append(
-            bit
-        )
-    return [(x, any_of(bits)) for x, bits in every.items()]
+        collection = _collect(v, [slot[0] for slot in slots if slot is not None])
+        conditions.setdefault(collection, []).append(bit)
+    return [(x, any_of(bits)) for x, bits in conditions.items()]
 
 
-def known(v: Any) -> Value:
+def constant_value(v: Any) -> Value:
     """The plain value of a constant. Raises ValueError if it is not constant."""
     return plain(_not_constant, v)
 
@@ -441,9 +445,8 @@ def plain(holds: Callable[[Bit], bool], v: Any) -> Value:
             xs = tuple(plain(holds, p) for p in v.parts)
             return Rec(v.name, xs) if v.name else xs
         case FiniteUnion():
-            return plain(
-                holds, _only(record for tag, record in v.variants.values() if _true(holds, tag))
-            )
+            record = _only(record for tag, record in v.variants.values() if _true(holds, tag))
+            return plain(holds, record)
         case Mask():
             return frozenset(k for k, bit in v.bits.items() if _true(holds, bit))
         case SlotList():
@@ -459,8 +462,8 @@ def _true(holds: Callable[[Bit], bool], bit: Bit) -> bool:
     return bit if isinstance(bit, bool) else holds(bit)
 
 
-def _only(found: Iterator[Any]) -> Any:
-    every = list(found)
-    if len(every) != 1:
-        raise ValueError(f"not a value: {len(every)} cases hold")
-    return every[0]
+def _only(candidates: Iterator[Any]) -> Any:
+    values = list(candidates)
+    if len(values) != 1:
+        raise ValueError(f"not a value: {len(values)} cases hold")
+    return values[0]

@@ -1,9 +1,8 @@
-"""Operations on symbolic values. The `smt` column of the operator table calls the methods of
-`SymbolicOperations`.
+"""Operations on symbolic values, which the `smt` column of the operator table calls.
 
 Numbers, enum members and identities are one-hot; other values consist of parts; constants are
-folded. The operator table does not use this structure. Operators are total: where one is
-undefined, its result is arbitrary, and is not used.
+folded. The operator table does not depend on this representation. Operators are total: where one
+is undefined, its result is arbitrary, and is not used.
 """
 
 from __future__ import annotations
@@ -29,19 +28,20 @@ from spectrace.engines.smt.terms import (
     Product,
     SlotList,
     Sym,
+    arbitrary,
     at_most,
     cases,
     check_cases,
-    chosen_of,
     count,
     equal,
+    in_mask,
     is_flat,
-    junk,
+    merge,
+    multiplicity,
     occurs,
     one_hot,
     pick,
     plain,
-    within_mask,
 )
 
 ARITH: dict[str, Callable[[int, int], int]] = {
@@ -66,13 +66,13 @@ class SymbolicOperations:
 
     def choose(self, c: Bit, a: Sym, b: Sym) -> Sym:
         """a if c else b."""
-        return chosen_of(c, a, b)
+        return merge(c, a, b)
 
     def arith(self, op: str, a: OneHot, b: OneHot) -> OneHot:
         """Combines each pair of cases; a division by zero gives no case."""
         f = ARITH[op]
         partial = op in ("div", "mod")
-        check_cases(len(a.cases) * len(b.cases), "pairs of numbers to compute with")
+        check_cases(len(a.cases) * len(b.cases), "pairs of operands")
         pairs = ((x, y) for x in a.cases for y in b.cases if y or not partial)
         return one_hot((f(x, y), both(a.cases[x], b.cases[y])) for x, y in pairs)
 
@@ -83,21 +83,21 @@ class SymbolicOperations:
                 inner = either(negation(a.present), self.less(e, a.payload, b.payload))
                 return both(b.present, inner)
             case types.Tuple() | types.Record():
-                out: Bit = False
+                is_less: Bit = False
                 for e, x, y in reversed(list(zip(_parts(t), a.parts, b.parts, strict=True))):
-                    out = either(self.less(e, x, y), both(equal(x, y), out))
-                return out
+                    is_less = either(self.less(e, x, y), both(equal(x, y), is_less))
+                return is_less
             case types.Enum(_, ms):
                 return self._less(a, b, {m: i for i, m in enumerate(ms)}.__getitem__)
         return self._less(a, b, lambda n: n)
 
-    def _less(self, a: OneHot, b: OneHot, place: Callable[[Any], int]) -> Bit:
+    def _less(self, a: OneHot, b: OneHot, position: Callable[[Any], int]) -> Bit:
         below: Bit = False
-        found: list[Bit] = []
-        for k in sorted({*a.cases, *b.cases}, key=place):
-            found.append(both(below, b.cases.get(k, False)))
+        witnesses: list[Bit] = []
+        for k in sorted({*a.cases, *b.cases}, key=position):
+            witnesses.append(both(below, b.cases.get(k, False)))
             below = either(below, a.cases.get(k, False))
-        return any_of(found)
+        return any_of(witnesses)
 
     # products, options, unions
 
@@ -123,67 +123,37 @@ class SymbolicOperations:
 
     def project(self, t: types.Type, v: FiniteUnion, name: str) -> Sym:
         """The record of type `t` in a union."""
-        return v.variants[name][1] if name in v.variants else junk(t)
+        return v.variants[name][1] if name in v.variants else arbitrary(t)
 
     # sets
 
     def set_member(self, x: Sym, s: Mask | SlotList) -> Bit:
-        return within_mask(x, s) if isinstance(s, Mask) else occurs(x, s.items)
+        return in_mask(x, s) if isinstance(s, Mask) else occurs(x, s.items)
 
     def set_merge(self, op: str, t: types.Type, a: Sym, b: Sym) -> Sym:
-        """The union (op "or"), intersection ("and") or difference ("andnot") of two sets, as a set
-        of type t.
-        """
-        x = self.convert(a, t)
-        y = self.convert(b, t)
-        if isinstance(x, Mask):
-            assert isinstance(y, Mask)
-            if op == "and":
-                x = Mask({k: bit for k, bit in x.bits.items() if k in y.bits})
-            changed = {
-                k: _combine_bits(op, x.bits.get(k, False), bit)
-                for k, bit in y.bits.items()
-                if op == "or" or k in x.bits
-            }
-            gone = {k for k, bit in changed.items() if bit is False}
-            every = {**x.bits, **changed}
-            return Mask({k: bit for k, bit in every.items() if k not in gone} if gone else every)
-        assert isinstance(x, SlotList) and isinstance(y, SlotList)
-        if op == "or":
-            return SlotList(
-                (
-                    *x.items,
-                    *(
-                        (g, e)
-                        for h, e in y.items
-                        if (g := both(h, negation(occurs(e, x.items)))) is not False
-                    ),
-                )
-            )
-        return SlotList(
-            tuple(
-                (g, e)
-                for h, e in x.items
-                if (g := _combine_bits(op, h, occurs(e, y.items))) is not False
-            )
-        )
+        """The union (op "or"), intersection ("and") or difference ("andnot"), of type t."""
+        a = self.convert(a, t)
+        b = self.convert(b, t)
+        return _merge_masks(op, a, b) if isinstance(a, Mask) else _merge_slots(op, a, b)
 
     def set_literal(self, t: types.Type, xs: tuple[Sym, ...]) -> Sym:
         return self.set_of(t, ((True, x) for x in xs))
 
-    def set_of(self, t: types.Type, found: Iterable[tuple[Bit, Sym]]) -> Sym:
+    def set_of(self, t: types.Type, items: Iterable[tuple[Bit, Sym]]) -> Sym:
         """The set of the items whose guards are true."""
         if not is_flat(t):
-            out: tuple[tuple[Bit, Sym], ...] = ()
-            for g, x in found:
-                new = both(g, negation(occurs(x, out)))
-                out = out if new is False else (*out, (new, x))
-            return SlotList(out)
-        bits: dict[Value, list[Bit]] = {}
-        for g, x in found:
-            for v, bit in cases(x):
-                bits.setdefault(v, []).append(both(g, bit))
-        return Mask({v: bit for v, every in bits.items() if (bit := any_of(every)) is not False})
+            slots: list[tuple[Bit, Sym]] = []
+            for guard, item in items:
+                is_new = both(guard, negation(occurs(item, slots)))
+                if is_new is not False:
+                    slots.append((is_new, item))
+            return SlotList(tuple(slots))
+        conditions: dict[Value, list[Bit]] = {}
+        for guard, item in items:
+            for element, bit in cases(item):
+                conditions.setdefault(element, []).append(both(guard, bit))
+        bits = {element: any_of(alternatives) for element, alternatives in conditions.items()}
+        return Mask({element: bit for element, bit in bits.items() if bit is not False})
 
     def length(self, v: Any) -> OneHot:
         """How many elements a set, sequence or bag has."""
@@ -197,7 +167,7 @@ class SymbolicOperations:
     def each(self, t: types.Type, v: Any) -> list[tuple[Bit, Sym]]:
         """(guard, element) for every possible element of a set or bag, each once."""
         if isinstance(v, Mask):
-            check_cases(len(v.bits), "elements to go through")
+            check_cases(len(v.bits), "elements to enumerate")
             return [(bit, self.constant(t.elem, k)) for k, bit in v.bits.items()]  # type: ignore[attr-defined]
         if not v.bag:
             return list(v.items)
@@ -213,28 +183,25 @@ class SymbolicOperations:
 
     def with_index(self, c: Any, i: Sym, x: Sym) -> Sym:
         if isinstance(c, FiniteMap):
-            new = {k: chosen_of(bit, x, c.cells[k]) for k, bit in cases(i) if k in c.cells}
+            new = {k: merge(bit, x, c.cells[k]) for k, bit in cases(i) if k in c.cells}
             return FiniteMap({**c.cells, **new})
         assert isinstance(i, OneHot)
-        return FiniteSequence(
-            c.length,
-            tuple(chosen_of(i.cases.get(k, False), x, v) for k, v in enumerate(c.items)),
-            c.elem,
-        )
+        items = tuple(merge(i.cases.get(k, False), x, item) for k, item in enumerate(c.items))
+        return FiniteSequence(c.length, items, c.elem)
 
     def seq_literal(self, t: types.Seq, xs: tuple[Sym, ...]) -> FiniteSequence:
         return FiniteSequence(OneHot({len(xs): True}), tuple(xs), t.elem)
 
-    def seq_of(self, t: types.Seq, found: list[tuple[Bit, Sym]]) -> FiniteSequence:
+    def seq_of(self, t: types.Seq, guarded: list[tuple[Bit, Sym]]) -> FiniteSequence:
         """The items whose guard is true, in this order."""
         before = OneHot({0: True})
-        places = dict[int, list[tuple[Bit, Sym]]]()
-        for g, x in found:
+        slots = dict[int, list[tuple[Bit, Sym]]]()
+        for g, x in guarded:
             for n, bit in before.cases.items():
-                places.setdefault(n, []).append((both(g, bit), x))
-            before = chosen_of(g, OneHot({n + 1: bit for n, bit in before.cases.items()}), before)
+                slots.setdefault(n, []).append((both(g, bit), x))
+            before = merge(g, OneHot({n + 1: bit for n, bit in before.cases.items()}), before)
         items = FiniteSequence(before, (), t.elem)
-        return FiniteSequence(before, tuple(pick(places[n], items) for n in sorted(places)), t.elem)
+        return FiniteSequence(before, tuple(pick(slots[n], items) for n in sorted(slots)), t.elem)
 
     def seq_concat(self, t: types.Seq, a: FiniteSequence, b: FiniteSequence) -> FiniteSequence:
         length = self.arith("add", a.length, b.length)
@@ -250,34 +217,28 @@ class SymbolicOperations:
         length = OneHot({k: bit for k, bit in n.cases.items() if 0 <= k <= len(s.items)})
 
         def at(i: int) -> Sym:
-            return pick(
-                [
-                    (bit, s.items[k + i])
-                    for k, bit in a.cases.items()
-                    if k >= 0 and k + i < len(s.items)
-                ],
-                s,
-            )
+            starts = [k for k in a.cases if k >= 0 and k + i < len(s.items)]
+            return pick([(a.cases[k], s.items[k + i]) for k in starts], s)
 
         return FiniteSequence(length, tuple(map(at, range(max(length.cases, default=0)))), t.elem)
 
     # bags
 
     def bag_count(self, b: SlotList, x: Sym) -> OneHot:
-        return count(both(g, equal(e, x)) for g, e in b.items)
+        return multiplicity(x, b)
 
     def bag_add(self, _: types.Type, b: SlotList, x: Sym) -> SlotList:
         return SlotList((*b.items, (True, x)), True)
 
     def bag_remove(self, _: types.Type, b: SlotList, x: Sym) -> SlotList:
         """The bag without one occurrence of the element."""
-        out = []
-        gone = False
+        items = []
+        removed = False
         for g, e in b.items:
-            here = both(g, equal(e, x))
-            out.append((both(g, either(negation(here), gone)), e))
-            gone = either(gone, here)
-        return SlotList(tuple(item for item in out if item[0] is not False), True)
+            matches = both(g, equal(e, x))
+            items.append((both(g, either(negation(matches), removed)), e))
+            removed = either(removed, matches)
+        return SlotList(tuple(item for item in items if item[0] is not False), True)
 
     # conversions between types
 
@@ -292,12 +253,9 @@ class SymbolicOperations:
                 return both(v.present, self.fits(v.payload, t))
             case _, types.Option(e):
                 return self.fits(v, e)
-            case Product(str(name)), types.Union() | types.Record() if name not in [
-                r.name for r in variants(t)
-            ]:
-                return False
-            case Product(str(name)), types.Union(vs):
-                return self.fits(v, vs[t.index(name)])
+            case Product(str(name)), types.Union() | types.Record():
+                record = next((r for r in variants(t) if r.name == name), None)
+                return record is not None and self._parts_fit(v, record)
             case FiniteUnion(), _:
                 into = {r.name: r for r in variants(t)}
                 return any_of(
@@ -306,7 +264,7 @@ class SymbolicOperations:
                     if n in into
                 )
             case Product(), _:
-                return all_of(self.fits(x, e) for x, e in zip(v.parts, _parts(t), strict=True))
+                return self._parts_fit(v, t)
             case FiniteMap(), types.MapOf(_, e):
                 return all_of(self.fits(x, e) for x in v.cells.values())
             case (
@@ -316,9 +274,12 @@ class SymbolicOperations:
                 return both(self._within_capacity(v, cap), self._all_fit(v, e))
         return True
 
+    def _parts_fit(self, v: Product, t: types.Type) -> Bit:
+        return all_of(self.fits(x, e) for x, e in zip(v.parts, _parts(t), strict=True))
+
     def _within_capacity(self, v: Any, cap: Any) -> Bit:
-        most = len(v.bits if isinstance(v, Mask) else v.items)
-        if cap is None or most <= cap:
+        max_size = len(v.bits if isinstance(v, Mask) else v.items)
+        if cap is None or max_size <= cap:
             return True
         if isinstance(v, FiniteSequence):
             return negation(v.longer(cap))
@@ -332,14 +293,13 @@ class SymbolicOperations:
         return all_of(either(negation(v.longer(i)), self.fits(x, e)) for i, x in enumerate(v.items))
 
     def convert(self, v: Any, t: types.Type) -> Any:
-        """The value, which must fit, as one of type t."""
+        """Converts a value to type t, which it must fit."""
         match v, t:
             case OneHot(), types.Int(int(lo), int(hi)):
                 return OneHot({n: bit for n, bit in v.cases.items() if lo <= n <= hi})
             case Maybe(), types.Option(e):
-                return Maybe(
-                    v.present, junk(e) if v.present is False else self.convert(v.payload, e)
-                )
+                payload = arbitrary(e) if v.present is False else self.convert(v.payload, e)
+                return Maybe(v.present, payload)
             case Maybe(), _:
                 return self.convert(v.payload, t)
             case _, types.Option(e):
@@ -348,20 +308,16 @@ class SymbolicOperations:
                 return FiniteUnion({name: (True, self.convert(v, vs[t.index(name)]))})
             case FiniteUnion(), types.Union():
                 into = {r.name: r for r in variants(t)}
-                return FiniteUnion(
-                    {
-                        n: (tag, self.convert(x, into[n]))
-                        for n, (tag, x) in v.variants.items()
-                        if n in into
-                    }
-                )
+                kept = {}
+                for name, (tag, record) in v.variants.items():
+                    if name in into:
+                        kept[name] = tag, self.convert(record, into[name])
+                return FiniteUnion(kept)
             case FiniteUnion(), types.Record(name):
-                return self.convert(v.variants[name][1], t) if name in v.variants else junk(t)
+                return self.convert(v.variants[name][1], t) if name in v.variants else arbitrary(t)
             case Product(), _:
-                return Product(
-                    v.name,
-                    tuple(self.convert(x, e) for x, e in zip(v.parts, _parts(t), strict=True)),
-                )
+                pairs = zip(v.parts, _parts(t), strict=True)
+                return Product(v.name, tuple(self.convert(x, e) for x, e in pairs))
             case FiniteMap(), types.MapOf(_, e):
                 return FiniteMap({k: self.convert(x, e) for k, x in v.cells.items()})
             case FiniteSequence(), types.Seq(e, int(cap)):
@@ -378,15 +334,13 @@ class SymbolicOperations:
             if flat and isinstance(e, types.Bool | types.Enum | types.Sort):
                 return v
             bits = {k: bit for k, bit in v.bits.items() if types.is_member(k, e)}
-            return (
-                Mask(bits)
-                if flat
-                else SlotList(tuple((bit, self.constant(e, k)) for k, bit in bits.items()), bag)
-            )
+            if flat:
+                return Mask(bits)
+            return SlotList(tuple((bit, self.constant(e, k)) for k, bit in bits.items()), bag)
         items = tuple((g, self.convert(x, e)) for g, x in v.items)
-        out = self.set_of(t, items) if flat else SlotList(items, bag)
-        assert isinstance(out, Mask | SlotList)
-        return out
+        converted = self.set_of(t, items) if flat else SlotList(items, bag)
+        assert isinstance(converted, Mask | SlotList)
+        return converted
 
     # constants, unknowns, and back
 
@@ -394,38 +348,31 @@ class SymbolicOperations:
         """A plain value as a symbolic one."""
         match t:
             case types.Option(e):
-                return Maybe(False, junk(e)) if v is None else Maybe(True, self.constant(e, v))
+                return Maybe(False, arbitrary(e)) if v is None else Maybe(True, self.constant(e, v))
             case types.Record(name):
                 return Product(name, tuple(map(self.constant, _parts(t), v.values)))
             case types.Union(vs):
                 return FiniteUnion({v.name: (True, self.constant(vs[t.index(v.name)], v))})
             case types.Tuple(es):
                 return Product(None, tuple(map(self.constant, es, v)))
+            case types.Set() if is_flat(t):
+                return Mask(dict.fromkeys(v, True))
             case types.Set(e):
-                return (
-                    Mask(dict.fromkeys(v, True))
-                    if is_flat(t)
-                    else SlotList(tuple((True, self.constant(e, x)) for x in v))
-                )
+                return SlotList(tuple((True, self.constant(e, x)) for x in v))
             case types.BagOf(e):
-                return SlotList(
-                    tuple((True, self.constant(e, x)) for x in v for _ in range(v[x])), True
-                )
+                copies = [x for x in v for _ in range(v[x])]
+                return SlotList(tuple((True, self.constant(e, x)) for x in copies), bag=True)
             case types.MapOf(k, e):
                 return FiniteMap({x: self.constant(e, v[x]) for x in types.values(k)})
             case types.Seq(e):
-                return FiniteSequence(
-                    OneHot({len(v): True}), tuple(self.constant(e, x) for x in v), e
-                )
+                return self.seq_literal(t, tuple(self.constant(e, x) for x in v))
         return v if isinstance(v, bool) else OneHot({v: True})
 
     def declare(self, t: types.Type, name: str) -> tuple[Any, Bit]:
-        """An arbitrary value of a finite type, made of new variables, and the condition that they
-        encode a valid value.
-        """
+        """A value of a finite type made of fresh variables, and the condition that it is valid."""
         rules: list[Bit] = []
-        out = self._declare(t, name, rules)
-        return out, all_of(rules)
+        value = self._declare(t, name, rules)
+        return value, all_of(rules)
 
     def _declare(self, t: types.Type, name: str, rules: list[Bit]) -> Any:
         def inner(e: types.Type, part: object) -> Any:
@@ -442,9 +389,9 @@ class SymbolicOperations:
             case types.Tuple(es):
                 return Product(None, tuple(inner(e, i) for i, e in enumerate(es)))
             case types.Set(e, cap) if is_flat(t):
-                out = Mask({v: variable(f"{name}[{v}]") for v in types.values(e)})
-                rules.append(self._within_capacity(out, cap))
-                return out
+                mask = Mask({v: variable(f"{name}[{v}]") for v in types.values(e)})
+                rules.append(self._within_capacity(mask, cap))
+                return mask
             case types.Set(e, int(cap)) | types.BagOf(e, int(cap)):
                 return self._declare_slots(t, [inner(e, i) for i in range(cap)], name, rules)
             case types.MapOf(k, e):
@@ -460,12 +407,12 @@ class SymbolicOperations:
         self, t: types.Type, items: list[Any], name: str, rules: list[Bit]
     ) -> SlotList:
         """Slots of which a prefix is in use; the items of a set are distinct."""
-        there = [variable(f"{name}.{i}!") for i in range(len(items))]
-        rules += [either(a, negation(b)) for a, b in pairwise(there)]
+        used = [variable(f"{name}.{i}!") for i in range(len(items))]
+        rules += [either(a, negation(b)) for a, b in pairwise(used)]
         if isinstance(t, types.Set):
             pairs = [(i, j) for j in range(len(items)) for i in range(j)]
-            rules += [negation(both(there[j], equal(items[i], items[j]))) for i, j in pairs]
-        return SlotList(tuple(zip(there, items, strict=True)), isinstance(t, types.BagOf))
+            rules += [negation(both(used[j], equal(items[i], items[j]))) for i, j in pairs]
+        return SlotList(tuple(zip(used, items, strict=True)), isinstance(t, types.BagOf))
 
     def _one_of(self, name: str, keys: list[Any], rules: list[Bit]) -> OneHot:
         """A one-hot choice among `keys`.
@@ -477,9 +424,9 @@ class SymbolicOperations:
         if len(keys) == 2:
             bit = variable(f"{name}={keys[1]}")
             return OneHot({keys[0]: negation(bit), keys[1]: bit})
-        out = OneHot({k: variable(f"{name}={k}") for k in keys})
-        rules.append(exactly_one(list(out.cases.values())))
-        return out
+        value = OneHot({k: variable(f"{name}={k}") for k in keys})
+        rules.append(exactly_one(list(value.cases.values())))
+        return value
 
     def value_of(self, model: Any, v: Sym) -> Value:
         """The plain value of v in a model of Z3. The model may be None if v is constant."""
@@ -490,6 +437,27 @@ def _combine_bits(op: str, a: Bit, b: Bit) -> Bit:
     if op == "or":
         return either(a, b)
     return both(a, b if op == "and" else negation(b))
+
+
+def _merge_masks(op: str, a: Mask, b: Mask) -> Mask:
+    if op == "and":
+        bits = {element: bit for element, bit in a.bits.items() if element in b.bits}
+    else:
+        bits = dict(a.bits)
+    for element, in_b in b.bits.items():
+        if op != "or" and element not in bits:
+            continue
+        bits[element] = _combine_bits(op, bits.get(element, False), in_b)
+        if bits[element] is False:
+            del bits[element]
+    return Mask(bits)
+
+
+def _merge_slots(op: str, a: SlotList, b: SlotList) -> SlotList:
+    if op == "or":  # a, followed by b without a
+        return SlotList((*a.items, *_merge_slots("andnot", b, a).items))
+    items = [(_combine_bits(op, guard, occurs(x, b.items)), x) for guard, x in a.items]
+    return SlotList(tuple((guard, x) for guard, x in items if guard is not False))
 
 
 def _parts(t: Any) -> tuple[types.Type, ...]:

@@ -1,9 +1,9 @@
-"""Queries for any size, with clauses as hypotheses. A counterexample is a model of the solver,
-given as truth tables of atoms.
+"""The lemma search's queries for any size, with clauses as hypotheses.
 
 Lemmas that suffice at each fixed size may not suffice for all sizes at once: an argument that
-follows a ring grows with the ring. So further lemmas are derived from models for any size. Small
-models are tried first, with one to three elements of a sort.
+follows a ring grows with the ring. So further lemmas are derived from the solver's models for any
+size, given as truth tables of atoms. Small models are tried first, with one to three elements of a
+sort.
 """
 
 from __future__ import annotations
@@ -66,8 +66,9 @@ class AnySize:
         self.implied = self._find_implied(start)
 
     def _find_implied(self, start: UnsatCores) -> dict[str, Query]:
-        """The invariants that follow from each other and from the clauses that sufficed at fixed
-        sizes. They need no further queries.
+        """The invariants that follow from the others and from the clauses found at fixed sizes.
+
+        They need no further queries.
         """
         implied: dict[str, Query] = {}
         for name in self.encoded.plan.invariants:
@@ -87,46 +88,46 @@ class AnySize:
             *(q for q in rest if q.kind not in (p.POSSIBLE, p.START, p.INITIALLY)),
         ]
 
-    def parts(self, t: Target) -> list[str]:
-        return [""] if t.query else [INITIALLY, *self.actions]
+    def parts(self, target: Target) -> list[str]:
+        return [""] if target.query else [INITIALLY, *self.actions]
 
-    def key(self, t: Target, part: str) -> QueryKey:
-        return query_key(t, part, list(self.actions))
+    def key(self, target: Target, part: str) -> QueryKey:
+        return query_key(target, part, list(self.actions))
 
-    def ask(self, t: Target, part: str, given: list[Clause]) -> frozenset[Clause] | None:
+    def ask(self, target: Target, part: str, given: list[Clause]) -> frozenset[Clause] | None:
         """See Oracle. All cases of the query must be unsatisfiable."""
         used: set[Clause] = set()
-        for case in self._cases(t, part):
+        for case in self._cases(target, part):
             core = self._case(case, given if part != INITIALLY else [])
             if core is None:
                 return None
             used |= core
         return frozenset(used)
 
-    def _cases(self, t: Target, part: str) -> list[list[Formula]]:
-        if t.query:
-            return list(self.encoded.cases(t.query))
-        assert t.clause
+    def _cases(self, target: Target, part: str) -> list[list[Formula]]:
+        if target.query:
+            return list(self.encoded.cases(target.query))
+        assert target.clause
         if part == INITIALLY:
             where, rules = self.encoded.initially
-            return [[*rules, negation(self.formula(t.clause, where))]]
+            return [[*rules, negation(self.formula(target.clause, where))]]
         encoded = self.encoded
-        hypothesis = [*encoded.good.values(), self.formula(t.clause, encoded.here)]
+        hypothesis = [*encoded.good.values(), self.formula(target.clause, encoded.here)]
         cases = []
         for path in encoded.paths[self.actions[part]].completed:
             after = UnboundedExpressions(encoded.theory, path.state, path.net)
-            cases.append([*hypothesis, *path.guards, negation(self.formula(t.clause, after))])
+            cases.append([*hypothesis, *path.guards, negation(self.formula(target.clause, after))])
         return cases
 
     # the solver
 
     def _formulas(
-        self, case: list[Formula], given: list[Clause]
+        self, case: list[Formula], clauses: list[Clause]
     ) -> tuple[list[Any], dict[Any, Clause]]:
         """The assertions, and the clauses by the assumption literal that enables each."""
         asserted = [skolem(f.pos) for f in case]
         asserted[-1:] = [instantiate_alternations(f, constants(asserted)) for f in asserted[-1:]]
-        names = {z3.Bool(f"given {i}"): c for i, c in enumerate(given)}
+        names = {z3.Bool(f"given {i}"): c for i, c in enumerate(clauses)}
         extra = [z3.Implies(n, skolem(self._here(c).pos)) for n, c in names.items()]
         return [
             *asserted,
@@ -184,8 +185,8 @@ class AnySize:
     def _small_model(self, formulas: list[Any], names: list[Any]) -> Any:
         """A model in which no sort has more elements than one of SIZES; None if none is found."""
         for n in SIZES:
-            few = [self._at_most_elements(s, n) for s in self.sorts()]
-            answer, model = self._check([*formulas, *few], names)
+            size_limits = [self._at_most_elements(s, n) for s in self.sorts()]
+            answer, model = self._check([*formulas, *size_limits], names)
             if answer == z3.sat:
                 return model
         return None
@@ -218,23 +219,27 @@ class AnySize:
         for a, vs, _ in c.literals:
             for v, (_, t) in zip(vs, self.vocabulary.atoms[a].slots, strict=True):
                 kinds[v] = t
-        return self._over(c, where, sorted(kinds.items()), {})
+        return self._quantify(c, where, sorted(kinds.items()), {})
 
-    def _over(
+    def _quantify(
         self,
-        c: Clause,
+        clause: Clause,
         where: UnboundedExpressions,
-        left: list[tuple[int, Type]],
-        known: dict[int, Value],
+        remaining: list[tuple[int, Type]],
+        values: dict[int, Value],
     ) -> Formula:
-        if not left:
+        if not remaining:
             return any_of(
-                self._literal(a, [known[v] for v in vs], sign, where) for a, vs, sign in c.literals
+                self._literal(a, [values[v] for v in vs], sign, where)
+                for a, vs, sign in clause.literals
             )
-        (v, t), *rest = left
+        (v, t), *rest = remaining
         theory = self.encoded.theory
         return theory.for_all(
-            t, lambda x: implies(theory.fits(t, x), self._over(c, where, rest, {**known, v: x}))
+            t,
+            lambda x: implies(
+                theory.fits(t, x), self._quantify(clause, where, rest, {**values, v: x})
+            ),
         )
 
     def _literal(self, a: int, xs: list[Value], sign: bool, where: UnboundedExpressions) -> Formula:
@@ -246,8 +251,9 @@ class AnySize:
     # counterexamples
 
     def counterexamples(self) -> tuple[Tables, list[Bits]]:
-        """The last counterexample, and the truth table of each atom in it. Raises Undecided if the
-        encoding uses integers, as they cannot be listed.
+        """The last counterexample, and the truth table of each atom in it.
+
+        Raises Undecided if the encoding uses integers, as they cannot be listed.
         """
         if self.encoded.numbers:
             raise Undecided
@@ -255,35 +261,30 @@ class AnySize:
         return structure, [structure.table(i) for i in range(len(self.vocabulary.atoms))]
 
 
-def within_epr(encoded: Unbounded, a: Atom) -> Atom:
-    """The atom with the polarities in which it may occur in a lemma. A forall-exists alternation
-    within one sort leaves EPR, so the solver may not terminate (and the lemma may hold only because
-    instances are finite).
+def restrict_to_epr(encoded: Unbounded, atom: Atom) -> Atom:
+    """Restricts an atom to the polarities in which a lemma with it stays within EPR.
+
+    With a forall-exists alternation within one sort the solver may not terminate, and the lemma may
+    hold only because instances are finite.
     """
     try:
-        f, slots = generic(encoded, a)
+        formula, slots = _atom_formula(encoded, atom)
     except (NotEncodable, NeedsIntegers):
-        return replace(a, signs=(False, False))
-    mine = {x.sort().name() for x in slots} - _alternating_sorts(encoded)
-    return replace(
-        a,
-        signs=(
-            not mine & existential_sorts(f.neg, False),
-            not mine & existential_sorts(f.pos, True),
-        ),
-    )
+        return replace(atom, signs=(False, False))
+    universal = {slot.sort().name() for slot in slots} - _alternating_sorts(encoded)
+    may_be_negative = universal.isdisjoint(existential_sorts(formula.neg, False))
+    may_be_positive = universal.isdisjoint(existential_sorts(formula.pos, True))
+    return replace(atom, signs=(may_be_negative, may_be_positive))
 
 
 def _alternating_sorts(encoded: Unbounded) -> set[str]:
-    """The sorts for which the spec already has a forall-exists alternation within the sort, so that
-    lemmas may have one, too.
-    """
+    """The sorts in which the spec has a forall-exists alternation, so that lemmas may too."""
     return set().union(
         *(existential_sorts(f.pos, True, frozenset()) for f in encoded.good.values())
     )
 
 
-def generic(encoded: Unbounded, a: Atom) -> tuple[Formula, list[Any]]:
+def _atom_formula(encoded: Unbounded, a: Atom) -> tuple[Formula, list[Any]]:
     """The formula of an atom with fresh constants in its slots, and these constants."""
     slots = []
     env: Env = {}
@@ -295,30 +296,31 @@ def generic(encoded: Unbounded, a: Atom) -> tuple[Formula, list[Any]]:
     return encoded.here.formula(a.expr, env), slots
 
 
-def existential_sorts(f: Any, asserted: bool, over: frozenset[str] | None = None) -> set[str]:
-    """The sorts of the existential quantifiers of a formula in this polarity. If `over` is given:
-    only sorts that are in `over` or have an enclosing universal quantifier.
+def existential_sorts(f: Any, asserted: bool, universal: frozenset[str] | None = None) -> set[str]:
+    """The sorts of the existential quantifiers of a formula in this polarity.
+
+    If `universal` is given, only the sorts that are in it or have an enclosing universal
+    quantifier count.
     """
     if z3.is_quantifier(f):
-        own = {f.var_sort(i).name() for i in range(f.num_vars())}
+        bound = {f.var_sort(i).name() for i in range(f.num_vars())}
         if f.is_exists() == asserted:
-            return (own if over is None else own & over) | existential_sorts(
-                f.body(), asserted, over
-            )
-        return existential_sorts(f.body(), asserted, None if over is None else over | own)
+            counted = bound if universal is None else bound & universal
+            return counted | existential_sorts(f.body(), asserted, universal)
+        return existential_sorts(
+            f.body(), asserted, None if universal is None else universal | bound
+        )
+
+    operands: list[tuple[Any, bool]] = []  # each with its polarity
     if z3.is_not(f):
-        return existential_sorts(f.arg(0), not asserted, over)
-    if z3.is_implies(f):
-        return existential_sorts(f.arg(0), not asserted, over) | existential_sorts(
-            f.arg(1), asserted, over
-        )
-    if z3.is_and(f) or z3.is_or(f):
-        return set().union(*(existential_sorts(c, asserted, over) for c in f.children()))
-    if z3.is_eq(f) and z3.is_bool(f.arg(0)):
-        return set().union(
-            *(existential_sorts(c, sign, over) for c in f.children() for sign in (True, False))
-        )
-    return set()
+        operands = [(f.arg(0), not asserted)]
+    elif z3.is_implies(f):
+        operands = [(f.arg(0), not asserted), (f.arg(1), asserted)]
+    elif z3.is_and(f) or z3.is_or(f):
+        operands = [(child, asserted) for child in f.children()]
+    elif z3.is_eq(f) and z3.is_bool(f.arg(0)):
+        operands = list(product(f.children(), (True, False)))
+    return set().union(*(existential_sorts(x, polarity, universal) for x, polarity in operands))
 
 
 class Structure(Tables):
@@ -339,24 +341,19 @@ class Structure(Tables):
 
     def elements(self, sort: Any) -> list[Any]:
         """The elements of a sort."""
-        if sort == z3.BoolSort():
-            return [z3.BoolVal(False), z3.BoolVal(True)]
-        enum = next(
-            (list(ms.values()) for s, ms in self.oracle.encoded.theory.enums.values() if s == sort),
-            None,
-        )
-        if enum is not None:
-            return enum
+        values = self.oracle.encoded.theory.finite_values(sort)
+        if values is not None:
+            return values
         if sort.name() not in self._elements:
-            universe = (
-                self.model.get_universe(sort) if sort.kind() == z3.Z3_UNINTERPRETED_SORT else None
-            )
+            universe = None
+            if sort.kind() == z3.Z3_UNINTERPRETED_SORT:
+                universe = self.model.get_universe(sort)
             self._elements[sort.name()] = list(universe) if universe else [unknown(sort)]
         return self._elements[sort.name()]
 
     def table(self, i: int) -> Bits:
         """The truth of an atom for each assignment of its slots."""
-        atom, slots = generic(self.oracle.encoded, self.atoms[i])
+        atom, slots = _atom_formula(self.oracle.encoded, self.atoms[i])
         formula = atom.pos
         rows = product(*self.domains[i])
         instances = (
@@ -366,7 +363,7 @@ class Structure(Tables):
         return np.array([[self.truth(f) for f in instances]], dtype=np.bool_)
 
     def truth(self, f: Any) -> bool:
-        """Is a closed formula true? Quantifiers go over all elements."""
+        """Is a closed formula true? Quantifiers range over all elements."""
         if z3.is_quantifier(f):
             choices = [self.elements(f.var_sort(i)) for i in range(f.num_vars())]
             values = (

@@ -6,11 +6,12 @@ differ only in the names of variables are equal.
 
 from __future__ import annotations
 
+import re
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from itertools import permutations, product
+from itertools import chain, permutations, product
 
 from spectrace.base.errors import SpecErrors
 from spectrace.base.source import Source
@@ -19,21 +20,17 @@ from spectrace.core.typed.model import Model
 from spectrace.core.typed.types import Enum, Type
 from spectrace.language.load import load_model
 from spectrace.language.syntax import RESERVED
-from spectrace.proving.lemmas.vocabulary import Pattern, Vocabulary
-from spectrace.proving.lemmas.vocabulary import bound as bound_in
+from spectrace.proving.lemmas.vocabulary import Pattern, Vocabulary, bound_names
 
 
 @dataclass(frozen=True)
 class Atom:
-    """slots: the free names of `expr`, with their types.
+    """A Boolean expression from which lemmas are built."""
 
-    signs: may it occur in a lemma (negatively, positively)?
-    """
-
-    pattern: Pattern
-    slots: tuple[tuple[str, Type], ...]
+    pattern: Pattern  # its text
+    slots: tuple[tuple[str, Type], ...]  # the free names of `expr`, with their types
     expr: Expr
-    signs: tuple[bool, bool] = (True, True)
+    signs: tuple[bool, bool] = (True, True)  # whether a lemma may use it negated, and positively
 
 
 # the index of an atom, the variables in its slots, and its polarity
@@ -56,12 +53,18 @@ class Clause:
             [v for v in order if self.types[v] == t]
             for t in dict.fromkeys(self.types[v] for v in order)
         ]
-        best = min(
-            tuple(sorted((a, tuple(names[v] for v in vs), sign) for a, vs, sign in self.literals))
-            for row in product(*(permutations(g) for g in groups))
-            for names in [{v: i for i, v in enumerate(x for g in row for x in g)}]
-        )
-        return tuple(self.types[v] for v in order), best
+        orders = product(*(permutations(group) for group in groups))
+        smallest = min(self._renumber(chain(*permuted)) for permuted in orders)
+        return tuple(self.types[v] for v in order), smallest
+
+    def _renumber(self, order: Iterable[int]) -> tuple[Literal, ...]:
+        """The sorted literals, with the variables numbered in this order."""
+        number = {variable: i for i, variable in enumerate(order)}
+        literals = [
+            (atom, tuple(number[v] for v in variables), sign)
+            for atom, variables, sign in self.literals
+        ]
+        return tuple(sorted(literals))
 
     @property
     def canonical(self) -> Clause:
@@ -89,14 +92,14 @@ class Atoms:
             *(action.name for action in model.actions),
         }
         self.taken |= {n.rsplit(".", 1)[-1] for n in model.vars}
-        self.taken |= bound_in(model)
+        self.taken |= bound_names(model)
         bound = {"x": next(self.names("x")), "q": next(self.names("q"))}
-        self.atoms = self._read([renamed(p, bound) for p in Vocabulary(model, byzantine).atoms()])
+        self.atoms = self._read(
+            [_rename_bound(p, bound) for p in Vocabulary(model, byzantine).atoms()]
+        )
 
     def names(self, base: str) -> Iterator[str]:
-        """Unused names: the letters from `base` on, in cyclic order, then the same with a
-        number.
-        """
+        """Yields unused names: the letters from `base` on, cyclically, then those with a number."""
         letters = "abcdefghijklmnopqrstuvwxyz"
         start = letters.index(base) if base in letters else 0
         for round_ in ["", *map(str, range(2, 100))]:
@@ -114,15 +117,15 @@ class Atoms:
             lines = [f"lemma atom_{i}: {_quantify(p, names)}" for i, p in enumerate(patterns)]
             try:
                 model = load_model(Source(source.name, "\n".join([source.text, *lines, ""])))
-            except SpecErrors as wrong:
-                bad = {d.span.line - first for d in wrong.diagnostics}
-                kept = [p for i, p in enumerate(patterns) if i not in bad]
+            except SpecErrors as errors:
+                rejected = {d.span.line - first for d in errors.diagnostics}
+                kept = [p for i, p in enumerate(patterns) if i not in rejected]
                 if len(kept) == len(patterns):
                     return []
                 patterns = kept
                 continue
-            found = {p.name: p.expr for p in model.properties}
-            return [_atom(p, found[f"atom_{i}"]) for i, p in enumerate(patterns)]
+            exprs = {p.name: p.expr for p in model.properties}
+            return [_atom(p, exprs[f"atom_{i}"]) for i, p in enumerate(patterns)]
         return []
 
     # as text
@@ -142,31 +145,27 @@ class Atoms:
         body = self._body(c, names)
         return f"forall {', '.join(heads)}. {body}" if heads else body
 
-    def _body(self, c: Clause, names: list[str]) -> str:
-        said: dict[bool, list[str]] = {True: [], False: []}
-        for atom, variables, sign in c.literals:
-            said[sign].append(self.atoms[atom].pattern.filled(names[v] for v in variables))
-        conclusion = " or ".join(said[True])
-        premise = " and ".join(said[False])
-        if not said[False]:
+    def _body(self, clause: Clause, names: list[str]) -> str:
+        by_sign: dict[bool, list[str]] = {True: [], False: []}
+        for atom, variables, sign in clause.literals:
+            by_sign[sign].append(self.atoms[atom].pattern.fill(names[v] for v in variables))
+        conclusion = " or ".join(by_sign[True])
+        premise = " and ".join(by_sign[False])
+        if not by_sign[False]:
             return conclusion
-        return f"{premise} implies {conclusion}" if said[True] else f"not ({premise})"
+        return f"{premise} implies {conclusion}" if by_sign[True] else f"not ({premise})"
 
 
-def renamed(p: Pattern, names: dict[str, str]) -> Pattern:
-    """A pattern with its bound variables renamed."""
-    import re
-
-    return (
-        replace(p, text=re.sub(r"\b[xq]\b", lambda m: names[m[0]], p.text))
-        if "(exists q" in p.text
-        else p
-    )
+def _rename_bound(pattern: Pattern, names: dict[str, str]) -> Pattern:
+    """Renames the variables `q` and `x` that an atom about a quorum binds."""
+    if "(exists q" not in pattern.text:
+        return pattern
+    return replace(pattern, text=re.sub(r"\b[xq]\b", lambda name: names[name[0]], pattern.text))
 
 
 def _quantify(p: Pattern, names: list[str]) -> str:
     heads = ", ".join(f"{n}: {t}" for n, t in zip(names, p.slots, strict=False))
-    body = p.filled(names)
+    body = p.fill(names)
     return f"forall {heads}. {body}" if heads else body
 
 
@@ -179,43 +178,44 @@ def _atom(p: Pattern, e: Expr) -> Atom:
     return Atom(p, tuple(slots), e)
 
 
-def prefixes(words: Atoms, most: int, wide: bool = False) -> list[tuple[str, ...]]:
-    """The quantifier prefixes of lemmas, as tuples of at most `most` types, the shortest first.
-    `wide`: allow enough variables of each type for two atoms that share none.
+def prefixes(vocabulary: Atoms, max_variables: int, wide: bool = False) -> list[tuple[str, ...]]:
+    """The quantifier prefixes of lemmas, as tuples of types, the shortest first.
+
+    wide: allow enough variables of each type for two atoms that share none.
     """
-    need = Counter[str]()
-    for a in words.atoms:
-        for t, n in Counter(a.pattern.slots).items():
-            need[t] = max(need[t], n)
-    most_of = {t: 2 * n if wide else min(3, max(2, n)) for t, n in need.items()}
-    out = [
-        tuple(t for t, n in zip(most_of, row, strict=True) for _ in range(n))
-        for row in product(*(range(n + 1) for n in most_of.values()))
-        if sum(row) <= most
-    ]
-    return sorted(out, key=len)
+    max_slots = Counter[str]()  # of each type in one atom
+    for atom in vocabulary.atoms:
+        max_slots |= Counter(atom.pattern.slots)
+    limits = {t: 2 * n if wide else min(3, max(2, n)) for t, n in max_slots.items()}
+    result = []
+    for counts in product(*(range(limit + 1) for limit in limits.values())):
+        if sum(counts) <= max_variables:
+            result.append(tuple(t for t, n in zip(limits, counts, strict=True) for _ in range(n)))
+    return sorted(result, key=len)
 
 
-def literals(words: Atoms, types: tuple[str, ...]) -> list[tuple[int, tuple[int, ...]]]:
+def literals(vocabulary: Atoms, types: tuple[str, ...]) -> list[tuple[int, tuple[int, ...]]]:
     """The instances of atoms over variables of these types.
 
     Of the two orders of a symmetric atom only one is kept.
     """
-    out = []
-    for i, a in enumerate(words.atoms):
-        choices = [[v for v, t in enumerate(types) if t == s] for s in a.pattern.slots]
+    instances = []
+    for i, atom in enumerate(vocabulary.atoms):
+        choices = [[v for v, t in enumerate(types) if t == s] for s in atom.pattern.slots]
         rows = list(product(*choices))
-        if mirrored(a.pattern):
-            out += [(i, row) for row in rows if row[0] < row[1]]
+        if _is_symmetric(atom.pattern):
+            instances += [(i, row) for row in rows if row[0] < row[1]]
         else:
-            out += [(i, row) for row in rows if a.pattern.cost or len(set(row)) == len(row)]
-    return out
+            instances += [
+                (i, row) for row in rows if atom.pattern.cost or len(set(row)) == len(row)
+            ]
+    return instances
 
 
-def mirrored(p: Pattern) -> bool:
+def _is_symmetric(p: Pattern) -> bool:
     """Is the atom symmetric in its two slots?"""
     left, _, right = p.text.partition(" == ")
-    return len(p.slots) == 2 and p.filled(["$1", "$0"]) == f"{right} == {left}"
+    return len(p.slots) == 2 and p.fill(["$1", "$0"]) == f"{right} == {left}"
 
 
 __all__ = ["Atom", "Atoms", "Clause", "Literal", "literals", "prefixes"]

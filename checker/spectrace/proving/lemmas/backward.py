@@ -35,7 +35,7 @@ class Statistics:
 
     states: int = 0
     atoms: int = 0
-    bad: int = 0  # counterexamples
+    counterexamples: int = 0
     banned: int = 0
     variables: int = 0
     literals: int = 0
@@ -54,17 +54,17 @@ QueryKey = tuple[str, str | None, Clause | None, str]
 UnsatCores = dict[QueryKey, frozenset[Clause]]
 
 
-def query_key(t: Target, part: str, actions: list[str]) -> QueryKey:
+def query_key(target: Target, part: str, actions: list[str]) -> QueryKey:
     """The name-based key of a query, which is the same for all oracles.
 
     `actions`: the names of the actions.
     """
-    query = t.query
+    query = target.query
     if query is not None:
         return query.kind, query.target, None, "" if query.action is None else actions[query.action]
     if part == INITIALLY:
-        return INITIALLY, None, t.clause, ""
-    return PRESERVED, None, t.clause, part
+        return INITIALLY, None, target.clause, ""
+    return PRESERVED, None, target.clause, part
 
 
 class Oracle(Protocol):
@@ -78,22 +78,22 @@ class Oracle(Protocol):
     def goals(self) -> list[Query]:
         """The queries of the plan that the lemmas must help to prove."""
 
-    def parts(self, t: Target) -> list[str]:
+    def parts(self, target: Target) -> list[str]:
         """The parts of a target, each a query of its own."""
 
-    def key(self, t: Target, part: str) -> QueryKey:
+    def key(self, target: Target, part: str) -> QueryKey:
         """The name-based key of a query (see `query_key`)."""
 
-    def ask(self, t: Target, part: str, given: list[Clause]) -> frozenset[Clause] | None:
+    def ask(self, target: Target, part: str, given: list[Clause]) -> frozenset[Clause] | None:
         """The clauses that the proof used; None: there is a counterexample.
 
         Raises TimeLimitExceeded, Undecided.
         """
 
     def counterexamples(self) -> tuple[Tables, list[Bits]]:
-        """The truth tables of the atoms in the first state of the last counterexample, and maybe in
-        those of earlier counterexamples to the same query; and the Tables that builds rows from
-        them.
+        """A builder of rows, and the truth tables of the atoms in the last counterexample.
+
+        The tables may also cover earlier counterexamples to the same query.
         """
 
 
@@ -103,7 +103,7 @@ class Backward:
 
     oracle: Oracle
     pool: ClausePool
-    tried: Statistics
+    statistics: Statistics
     start: list[Clause] = field(default_factory=list)
     """The clauses to begin with."""
     hints: UnsatCores = field(default_factory=dict)
@@ -122,88 +122,94 @@ class Backward:
                 return None
             self.ban(failed.clause)
 
-    def ban(self, c: Clause) -> None:
+    def ban(self, clause: Clause) -> None:
         """Excludes a clause from all further proofs."""
-        self.pool.banned.add(c)
-        self.tried.banned += 1
-        self.start = [x for x in self.start if x != c]
+        self.pool.banned.add(clause)
+        self.statistics.banned += 1
+        self.start = [x for x in self.start if x != clause]
         self.proved = {
-            k: needed for k, needed in self.proved.items() if c not in needed and k[0].clause != c
+            k: needed
+            for k, needed in self.proved.items()
+            if clause not in needed and k[0].clause != clause
         }
 
     def _minimise(self, clauses: list[Clause]) -> list[Clause]:
         """A subset that suffices; tries to leave out the longest first."""
-        for c in sorted(clauses, key=lambda c: (-self.pool.weight(c) - len(c.types), c.key)):
-            if c in clauses:
-                kept, failed = self._closure([x for x in clauses if x != c])
+        for clause in sorted(
+            clauses, key=lambda clause: (-self.pool.weight(clause) - len(clause.types), clause.key)
+        ):
+            if clause in clauses:
+                kept, failed = self._closure([x for x in clauses if x != clause])
                 if failed is None:
                     clauses = kept
         self._closure(clauses)  # updates `proved` for the final clauses
         return clauses
 
     def _closure(self, allowed: list[Clause] | None) -> tuple[list[Clause], Target | None]:
-        """The transitive closure of the clauses that the goals need, or the first target that
-        cannot be proved. `allowed`: if given, the only clauses that may be used.
+        """Proves the goals, and transitively the clauses that they need.
+
+        Returns these clauses, or the first target that cannot be proved. If `allowed` is given, no
+        other clauses are used.
         """
         todo = [Target(query=q) for q in self.oracle.goals()]
         seen = dict.fromkeys(todo)
         while todo:
             target = todo.pop(0)
             for part in self.oracle.parts(target):
-                known = [t.clause for t in seen if t.clause]
-                needed = self._discharge(target, part, known, allowed)
+                in_use = [target.clause for target in seen if target.clause]
+                needed = self._discharge(target, part, in_use, allowed)
                 if needed is None:
                     return [], target
-                for c in sorted(needed.difference(known), key=lambda c: c.key):
-                    todo.append(Target(clause=c))
+                for clause in sorted(needed.difference(in_use), key=lambda clause: clause.key):
+                    todo.append(Target(clause=clause))
                     seen[todo[-1]] = None
-        return [t.clause for t in seen if t.clause], None
+        return [target.clause for target in seen if target.clause], None
 
     def _discharge(
-        self, t: Target, part: str, known: list[Clause], allowed: list[Clause] | None
+        self, target: Target, part: str, in_use: list[Clause], allowed: list[Clause] | None
     ) -> frozenset[Clause] | None:
         """The clauses that prove one query, preferably from `known`; None if none are found."""
-        old = self.proved.get((t, part))
+        old = self.proved.get((target, part))
         if old is not None and (allowed is None or old <= set(allowed)):
             return old
-        given = list(dict.fromkeys([*known, *self.start])) if allowed is None else allowed
-        if self._proved_by_hint(t, part, set(given)):
-            return self.proved[t, part]
+        given = list(dict.fromkeys([*in_use, *self.start])) if allowed is None else allowed
+        if self._proved_by_hint(target, part, set(given)):
+            return self.proved[target, part]
         try:
             for _ in range(MAX_LEMMAS_PER_QUERY):
-                core = self.oracle.ask(t, part, given)
+                core = self.oracle.ask(target, part, given)
                 if core is not None:
-                    self.proved[t, part] = core
+                    self.proved[target, part] = core
                     return core
-                c = self._excluding_clause() if allowed is None else None
-                if c is None or c in given:
+                clause = self._excluding_clause() if allowed is None else None
+                if clause is None or clause in given:
                     return None
-                given = [*given, c]
+                given = [*given, clause]
         except Undecided:
             pass
         return None
 
-    def _proved_by_hint(self, t: Target, part: str, given: set[Clause]) -> bool:
+    def _proved_by_hint(self, target: Target, part: str, given: set[Clause]) -> bool:
         """Tries to prove the query from its hint."""
-        hint = self.hints.get(self.oracle.key(t, part))
+        hint = self.hints.get(self.oracle.key(target, part))
         if hint is None or not hint <= given:
             return False
         try:
-            core = self.oracle.ask(t, part, sorted(hint, key=lambda c: c.key))
+            core = self.oracle.ask(target, part, sorted(hint, key=lambda clause: clause.key))
         except Undecided:
             return False
         if core is not None:
-            self.proved[t, part] = core
+            self.proved[target, part] = core
         return core is not None
 
     def unsat_cores(self) -> UnsatCores:
         """The clauses that each query needed, as `hints` for a later search."""
-        return {self.oracle.key(t, part): core for (t, part), core in self.proved.items()}
+        return {self.oracle.key(target, part): core for (target, part), core in self.proved.items()}
 
     def _excluding_clause(self) -> Clause | None:
         """A clause that excludes the last counterexample."""
-        self.tried.bad += 1
-        return self.pool.against(*self.oracle.counterexamples(), self._check_time)
+        self.statistics.counterexamples += 1
+        return self.pool.find_excluding(*self.oracle.counterexamples(), self._check_time)
 
     def _check_time(self) -> None:
         if time.perf_counter() > self.oracle.end:

@@ -56,49 +56,51 @@ class InstanceQueries:
             if q.kind not in (p.POSSIBLE, p.START, p.INITIALLY) and not self.induction.trivial(q)
         ]
 
-    def parts(self, t: Target) -> list[str]:
-        return [""] if t.query else list(self.actions)
+    def parts(self, target: Target) -> list[str]:
+        return [""] if target.query else list(self.actions)
 
-    def key(self, t: Target, part: str) -> QueryKey:
-        return query_key(t, part, list(self.actions))
+    def key(self, target: Target, part: str) -> QueryKey:
+        return query_key(target, part, list(self.actions))
 
-    def ask(self, t: Target, part: str, given: list[Clause]) -> frozenset[Clause] | None:
+    def ask(self, target: Target, part: str, given: list[Clause]) -> frozenset[Clause] | None:
         left = self.end - time.perf_counter()
         if left <= 0:
             raise TimeLimitExceeded
         self._solver.set("timeout", max(1, int(1000 * left)))
-        names = {self._clause_literal(c).get_id(): c for c in given}
-        answer = self._solver.check(self._goal(t, part), *(self._clause_literal(c) for c in given))
+        names = {self._clause_literal(clause).get_id(): clause for clause in given}
+        answer = self._solver.check(
+            self._goal(target, part), *(self._clause_literal(clause) for clause in given)
+        )
         if answer == z3.unknown:
             if "keyboard" in self._solver.reason_unknown():
                 raise KeyboardInterrupt
             raise TimeLimitExceeded
         if answer == z3.sat:
             state = self.induction.template.state(self._solver.model(), 0)
-            self._states = [state, *(self._states if self._last == (t, part) else [])][:MAX_STATES]
-            self._last = t, part
+            earlier = self._states if self._last == (target, part) else []
+            self._states = [state, *earlier][:MAX_STATES]
+            self._last = target, part
             return None
         core = {x.get_id() for x in self._solver.unsat_core()}
-        return frozenset(c for i, c in names.items() if i in core)
+        return frozenset(clause for i, clause in names.items() if i in core)
 
     def implied(self, clauses: list[Clause]) -> UnsatCores:
-        """The invariants that follow from these clauses and each other in one state, each with the
-        clauses that it needs.
-        """
+        """The invariants that follow from these clauses and each other, with their unsat cores."""
         cores: UnsatCores = {}
         for name in self.induction.plan.invariants:
-            t = Target(
-                query=self.induction.plan.implied(name, frozenset(q or "" for _, q, _, _ in cores))
-            )
-            core = self.ask(t, "", clauses)
+            implied_so_far = frozenset(invariant or "" for _, invariant, _, _ in cores)
+            target = Target(query=self.induction.plan.implied(name, implied_so_far))
+            core = self.ask(target, "", clauses)
             if core is not None:
-                cores[self.key(t, "")] = self._minimal_core(t, core)
+                cores[self.key(target, "")] = self._minimal_core(target, core)
         return cores
 
-    def _minimal_core(self, t: Target, core: frozenset[Clause]) -> frozenset[Clause]:
+    def _minimal_core(self, target: Target, core: frozenset[Clause]) -> frozenset[Clause]:
         """A minimal subset of the clauses that suffices."""
-        for c in sorted(core, key=lambda c: c.key):
-            fewer = self.ask(t, "", [x for x in core if x != c]) if c in core else None
+        for clause in sorted(core, key=lambda clause: clause.key):
+            fewer = (
+                self.ask(target, "", [x for x in core if x != clause]) if clause in core else None
+            )
             core = core if fewer is None else fewer
         return core
 
@@ -111,42 +113,47 @@ class InstanceQueries:
     def _solver(self) -> z3.Solver:
         return self.induction.fresh()
 
-    def _clause_literal(self, c: Clause) -> z3.BoolRef:
+    def _clause_literal(self, clause: Clause) -> z3.BoolRef:
         """An assumption literal that implies the clause in the pre-state."""
-        if c not in self._clause_literals:
-            self._clause_literals[c] = z3.Bool(f"clause {len(self._clause_literals)}")
-            self._solver.add(
-                z3.Implies(self._clause_literals[c], self.induction.template.at(self.bit(c), 0))
-            )
-        return self._clause_literals[c]
-
-    def _goal(self, t: Target, part: str) -> z3.BoolRef:
-        """An assumption literal that implies the negation of the goal."""
-        if (t, part) not in self._goal_literals:
-            name = self._goal_literals[t, part] = z3.Bool(f"goal {len(self._goal_literals)}")
+        if clause not in self._clause_literals:
+            self._clause_literals[clause] = z3.Bool(f"clause {len(self._clause_literals)}")
             self._solver.add(
                 z3.Implies(
-                    name, self.induction.condition(t.query) if t.query else self._broken(t, part)
+                    self._clause_literals[clause], self.induction.template.at(self.bit(clause), 0)
                 )
             )
-        return self._goal_literals[t, part]
+        return self._clause_literals[clause]
 
-    def _broken(self, t: Target, action: str) -> z3.BoolRef:
+    def _goal(self, target: Target, part: str) -> z3.BoolRef:
+        """An assumption literal that implies the negation of the goal."""
+        if (target, part) not in self._goal_literals:
+            name = self._goal_literals[target, part] = z3.Bool(f"goal {len(self._goal_literals)}")
+            violation = (
+                self.induction.condition(target.query)
+                if target.query
+                else self._violation(target, part)
+            )
+            self._solver.add(z3.Implies(name, violation))
+        return self._goal_literals[target, part]
+
+    def _violation(self, target: Target, action: str) -> z3.BoolRef:
         """The action makes the clause false."""
-        assert t.clause
+        assert target.clause
         template = self.induction.template
-        bit = self.bit(t.clause)
+        bit = self.bit(target.clause)
         step = Query(p.PRESERVED, None, self.actions[action])
         after = z3.And(template.at(template.inside, 1), template.at(negation(bit), 1))
         return z3.And(
             self.induction.hypothesis(), template.at(bit, 0), self.induction.takes(step), after
         )
 
-    def bit(self, c: Clause) -> Bit:
+    def bit(self, clause: Clause) -> Bit:
         """The clause as a term over the pre-state."""
-        domains = self.evaluator.domains_of(c.types)
+        domains = self.evaluator.domains_of(clause.types)
         return all_of(
-            any_of(self._literal(a, tuple(xs[v] for v in vs), sign) for a, vs, sign in c.literals)
+            any_of(
+                self._literal(a, tuple(xs[v] for v in vs), sign) for a, vs, sign in clause.literals
+            )
             for xs in product(*domains)
         )
 

@@ -28,7 +28,7 @@ class Rows:
 
     def _set_rows(self, rows: Bits) -> None:
         self.rows = rows
-        self.packed = packed(rows)
+        self.packed = _pack(rows)
         self.all = (1 << len(rows)) - 1
         self._columns: list[int] | None = None
 
@@ -42,7 +42,7 @@ class Rows:
 ONES = np.array([n.bit_count() for n in range(1 << 16)], dtype=np.uint8)
 
 
-def packed(rows: Bits) -> NDArray[np.uint16]:
+def _pack(rows: Bits) -> NDArray[np.uint16]:
     """Each row packed into 16-bit words, which index the popcount table ONES."""
     row_bytes = np.packbits(rows, axis=1)
     wide = np.zeros((len(rows), (row_bytes.shape[1] + 1) // 2 * 2), dtype=np.uint8)
@@ -62,7 +62,7 @@ class Covers:
         self.reached = reached
         self.bad = bad
         self.weights = weights
-        self.counts = ONES[reached.packed ^ packed(bad[None, :])].sum(axis=1, dtype=np.int64)
+        self.counts = ONES[reached.packed ^ _pack(bad[None, :])].sum(axis=1, dtype=np.int64)
         # the Hamming distances that occur, ascending
         self.levels = np.flatnonzero(np.bincount(self.counts)).tolist()
         self.possible = 0 not in self.levels
@@ -100,19 +100,25 @@ class Covers:
             return
         if not max_columns or budget < 1:
             return
-        for c in np.flatnonzero(self.reached.rows[self._hardest(uncovered)] != self.bad).tolist():
-            if c not in excluded and self.weights[c] <= budget:
-                rest = uncovered & ~self.columns[c]
+        for column in np.flatnonzero(
+            self.reached.rows[self._hardest(uncovered)] != self.bad
+        ).tolist():
+            if column not in excluded and self.weights[column] <= budget:
+                rest = uncovered & ~self.columns[column]
                 if not rest or max_columns > 1:
                     yield from self._grow(
-                        rest, (*chosen, c), max_columns - 1, budget - self.weights[c], excluded
+                        rest,
+                        (*chosen, column),
+                        max_columns - 1,
+                        budget - self.weights[column],
+                        excluded,
                     )
-                excluded = excluded | {c}
+                excluded = excluded | {column}
 
     def _hardest(self, uncovered: int) -> int:
         """The row among `uncovered` that differs from the bad one in the fewest columns."""
-        here = next(x for k in range(len(self.levels)) if (x := uncovered & self._mask(k)))
-        return (here & -here).bit_length() - 1
+        closest = next(x for k in range(len(self.levels)) if (x := uncovered & self._mask(k)))
+        return (closest & -closest).bit_length() - 1
 
 
 __all__ = ["Covers", "Rows"]

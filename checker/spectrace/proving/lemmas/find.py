@@ -1,5 +1,7 @@
-"""Finds lemmas for a proof. Explores small instances, searches backward for clauses that hold in
-all reachable states and complete the proof, then adds them to the spec as text and proves that.
+"""Finds lemmas for a proof.
+
+It explores small instances, searches backward for clauses that hold in all reachable states and
+complete the proof, then adds them to the spec as text and proves that.
 
 The result is sound, as the final proof is about the spec with the lemmas. If a lemma fails there,
 it is excluded, and the search continues until there is a proof, no further clause, or no time.
@@ -11,6 +13,7 @@ import time
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from itertools import product
+from operator import attrgetter
 from typing import Any
 
 from spectrace.base.deadline import (
@@ -34,7 +37,7 @@ from spectrace.engines.smt.terms import TooLarge
 from spectrace.engines.smt.unbounded.induction import Unbounded
 from spectrace.language.load import load_model
 from spectrace.proving.induction import prove
-from spectrace.proving.lemmas.anysize import AnySize, within_epr
+from spectrace.proving.lemmas.anysize import AnySize, restrict_to_epr
 from spectrace.proving.lemmas.atoms import Atom, Atoms, Clause
 from spectrace.proving.lemmas.backward import Backward, Statistics
 from spectrace.proving.lemmas.bounded import InstanceQueries
@@ -62,10 +65,14 @@ class FoundLemmas:
 
     lemmas: list[str] = field(default_factory=list)  # declarations for the spec
     proof: Proof | None = None  # of the spec with the lemmas
-    tried: Statistics = field(default_factory=Statistics)
-    why: str = ""  # why there is no proof
+    statistics: Statistics = field(default_factory=Statistics)
+    failure: str = ""  # why there is no proof
     sizes: str = ""  # of the instance in which lemmas were searched for
     seconds: float = 0.0
+
+    # Former names.
+    tried = property(attrgetter("statistics"))
+    why = property(attrgetter("failure"))
 
 
 @dataclass
@@ -76,7 +83,7 @@ class Finder:
     settings: Settings
     unbounded: bool
     seconds: float = SECONDS
-    found: FoundLemmas = field(default_factory=FoundLemmas)
+    result: FoundLemmas = field(default_factory=FoundLemmas)
 
     def __post_init__(self) -> None:
         self.started = time.perf_counter()
@@ -87,21 +94,21 @@ class Finder:
         self.no_violation = True
         self.names: dict[str, Clause] = {}
         self.encoded: Unbounded | None = None
-        self.wrong: set[Clause] = set()  # lemmas that fail at other sizes
+        self.rejected: set[Clause] = set()  # lemmas that fail at other sizes
 
     def run(self) -> FoundLemmas:
         """Looks for lemmas until there is a proof. Raises NotEncodable."""
         try:
             with enforce_deadline(self.end):
-                self.found.why = self._search() or ""
+                self.result.failure = self._search() or ""
         except TimeLimitExceeded:
-            self.found.why = "time limit reached"
+            self.result.failure = "time limit reached"
         except MemoryLimitExceeded:
-            self.found.why = "memory limit reached"
-        except TooLarge as why:
-            self.found.why = f"the solver cannot represent the instance: {why}"
-        self.found.seconds = time.perf_counter() - self.started
-        return self.found
+            self.result.failure = "memory limit reached"
+        except TooLarge as error:
+            self.result.failure = f"the solver cannot represent the instance: {error}"
+        self.result.seconds = time.perf_counter() - self.started
+        return self.result
 
     def _search(self) -> str | None:
         """Returns the reason why there is no proof, or None if one was found."""
@@ -112,35 +119,33 @@ class Finder:
             )
         self._sample_other_sizes(main)
         self.vocabulary = Atoms(self.model, self._byzantine())
-        self.vocabulary.atoms = (
-            self._encodable(self.vocabulary) if self.unbounded else self.vocabulary.atoms
-        )
-        why: str | None = None
+        if self.unbounded:
+            self.vocabulary.atoms = self._encodable(self.vocabulary)
+        failure: str | None = None
         while main is not None:
-            why = self._search_at(main)
-            if why is None or not self.unbounded:
-                return why
+            failure = self._search_at(main)
+            if failure is None or not self.unbounded:
+                return failure
             main = self._larger(main)
-        return why
+        return failure
 
     def _byzantine(self) -> list[str]:
-        faults = (
-            self.model.instances[self.instance.name].faults
-            if self.instance.name in self.model.instances
-            else ()
-        )
-        return [f.target for f in faults if f.kind == "byzantine" and f.target]
+        """The processes that may be Byzantine."""
+        decl = self.model.instances.get(self.instance.name)
+        faults = decl.faults if decl else ()
+        return [fault.target for fault in faults if fault.kind == "byzantine" and fault.target]
 
     def _search_at(self, main: Instance) -> str | None:
-        """Finds lemmas that prove this instance; for an unbounded proof, then adds those that other
-        sizes need. Returns the reason why there is no proof, or None.
+        """Finds lemmas that prove `main`, and for an unbounded proof those that other sizes need.
+
+        Returns the reason why there is no proof, or None.
         """
         evaluators = [(self._evaluator_for(i), states) for i, states in self.samples]
-        tried = self.found.tried
-        tried.atoms = len(self.vocabulary.atoms)
-        tried.variables = MAX_VARIABLES
-        tried.literals = MAX_LITERALS
-        self.found.sizes = ", ".join(
+        statistics = self.result.statistics
+        statistics.atoms = len(self.vocabulary.atoms)
+        statistics.variables = MAX_VARIABLES
+        statistics.literals = MAX_LITERALS
+        self.result.sizes = ", ".join(
             f"{n} = {v}" for n, v in main.sizes.items() if n in self._open_sizes()
         )
         evaluator = next(e for e, _ in evaluators if e.instance is main)
@@ -151,9 +156,10 @@ class Finder:
         )
         # with more variables only if necessary, as there are many more clauses
         for wide in (False, True):
-            pool = ClausePool(self.vocabulary, evaluators, MAX_VARIABLES + wide, MAX_LITERALS, wide)
-            pool.banned |= self.wrong
-            search: Backward = Backward(oracle, pool, tried)
+            max_variables = MAX_VARIABLES + 1 if wide else MAX_VARIABLES
+            pool = ClausePool(self.vocabulary, evaluators, max_variables, MAX_LITERALS, wide)
+            pool.banned |= self.rejected
+            search: Backward = Backward(oracle, pool, statistics)
             clauses = search.run()
             if clauses is not None:
                 break
@@ -164,16 +170,20 @@ class Finder:
             assert self.encoded
             hints = search.unsat_cores() | oracle.implied(clauses)
             search = Backward(
-                AnySize(self.encoded, self.vocabulary, self.end, hints), pool, tried, clauses, hints
+                AnySize(self.encoded, self.vocabulary, self.end, hints),
+                pool,
+                statistics,
+                clauses,
+                hints,
             )
             clauses = search.run()
-            self.wrong |= pool.banned
+            self.rejected |= pool.banned
             if clauses is None:
                 return "the lemmas found do not suffice for other sizes"
             self._name_lemmas(clauses)
         proof = self._proof(search)
-        self.found.proof = proof if proof.verdict is Verdict.HOLDS else None
-        return None if self.found.proof else "the proof fails even with the lemmas found"
+        self.result.proof = proof if proof.verdict is Verdict.HOLDS else None
+        return None if self.result.proof else "the proof fails even with the lemmas found"
 
     def _evaluator_for(self, instance: Instance) -> AtomEvaluator:
         seconds_left(self.end)
@@ -181,14 +191,16 @@ class Finder:
 
     def _name_lemmas(self, clauses: list[Clause]) -> None:
         self.names = dict(zip(self._lemma_names(), clauses, strict=False))
-        self.found.lemmas = [f"lemma {n}: {self.vocabulary.text(c)}" for n, c in self.names.items()]
+        self.result.lemmas = [
+            f"lemma {n}: {self.vocabulary.text(c)}" for n, c in self.names.items()
+        ]
 
     # instances
 
     def _main_instance(self) -> Instance | None:
-        """The instance in which lemmas are searched for: the first of `_descending` that can be
-        explored completely. Adds its states to the samples. None if there is none, or if a
-        property is violated.
+        """The instance for the search: the first of `_descending` that can be explored completely.
+
+        Its states are added to the samples. None if there is none, or if a property is violated.
         """
         for small in self._descending():
             if self._sample(small, MAX_STATES):
@@ -198,31 +210,27 @@ class Finder:
         return None
 
     def _sample_other_sizes(self, main: Instance) -> None:
-        """Adds states of other sizes, to exclude clauses that hold only at the sizes of the main
-        instance.
-        """
+        """Samples other sizes, to exclude clauses that hold only in the main instance."""
         if self.unbounded:
             for other in self._other_sizes(main):
                 self._sample(other, MAX_OTHER_STATES)
 
     def _larger(self, main: Instance) -> Instance | None:
-        """A larger instance that can be explored completely: as many sizes as possible are
-        increased by one.
-        """
-        sizes = {n: main.sizes[n] for n in self._open_sizes()}
-        rows = sorted(product((1, 0), repeat=len(sizes)), key=lambda r: (-sum(r), r))[:-1]
-        for row in rows:
-            other = self._instance_at(
-                {n: v + d for (n, v), d in zip(sizes.items(), row, strict=True)}
-            )
-            if other is not None and self._sample(other, MAX_STATES):
-                return other
+        """An instance that can be explored completely, with as many sizes as possible raised."""
+        names = self._open_sizes()
+        increments = [row for row in product((1, 0), repeat=len(names)) if any(row)]
+        for row in sorted(increments, key=lambda row: (-sum(row), row)):
+            sizes = {name: main.sizes[name] + step for name, step in zip(names, row, strict=True)}
+            larger = self._instance_at(sizes)
+            if larger is not None and self._sample(larger, MAX_STATES):
+                return larger
         return None
 
     def _sample(self, instance: Instance, limit: int) -> bool:
-        """Explores up to `limit` states of an instance. True if these are all its states and none
-        violates a property; then they are added to the samples. With the limit MAX_OTHER_STATES,
-        an incomplete set without violations is added too.
+        """Explores up to `limit` states. True if these are all, and none violates a property.
+
+        In that case they are added to the samples. With the limit MAX_OTHER_STATES, an incomplete
+        set without violations is added too.
         """
         seconds_left(self.end)
         states, no_violation, complete = sample_states(
@@ -231,7 +239,7 @@ class Finder:
         self.no_violation = self.no_violation and no_violation
         if no_violation and states and (complete or limit == MAX_OTHER_STATES):
             self.samples.append((instance, states))
-            self.found.tried.states += len(states)
+            self.result.statistics.states += len(states)
         return no_violation and complete and bool(states)
 
     def _open_sizes(self) -> list[str]:
@@ -258,8 +266,9 @@ class Finder:
             sizes = {**sizes, large: sizes[large] - 1}
 
     def _other_sizes(self, main: Instance) -> Iterator[Instance]:
-        """The smallest instance; those with one size changed, to any smaller value or to one more;
-        a large one for each quorum.
+        """Yields the smallest instance, those with one size changed, and one for each quorum.
+
+        A size is changed to any smaller value, or to one more. The sort of a quorum is made large.
         """
         sizes = {n: main.sizes[n] for n in self._open_sizes()}
         tried = [{**sizes, n: k} for n, v in sizes.items() for k in range(1, v + 2) if k != v]
@@ -285,13 +294,11 @@ class Finder:
         return d.type if d else None
 
     def _encodable(self, vocabulary: Atoms) -> list[Atom]:
-        """The atoms that can be encoded for any size, restricted to the polarities that stay within
-        EPR.
-        """
+        """The atoms that can be encoded for any size, in the polarities that stay within EPR."""
         from spectrace.proving.any_size import prepare
 
         _, self.encoded = prepare(self.instance, self.settings)
-        restricted = (within_epr(self.encoded, a) for a in vocabulary.atoms)
+        restricted = (restrict_to_epr(self.encoded, a) for a in vocabulary.atoms)
         return [a for a in restricted if any(a.signs)]
 
     # the proof
@@ -314,7 +321,7 @@ class Finder:
 
         Nothing else is read again: the text lacks the faults and capacities of this request."""
         source = self.model.source
-        text = "\n".join([source.text.rstrip("\n"), *self.found.lemmas, ""])
+        text = "\n".join([source.text.rstrip("\n"), *self.result.lemmas, ""])
         loaded = load_model(Source(source.name, text))
         lemmas = [x for x in loaded.properties if x.name in self.names]
         return replace(
@@ -331,29 +338,29 @@ class Finder:
         started = time.perf_counter()
         proof, encoded = prepare(instance, self.settings)
         names = {c: n for n, c in self.names.items()}
-        hints = {
-            (kind, names[clause] if clause else target, action): [
-                names[c] for c in core if c in names
-            ]
-            for (kind, target, clause, action), core in search.unsat_cores().items()
-            if clause is None or clause in names
-        }
+        hints = {}
+        for (kind, target, clause, action), core in search.unsat_cores().items():
+            if clause is None or clause in names:
+                goal = names[clause] if clause else target
+                hints[kind, goal, action] = [names[used] for used in core if used in names]
 
-        def ask(q: Query) -> Answered:
+        def ask(query: Query) -> Answered:
             seconds_left(self.end)
-            action = proof.actions[q.action] if q.action is not None else ""
-            few = _with_fewer_lemmas(q, proof, self.names, hints.get((q.kind, q.target, action)))
-            first = encoded.ask(few, proof.settings.timeout) if few else None
+            action = proof.actions[query.action] if query.action is not None else ""
+            reduced = _with_fewer_lemmas(
+                query, proof, self.names, hints.get((query.kind, query.target, action))
+            )
+            first = encoded.ask(reduced, proof.settings.timeout) if reduced else None
             if first is not None and first.status == "proved":
-                return replace(first, query=q)
-            return encoded.ask(q, proof.settings.timeout)
+                return replace(first, query=query)
+            return encoded.ask(query, proof.settings.timeout)
 
         built = time.perf_counter()
         for name in proof.plan.invariants:
             proof.answered.append(ask(proof.plan.implied(name, proof.implied)))
-        for q in proof.plan.rest(proof.implied):
-            proof.answered.append(ask(q))
-            if q.kind != p.POSSIBLE and proof.answered[-1].status != "proved":
+        for query in proof.plan.rest(proof.implied):
+            proof.answered.append(ask(query))
+            if query.kind != p.POSSIBLE and proof.answered[-1].status != "proved":
                 break
         done = time.perf_counter()
         proof.seconds = {"encode": built - started, "solve": done - built, "explain": 0.0}
@@ -361,16 +368,19 @@ class Finder:
 
 
 def _with_fewer_lemmas(
-    q: Query, proof: Proof, found: dict[str, Clause], wanted: list[str] | None
+    query: Query, proof: Proof, new_lemmas: dict[str, Clause], wanted: list[str] | None
 ) -> Query | None:
-    """The query with only the `wanted` ones of the found lemmas as hypotheses. This is sound: the
-    hypotheses are a subset of those of the original query.
+    """The query with only the `wanted` ones of the new lemmas as hypotheses.
+
+    This is sound: the hypotheses are a subset of those of the original query.
     """
-    allowed = q.given if q.kind == p.IMPLIED else (*proof.plan.lemmas, *proof.plan.invariants)
-    if wanted is None or q.kind in (p.START, p.INITIALLY):
+    allowed = (
+        query.given if query.kind == p.IMPLIED else (*proof.plan.lemmas, *proof.plan.invariants)
+    )
+    if wanted is None or query.kind in (p.START, p.INITIALLY):
         return None
-    given = tuple(n for n in allowed if n not in found or n in wanted or n == q.target)
-    return replace(q, given=given) if given else None
+    given = tuple(n for n in allowed if n not in new_lemmas or n in wanted or n == query.target)
+    return replace(query, given=given) if given else None
 
 
 def sample_states(

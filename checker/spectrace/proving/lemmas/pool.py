@@ -33,85 +33,92 @@ class ClausePool:
     """The clauses that hold in all reachable states.
 
     Only some rows of reachable states are stored. A clause that they satisfy is then checked in
-    all states, and rows that violate it are added. `variables`, `size`: the most variables and
-    literals that a clause may have.
+    all states, and rows that violate it are added.
     """
 
     def __init__(
         self,
         vocabulary: Atoms,
         samples: list[tuple[AtomEvaluator, list[State]]],
-        variables: int,
-        size: int,
+        max_variables: int,
+        max_literals: int,
         wide: bool = False,
     ) -> None:
         self.vocabulary = vocabulary
-        self.size = size
-        self.samples = [(j, j.tables(states)) for j, states in samples]
+        self.max_literals = max_literals
+        self.samples = [(evaluator, evaluator.tables(states)) for evaluator, states in samples]
         usable = {
             i
             for i in range(len(vocabulary.atoms))
-            if all(j.exprs[i] is not None for j, _ in samples)
+            if all(evaluator.exprs[i] is not None for evaluator, _ in samples)
         }
         grids = (
             Grid(t, tuple(x for x in literals(vocabulary, t) if x[0] in usable))
-            for t in prefixes(vocabulary, variables, wide)
+            for t in prefixes(vocabulary, max_variables, wide)
         )
         self.grids = [
             g
             for g in grids
-            if g.wanted and all(j.choices(g.types) <= MAX_CHOICES for j, _ in samples)
+            if g.literals
+            and all(evaluator.choices(g.types) <= MAX_CHOICES for evaluator, _ in samples)
         ]
         self._rows: dict[Grid, Rows] = {}
         self.banned: set[Clause] = set()
         self._holds: set[Clause] = set()
-        self.max_cost = size * 2 + variables  # of a clause
+        self.max_cost = max_literals * 2 + max_variables  # of a clause
 
     def rows(self, grid: Grid) -> Rows:
         """The stored rows of reachable states."""
         if grid not in self._rows:
-            some = [
-                (j, [t[:: max(1, len(t) // FIRST_STATES)] for t in tables])
-                for j, tables in self.samples
-            ]
-            self._rows[grid] = Rows(distinct(np.concatenate([j.rows(t, grid) for j, t in some])))
+            blocks = []
+            for evaluator, tables in self.samples:
+                thinned = [table[:: max(1, len(table) // FIRST_STATES)] for table in tables]
+                blocks.append(evaluator.rows(thinned, grid))
+            self._rows[grid] = Rows(distinct(np.concatenate(blocks)))
         return self._rows[grid]
 
-    def holds(self, c: Clause, grid: Grid, columns: list[int], bad: Bits) -> bool:
-        """Does the clause hold in all sampled states, so that no row has the values `bad` in these
-        columns? If not, violating rows are stored.
+    def holds(self, clause: Clause, grid: Grid, columns: list[int], bad: Bits) -> bool:
+        """Does the clause hold in all sampled states? If not, violating rows are stored.
+
+        A row violates it if it has the values `bad` in these columns.
         """
-        if c in self._holds:
+        if clause in self._holds:
             return True
         violating = np.concatenate(
-            [j.broken(tables, grid, columns, bad) for j, tables in self.samples]
+            [
+                evaluator.violating_rows(tables, grid, columns, bad)
+                for evaluator, tables in self.samples
+            ]
         )
         if len(violating):
             self.rows(grid).add(distinct(violating))
         else:
-            self._holds.add(c)
+            self._holds.add(clause)
         return not len(violating)
 
-    def against(
+    def find_excluding(
         self, evaluator: Tables, tables: list[Bits], check_time: Callable[[], None]
     ) -> Clause | None:
-        """The cheapest clause that holds in the reachable states and excludes the first state of
-        the tables. Ties go to the clause that excludes most of the other states.
+        """The cheapest clause that holds in the samples and excludes the first state of `tables`.
+
+        Ties go to the clause that excludes most of the other states.
         """
         searches = [ClauseSearch(self, evaluator, tables, grid) for grid in self.grids]
         for cost in range(1, self.max_cost + 1):
-            found: dict[Clause, int] = {}
+            scores: dict[Clause, int] = {}
             for search in searches:
                 check_time()
                 if cost > len(search.grid.types):
-                    search.within(cost - len(search.grid.types), found)
-            if found:
-                return min(found, key=lambda c: (-found[c], self.weight(c), c.key))
+                    search.within(cost - len(search.grid.types), scores)
+            if scores:
+                return min(
+                    scores, key=lambda clause: (-scores[clause], self.weight(clause), clause.key)
+                )
         return None
 
-    def weight(self, c: Clause) -> int:
+    def weight(self, clause: Clause) -> int:
         """The total cost of a clause's atoms, a measure of its length."""
-        return sum(self.vocabulary.atoms[a].pattern.cost for a, _, _ in c.literals)
+        return sum(self.vocabulary.atoms[a].pattern.cost for a, _, _ in clause.literals)
 
     def literal_cost(self, atom: int, sign: bool) -> int:
         """The cost of a literal.
@@ -144,36 +151,43 @@ class ClauseSearch:
             for k in range(1, len(self.tables[0]))
         ]
 
-    def within(self, budget: int, found: dict[Clause, int]) -> None:
-        """Adds to `found` the clauses within the budget, each with the number of other bad states
-        that it also excludes.
+    def within(self, budget: int, scores: dict[Clause, int]) -> None:
+        """Adds each clause within the budget to `scores`.
+
+        Its score is the number of other bad states that it also excludes.
         """
         for k in range(len(self.bad)):
-            while not self._row(k, budget, found):
+            while not self._row(k, budget, scores):
                 self.covers.clear()
 
-    def _row(self, number: int, budget: int, found: dict[Clause, int]) -> bool:
-        """Adds the clauses that exclude one bad row. False if new reachable rows were stored, so
-        that the search must be repeated.
+    def _row(self, number: int, budget: int, scores: dict[Clause, int]) -> bool:
+        """Adds the clauses that exclude one bad row.
+
+        False if new reachable rows were stored, so that the search must be repeated.
         """
         row = self.bad[number]
         if number not in self.covers:
             weights = [
                 self.pool.literal_cost(a, not value)
-                for (a, _), value in zip(self.grid.wanted, row.tolist(), strict=True)
+                for (a, _), value in zip(self.grid.literals, row.tolist(), strict=True)
             ]
             self.covers[number] = Covers(self.pool.rows(self.grid), row, weights)
-        for k, columns in enumerate(self.covers[number].within(self.pool.size, budget)):
+        for k, columns in enumerate(self.covers[number].within(self.pool.max_literals, budget)):
             if k == MAX_FOUND:
                 break
             at = list(columns)
             values = row[list(columns)]
-            c = Clause(
-                self.grid.types, tuple((*self.grid.wanted[i], not row[i]) for i in columns)
-            ).canonical
-            if len(c.types) < len(self.grid.types) or c in found or c in self.pool.banned:
+            negated = tuple((*self.grid.literals[i], not row[i]) for i in columns)
+            clause = Clause(self.grid.types, negated).canonical
+            if (
+                len(clause.types) < len(self.grid.types)
+                or clause in scores
+                or clause in self.pool.banned
+            ):
                 continue
-            if not self.pool.holds(c, self.grid, at, values):
+            if not self.pool.holds(clause, self.grid, at, values):
                 return False
-            found[c] = sum(bool((o[:, at] == values).all(axis=1).any()) for o in self.others)
+            scores[clause] = sum(
+                bool((rows[:, at] == values).all(axis=1).any()) for rows in self.others
+            )
         return True

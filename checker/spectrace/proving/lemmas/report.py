@@ -19,7 +19,7 @@ def format_report(search: FoundLemmas) -> Lines:
     if search.proof is None:
         return [
             Text(""),
-            Text.assemble(("no proof found", BOLD), f": {search.why}"),
+            Text.assemble(("no proof found", BOLD), f": {search.failure}"),
             Text("  tried: " + _format_statistics(search)),
         ]
     if not search.lemmas:
@@ -38,14 +38,14 @@ def format_report(search: FoundLemmas) -> Lines:
 
 
 def _format_statistics(search: FoundLemmas) -> str:
-    statistics = search.tried
+    statistics = search.statistics
     states = format_count(statistics.states, "reachable state")
     if search.sizes:
         states += f" of instances near {search.sizes}"
     parts = [
         states,
         format_count(statistics.atoms, "atom"),
-        format_count(statistics.bad, "counterexample"),
+        format_count(statistics.counterexamples, "counterexample"),
     ]
     if statistics.banned:
         parts.append(f"{format_count(statistics.banned, 'lemma')} discarded")
@@ -54,15 +54,15 @@ def _format_statistics(search: FoundLemmas) -> str:
 
 def to_json(search: FoundLemmas) -> dict[str, Any]:
     """The report as JSON."""
-    statistics = search.tried
+    statistics = search.statistics
     return {
         "found_lemmas": search.lemmas if search.proof else [],
-        "not_found": search.why,
+        "not_found": search.failure,
         "tried": {
             "sizes": search.sizes,
             "states": statistics.states,
             "atoms": statistics.atoms,
-            "counterexamples": statistics.bad,
+            "counterexamples": statistics.counterexamples,
             "given_up": statistics.banned,
             "seconds": search.seconds,
         },

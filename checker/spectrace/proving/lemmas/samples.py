@@ -35,19 +35,19 @@ MAX_VIOLATING = 16  # violating rows that are collected for a false clause
 
 @dataclass(frozen=True)
 class Grid:
-    """The literals over variables of these types. `wanted`: each literal as an atom and the
-    variables in its slots. `ordered`: variables of one type take only ascending values; other
-    assignments are the same up to renaming.
-    """
+    """The literals over the variables of one quantifier prefix."""
 
-    types: tuple[str, ...]
-    wanted: tuple[tuple[int, tuple[int, ...]], ...]
+    types: tuple[str, ...]  # of the variables
+    literals: tuple[tuple[int, tuple[int, ...]], ...]  # each an atom and the variables in its slots
+    # Whether variables of one type take only ascending values. Other assignments are the same up
+    # to renaming.
     ordered: bool = False
 
 
 class Tables:
-    """Builds rows of literals from truth tables. An atom's table has a row for each state and a
-    column for each assignment of its slots.
+    """Builds rows of literals from truth tables.
+
+    An atom's table has a row for each state and a column for each assignment of its slots.
     """
 
     def __init__(self, atoms: list[Atom]) -> None:
@@ -56,73 +56,62 @@ class Tables:
         self._indexes: dict[Grid, NDArray[np.int64]] = {}
 
     def rows(self, tables: list[Bits], grid: Grid) -> Bits:
-        """The distinct rows of a grid: one for each state and assignment of the variables, with a
-        column for each literal.
-        """
+        """The distinct rows of a grid, over all states and assignments of its variables."""
         index = self._index(grid)
-        n = len(tables[0]) if tables else 0
-        step = max(1, MAX_CELLS // max(1, index.shape[1] * len(grid.wanted)))
-        found = [
-            self._block([t[k : k + step] for t in tables], index, grid) for k in range(0, n, step)
+        states = len(tables[0]) if tables else 0
+        if not states:
+            return np.zeros((0, len(grid.literals)), dtype=np.bool_)
+        step = max(1, MAX_CELLS // max(1, index.shape[1] * len(grid.literals)))
+        blocks = [
+            self._block([table[start : start + step] for table in tables], index, grid)
+            for start in range(0, states, step)
         ]
-        return (
-            distinct(np.concatenate(found))
-            if found
-            else np.zeros((0, len(grid.wanted)), dtype=np.bool_)
-        )
+        return distinct(np.concatenate(blocks))
 
     def _index(self, grid: Grid) -> NDArray[np.int64]:
         """For each literal and assignment, the column in the table of its atom."""
         if grid not in self._indexes:
             domains = self.domains_of(grid.types)
-            chosen = np.array(list(product(*(range(len(d)) for d in domains))), dtype=np.int64)
+            assignments = np.array(list(product(*(range(len(d)) for d in domains))), dtype=np.int64)
             if grid.ordered:
-                pairs = [
-                    (i, i + 1)
-                    for i in range(len(grid.types) - 1)
-                    if grid.types[i] == grid.types[i + 1]
-                ]
-                keep = (
-                    np.all([chosen[:, i] <= chosen[:, j] for i, j in pairs], axis=0)
-                    if pairs
-                    else slice(None)
-                )
-                chosen = chosen[keep]
-            out = np.zeros((len(grid.wanted), len(chosen)), dtype=np.int64)
-            for k, (a, vs) in enumerate(grid.wanted):
+                for i in range(len(grid.types) - 1):
+                    if grid.types[i] == grid.types[i + 1]:
+                        assignments = assignments[assignments[:, i] <= assignments[:, i + 1]]
+            index = np.zeros((len(grid.literals), len(assignments)), dtype=np.int64)
+            for k, (a, vs) in enumerate(grid.literals):
                 for v, d in zip(vs, self.domains[a], strict=True):
-                    out[k] = out[k] * len(d) + chosen[:, v]
-            self._indexes[grid] = out
+                    index[k] = index[k] * len(d) + assignments[:, v]
+            self._indexes[grid] = index
         return self._indexes[grid]
 
     def _block(self, tables: list[Bits], index: NDArray[np.int64], grid: Grid) -> Bits:
-        out = np.empty((len(tables[0]), index.shape[1], len(grid.wanted)), dtype=np.bool_)
-        for k, (a, _) in enumerate(grid.wanted):
-            out[:, :, k] = tables[a][:, index[k]]
-        return distinct(out.reshape(-1, len(grid.wanted)))
+        block = np.empty((len(tables[0]), index.shape[1], len(grid.literals)), dtype=np.bool_)
+        for k, (a, _) in enumerate(grid.literals):
+            block[:, :, k] = tables[a][:, index[k]]
+        return distinct(block.reshape(-1, len(grid.literals)))
 
-    def broken(self, tables: list[Bits], grid: Grid, columns: list[int], bad: Bits) -> Bits:
+    def violating_rows(self, tables: list[Bits], grid: Grid, columns: list[int], bad: Bits) -> Bits:
         """Up to MAX_VIOLATING complete rows that have the values `bad` in these columns."""
         index = self._index(grid)
         parts = (
-            (tables[grid.wanted[c][0]][:, index[c]], b) for c, b in zip(columns, bad, strict=True)
+            (tables[grid.literals[c][0]][:, index[c]], b) for c, b in zip(columns, bad, strict=True)
         )
-        alike = np.logical_and.reduce([t if b else ~t for t, b in parts])
-        at = np.flatnonzero(alike.any(axis=1))[:MAX_VIOLATING]
-        chosen = alike[at].argmax(axis=1)
-        out = np.empty((len(at), len(grid.wanted)), dtype=np.bool_)
-        for k, (a, _) in enumerate(grid.wanted):
-            out[:, k] = tables[a][at, index[k][chosen]]
-        return out
+        matches = np.logical_and.reduce([t if b else ~t for t, b in parts])
+        states = np.flatnonzero(matches.any(axis=1))[:MAX_VIOLATING]
+        chosen = matches[states].argmax(axis=1)
+        rows = np.empty((len(states), len(grid.literals)), dtype=np.bool_)
+        for k, (a, _) in enumerate(grid.literals):
+            rows[:, k] = tables[a][states, index[k][chosen]]
+        return rows
 
     def domains_of(self, types: tuple[str, ...]) -> list[list[Value]]:
         """The values of variables of these types."""
-        known = {
+        by_type = {
             t: d
             for a, ds in zip(self.atoms, self.domains, strict=True)
             for t, d in zip(a.pattern.slots, ds, strict=True)
         }
-        return [known[t] for t in types]
+        return [by_type[t] for t in types]
 
     def choices(self, types: tuple[str, ...]) -> int:
         """How many ways there are to choose values of these types."""
@@ -130,9 +119,9 @@ class Tables:
 
 
 class AtomEvaluator(Tables):
-    """The atoms as functions over the states of one instance. `exprs[i]`: atom i in this instance;
-    None if it may have
-    no value, or is too large.
+    """Compiles the atoms to functions over the states of one instance.
+
+    `exprs[i]` is atom i in this instance; None if it may be undefined, or is too large.
     """
 
     def __init__(self, instance: Instance, atoms: list[Atom]) -> None:
@@ -160,17 +149,13 @@ class AtomEvaluator(Tables):
         ]
 
     def _total(self, a: Atom, types: dict[str, Type]) -> Expr | None:
-        """The atom in this instance; None if it may have no value, or its slots have more than
-        MAX_CHOICES assignments.
-        """
+        """The atom in this instance; None if it may be undefined, or has too many assignments."""
         e = bind_expression(self.instance, a.expr, types)
         few = prod(card(t) for t in types.values()) <= MAX_CHOICES
         return e if few and not self.low.checks(e) else None
 
     def tables(self, states: list[State]) -> list[Bits]:
-        """The truth table of each atom: a row for each state, a column for each assignment of its
-        slots.
-        """
+        """The truth table of each atom in these states."""
         ids = {v: _number_values([s[v] for s in states]) for v in self.instance.vars}
         return [self._table(i, states, ids) for i in range(len(self.atoms))]
 
@@ -205,23 +190,23 @@ def distinct(rows: Bits) -> Bits:
     return rows[first]
 
 
-def _number_values(found: Iterable[Value]) -> NDArray[np.int64]:
+def _number_values(items: Iterable[Value]) -> NDArray[np.int64]:
     """Numbers the values so that equal values get equal numbers."""
-    known: dict[Value, int] = {}
-    return np.array([known.setdefault(v, len(known)) for v in found], dtype=np.int64)
+    numbers: dict[Value, int] = {}
+    return np.array([numbers.setdefault(v, len(numbers)) for v in items], dtype=np.int64)
 
 
 def _write(module: GeneratedModule, name: str, e: Expr, slots: list[str]) -> list[str]:
     """Adds the function of an atom. Returns the variables that it reads."""
-    w = StatementWriter(module)
-    params = [w.env.setdefault(n, w.name(n)) for n in slots]
-    text = w.expr(e)
+    writer = StatementWriter(module)
+    params = [writer.env.setdefault(n, writer.name(n)) for n in slots]
+    text = writer.expr(e)
     lines = [
         f"def {name}({', '.join(['S', *params])}):",
-        *(f"{INDENT}{local} = S[{v!r}]" for v, local in w.vars.items()),
+        *(f"{INDENT}{local} = S[{v!r}]" for v, local in writer.vars.items()),
     ]
-    module.add([*lines, *(INDENT + line for line in w.out), f"{INDENT}return {text}"])
-    return sorted(w.vars)
+    module.add([*lines, *(INDENT + line for line in writer.out), f"{INDENT}return {text}"])
+    return sorted(writer.vars)
 
 
 def _never(*_: Any) -> bool:

@@ -24,17 +24,17 @@ MAX_ENUM_KEYS = 4  # in a map over an enum with at most so many members, each is
 
 @dataclass(frozen=True)
 class Pattern:
-    """A text with typed slots. cost: a measure of its complexity; cheaper atoms are preferred."""
+    """An expression as text, with typed slots."""
 
     text: str
-    slots: tuple[str, ...] = ()
-    cost: int = 1
+    slots: tuple[str, ...] = ()  # the type of each slot, as text
+    cost: int = 1  # a measure of its complexity; cheaper atoms are preferred
 
-    def shifted(self, n: int) -> str:
+    def shift_slots(self, n: int) -> str:
         """The text with its slots numbered from n."""
         return re.sub(r"\$(\d+)", lambda m: f"${int(m[1]) + n}", self.text)
 
-    def filled(self, names: Iterable[str]) -> str:
+    def fill(self, names: Iterable[str]) -> str:
         """The text with names in its slots."""
         given = list(names)
         return re.sub(r"\$(\d+)", lambda m: given[int(m[1])], self.text)
@@ -47,7 +47,7 @@ class TermTemplate(Pattern):
     type: types.Type = types.Bool()
 
 
-def written(t: types.Type) -> str | None:
+def type_text(t: types.Type) -> str | None:
     """A type as text, if it can be quantified over: a sort, a range, an enum."""
     match t:
         case types.Sort(name, _) | types.Enum(name, _):
@@ -70,15 +70,11 @@ def _bound_text(b: int | Tree) -> str | None:
             return name
         case ir.Size(sort=sort):
             return f"len({sort})"
-        case ir.Apply(op=("add" | "sub" | "mul") as op, args=(x, y)):
+        case ir.Apply(op=("add" | "sub") as op, args=(x, ir.Const() | ir.Param() | ir.Size() as y)):
             left = _bound_text(x)
             right = _bound_text(y)
-            simple = op != "mul" and isinstance(y, ir.Const | ir.Param | ir.Size)
-            return (
-                f"{left} {'+' if op == 'add' else '-'} {right}"
-                if simple and left and right
-                else None
-            )
+            if left and right:
+                return f"{left} {'+' if op == 'add' else '-'} {right}"
     return None
 
 
@@ -98,7 +94,7 @@ class Vocabulary:
                 *(a for t in terms for a in self._of_term(t)),
                 *self._messages(terms),
                 *self._definitions(),
-                *phrases(self.model),
+                *property_atoms(self.model),
                 *self._pairs(terms),
             ]
         )
@@ -122,7 +118,7 @@ class Vocabulary:
                 for m in ms:
                     yield from self._parts(replace(t, text=f"{t.text}[{m}]", type=e))
             case types.MapOf(k, e):
-                if key := written(k):
+                if key := type_text(k):
                     yield from self._parts(
                         TermTemplate(f"{t.text}[${len(t.slots)}]", (*t.slots, key), t.cost, e)
                     )
@@ -141,7 +137,7 @@ class Vocabulary:
         """Comparisons of quantified variables."""
         seen = dict.fromkeys(t for t in self._slot_types() if not isinstance(t, types.Enum))
         for t in seen:
-            name = written(t)
+            name = type_text(t)
             if name:
                 yield Pattern("$0 == $1", (name, name), 0)
                 if isinstance(t, types.Int):
@@ -175,7 +171,7 @@ class Vocabulary:
 
     def _whole(self, t: TermTemplate, e: types.Type) -> Iterator[Pattern]:
         """The atoms that a set is its whole type, or is a quorum."""
-        if isinstance(t.type, types.Set) and (name := written(e)):
+        if isinstance(t.type, types.Set) and (name := type_text(e)):
             yield self._followed_by(t, f"== {name}")
             for q in self.model.quorums.values():
                 if isinstance(e, types.Sort) and q.sort == e.name:
@@ -184,9 +180,11 @@ class Vocabulary:
     def _equal(self, t: TermTemplate, e: types.Type) -> Iterator[Pattern]:
         """Comparisons of a term of type e (or an option of e) with each candidate value."""
         values = list(self._values(e))
-        for x in values[:1] if isinstance(t.type, types.Enum) and len(values) == 2 else values:
+        if isinstance(t.type, types.Enum) and len(values) == 2:
+            del values[1]  # that atom would be the negation of the other
+        for x in values:
             yield _join(t, " == ", x, 1)
-        if isinstance(e, types.Int) and (name := written(e)):
+        if isinstance(e, types.Int) and (name := type_text(e)):
             yield _join(t, " < ", Pattern("$0", (name,)), 1)
             if isinstance(e.lo, int) and not isinstance(t.type, types.Option):
                 yield self._followed_by(t, f"== {e.lo}")
@@ -206,7 +204,7 @@ class Vocabulary:
                 yield Pattern("none", (), 0)
                 yield from self._values(e)
             case _:
-                if kind := written(t):
+                if kind := type_text(t):
                     yield Pattern("$0", (kind,), 0)
 
     def _followed_by(self, t: TermTemplate, what: str) -> Pattern:
@@ -217,9 +215,9 @@ class Vocabulary:
         for i, a in enumerate(terms):
             for b in terms[i:]:
                 t, u = (x.type.elem if isinstance(x.type, types.Option) else x.type for x in (a, b))
-                if not (isinstance(t, types.Sort | types.Int) and type(t) is type(u)) or (
-                    a == b and not a.slots
-                ):
+                comparable = isinstance(t, types.Sort | types.Int) and type(t) is type(u)
+                trivial = a == b and not a.slots
+                if trivial or not comparable:
                     continue
                 yield _join(a, " == ", b, 2)
                 if isinstance(t, types.Int):
@@ -228,29 +226,27 @@ class Vocabulary:
                         yield _join(b, " < ", a, 2)
 
     def _messages(self, terms: list[TermTemplate]) -> Iterator[Pattern]:
-        for m in self.model.messages.values():
-            fields = [
-                [*self._arguments(t, terms), Pattern("_", (), 0)] for _, t in m.payload.fields
-            ]
-            ends = (
-                [list(self._values(t)) for t in (m.to,) if t is not None],
-                [list(self._values(t)) for t in (m.sender,) if t],
-            )
-            found = (
-                list(_product(f"sent {m.name}(", fields))
-                if fields
-                else [Pattern(f"sent {m.name}", (), 0)]
-            )
-            for word, choices in zip(("to", "from"), ends, strict=True):
-                found = [
-                    replace(y, cost=x.cost)
-                    for x in found
-                    for c in [*(choices[0] if choices else []), None]
-                    for y in [x if c is None else _join(x, f" {word} ", c, 0)]
-                ]
-            yield from sorted((replace(x, cost=x.cost + 1) for x in found), key=lambda x: x.cost)[
-                :MAX_PATTERNS
-            ]
+        """The cheapest `sent` atoms for each kind of message."""
+        for message in self.model.messages.values():
+            wildcard = Pattern("_", (), 0)
+            fields = [[*self._arguments(t, terms), wildcard] for _, t in message.payload.fields]
+            if fields:
+                atoms = list(_product(f"sent {message.name}(", fields))
+            else:
+                atoms = [Pattern(f"sent {message.name}", (), 0)]
+            for keyword, address_type in (("to", message.to), ("from", message.sender)):
+                if address_type is not None:
+                    atoms = list(self._with_address(atoms, keyword, address_type))
+            atoms.sort(key=lambda atom: atom.cost)
+            for atom in atoms[:MAX_PATTERNS]:
+                yield replace(atom, cost=atom.cost + 1)
+
+    def _with_address(self, atoms: list[Pattern], keyword: str, t: types.Type) -> Iterator[Pattern]:
+        """Each atom with every possible `to` or `from` clause at no extra cost, and without one."""
+        for atom in atoms:
+            for address in self._values(t):
+                yield replace(_join(atom, f" {keyword} ", address, 0), cost=atom.cost)
+            yield atom
 
     def _arguments(self, t: types.Type, terms: list[TermTemplate]) -> Iterator[Pattern]:
         """The candidate arguments for a field in `sent`."""
@@ -263,51 +259,57 @@ class Vocabulary:
 
     def _definitions(self) -> Iterator[Pattern]:
         """Calls of the spec's Boolean definitions, with slots or a quorum as arguments."""
-        for d in self.model.defs.values():
+        for definition in self.model.defs.values():
             if (
-                d.process is not None
-                or d.name in self.model.quorums
-                or not isinstance(d.body.type, types.Bool)
+                definition.process is not None
+                or definition.name in self.model.quorums
+                or not isinstance(definition.body.type, types.Bool)
             ):
                 continue
             slots: list[str] = []
             args: list[str] = []
-            of: types.Sort | None = None
-            for _, t in d.params:
-                kind = written(t)
-                if isinstance(t, types.Set) and isinstance(t.elem, types.Sort) and of is None:
-                    of = t.elem
+            member_sort: types.Sort | None = None
+            for _, t in definition.params:
+                kind = type_text(t)
+                if (
+                    isinstance(t, types.Set)
+                    and isinstance(t.elem, types.Sort)
+                    and member_sort is None
+                ):
+                    member_sort = t.elem
                     args.append("q")
                 elif kind is not None:
                     args.append(f"${len(slots)}")
                     slots.append(kind)
-            if len(args) < len(d.params):
+            if len(args) < len(definition.params):
                 continue
-            call = f"{d.name}({', '.join(args)})" if args else d.name
-            if of is None:
+            call = f"{definition.name}({', '.join(args)})" if args else definition.name
+            if member_sort is None:
                 yield Pattern(call, tuple(slots), 1)
             else:
-                for q in self.model.quorums.values():
-                    if q.sort == of.name:
-                        yield Pattern(f"(exists q: {q.name}. {call})", tuple(slots), 3)
+                for family in self.model.quorums.values():
+                    if family.sort == member_sort.name:
+                        yield Pattern(f"(exists q: {family.name}. {call})", tuple(slots), 3)
 
     def _quorums(self, atoms: list[Pattern]) -> Iterator[Pattern]:
         """For each atom, that it holds for all members of some quorum."""
-        for q in self.model.quorums.values():
-            for a in atoms:
-                for i, s in enumerate(a.slots):
-                    if s == q.sort and a.cost:
-                        rest = [f"${k - (k > i)}" if k != i else "x" for k in range(len(a.slots))]
-                        said = f"(exists q: {q.name}. forall x in q. {a.filled(rest)})"
-                        yield Pattern(said, (*a.slots[:i], *a.slots[i + 1 :]), a.cost + 3)
+        for family in self.model.quorums.values():
+            for atom in atoms:
+                for i, s in enumerate(atom.slots):
+                    if s == family.sort and atom.cost:
+                        rest = [
+                            f"${k - (k > i)}" if k != i else "x" for k in range(len(atom.slots))
+                        ]
+                        text = f"(exists q: {family.name}. forall x in q. {atom.fill(rest)})"
+                        yield Pattern(text, (*atom.slots[:i], *atom.slots[i + 1 :]), atom.cost + 3)
 
 
-def phrases(model: Model) -> Iterator[Pattern]:
+def property_atoms(model: Model) -> Iterator[Pattern]:
     """The quantified subformulas of properties as atoms, with their free variables as slots."""
     for p in model.properties:
         for e in _find_quantifiers(p.expr):
             free = {x.name: x.type for x in _free(e, frozenset())}
-            kinds = [written(t) for t in free.values()]
+            kinds = [type_text(t) for t in free.values()]
             if e.span is None or not free or None in kinds or e == p.expr:
                 continue
             text = _slice(model, e.span)
@@ -316,8 +318,8 @@ def phrases(model: Model) -> Iterator[Pattern]:
             yield Pattern(f"({text})", tuple(k for k in kinds if k), 3)
 
 
-def bound(model: Model) -> set[str]:
-    """The names that are bound in `phrases`; lemma variables must avoid them."""
+def bound_names(model: Model) -> set[str]:
+    """The names that are bound in `property_atoms`; lemma variables must avoid them."""
     return {
         x.name.partition("#")[0]
         for p in model.properties
@@ -354,7 +356,7 @@ def _free(e: ir.Expr, inside: frozenset[str]) -> Iterator[ir.Local]:
 
 
 def _slice(model: Model, span: Span) -> str:
-    """The text at a place, as one line."""
+    """The source text of a span, as one line."""
     lines = [model.source.line(n) for n in range(span.line, span.end_line + 1)]
     lines[-1] = lines[-1][: span.end_column - 1]
     lines[0] = lines[0][span.column - 1 :]
@@ -380,17 +382,17 @@ def _scalar_types(t: types.Type) -> Iterator[types.Type]:
 
 def _join(a: Pattern, between: str, b: Pattern, cost: int) -> Pattern:
     return Pattern(
-        a.text + between + b.shifted(len(a.slots)), (*a.slots, *b.slots), a.cost + b.cost + cost
+        a.text + between + b.shift_slots(len(a.slots)), (*a.slots, *b.slots), a.cost + b.cost + cost
     )
 
 
 def _product(head: str, fields: list[list[Pattern]]) -> Iterator[Pattern]:
     """Every combination of values for the fields of a record, tuple or message."""
     for row in product(*fields):
-        out = Pattern(head, (), 0)
+        pattern = Pattern(head, (), 0)
         for i, x in enumerate(row):
-            out = _join(out, ", " if i else "", x, 0)
-        yield replace(out, text=out.text + ")")
+            pattern = _join(pattern, ", " if i else "", x, 0)
+        yield replace(pattern, text=pattern.text + ")")
 
 
-__all__ = ["Pattern", "Vocabulary", "written"]
+__all__ = ["Pattern", "Vocabulary", "type_text"]
