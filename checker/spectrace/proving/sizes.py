@@ -116,7 +116,7 @@ def _is_number(node: ir.Node) -> bool:
 def _satisfies(given: Instance, name: str, value: int, assumptions: list[ir.Expr]) -> bool:
     binder = Binder(given.model, {**given.sizes, name: value})
     try:
-        return all(binder.closed(expr) for expr in assumptions)
+        return all(binder.evaluate_constant(expr) for expr in assumptions)
     except (BindError, TypeMismatch, Infinite):
         return False
 

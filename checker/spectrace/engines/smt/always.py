@@ -106,7 +106,7 @@ def _budgets(instance: Instance, state: dict[str, Sym]) -> Iterator[Bit]:
     for fault in decl.faults if decl else ():
         stopped = state.get(f"stopped {fault.target}")
         if fault.kind == "stop" and isinstance(stopped, Mask):
-            budget = Binder(instance.model, instance.sizes).closed(fault.budget)
+            budget = Binder(instance.model, instance.sizes).evaluate_constant(fault.budget)
             yield at_most(budget, stopped.bits.values())
 
 
