@@ -50,6 +50,7 @@ def test_stored_states_are_compared_with_their_identity_parameters() -> None:
     assert result.states and not result.disagreements
 
 
+@pytest.mark.slow(drafts=True)
 def test_both_engines_use_the_capacities_that_the_search_needed() -> None:
     instance = instance_of(
         "protocol burst\nnetwork bag\nmessage Ping\nsingle process Node\n    var pings: 0..18 = 0\n"
@@ -60,6 +61,7 @@ def test_both_engines_use_the_capacities_that_the_search_needed() -> None:
     assert result.states == 190 and not result.disagreements
 
 
+@pytest.mark.slow(drafts=True)
 @settings(COMMON, max_examples=5, derandomize=True, phases=[Phase.generate])
 @given(specs())
 def test_random_specs(text: str) -> None:

@@ -61,6 +61,7 @@ def test_maps_in_both_directions_make_a_cycle() -> None:
     )
 
 
+@pytest.mark.slow(drafts=True)
 def test_shipped_specs() -> None:
     assert cycles(graph(spectrace.bind("two_phase_commit")).edges) == []
     paxos = graph(spectrace.bind("lamport_paxos"))

@@ -157,16 +157,19 @@ def native_difference(seed: int, write) -> str | None:
     return None
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("first", range(0, 12, 3))
 def test_the_encoding_for_any_size_allows_the_steps_of_small_instances(first: int) -> None:
     assert [x for x in map(excluded_event, range(first, first + 3)) if x] == []
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("first", range(0, 12, 4))
 def test_violated_properties_are_not_proved(first: int) -> None:
     assert [x for x in map(false_proof, range(first, first + 4)) if x] == []
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("problem", [*ANY_SIZE, *ONE_SIZE])
 def test_each_injected_encoding_bug_is_found(monkeypatch: pytest.MonkeyPatch, problem: str) -> None:
     """If the generator changes, search from 0 for the first seed that detects the defect."""
@@ -190,6 +193,7 @@ def test_many_false_specs(chunk: int) -> None:
     assert [x for seed in seeds for x in (excluded_event(seed), false_proof(seed)) if x] == []
 
 
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("find_problem", [excluded_event, false_proof, native_difference])
 @pytest.mark.parametrize(
     "seeds",

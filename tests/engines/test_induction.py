@@ -183,6 +183,7 @@ def test_the_order_of_slots_does_not_matter(said: str) -> None:
     compare(SLOTS.format(said), note=lambda _: None)
 
 
+@pytest.mark.slow(drafts=True)
 @settings(COMMON, max_examples=10, derandomize=True, phases=[Phase.generate])
 @given(specs())
 def test_random_specs(text: str) -> None:
@@ -298,6 +299,7 @@ PROVED = [
 ]
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(("spec", "name"), PROVED)
 def test_shipped_lemmas_are_inductive(spec: str, name: str) -> None:
     found = prove(spectrace.bind(spec, name), Settings(timeout=60, deadlock=name != "blocking"))

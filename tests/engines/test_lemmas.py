@@ -62,6 +62,7 @@ ANY = [
 ]
 
 
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("spec", ANY)
 def test_lemmas_for_any_size_are_found(spec: str) -> None:
     source = without_lemmas(spec)
@@ -194,6 +195,7 @@ instance two: Replica = 2, most = 2
 """
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     "text", [LOCK, ANSWERS, COPIES], ids=["four names", "words of the spec", "bag"]
 )

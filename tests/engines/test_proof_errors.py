@@ -222,6 +222,7 @@ action Raise
 }
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("method", EACH_METHOD)
 @pytest.mark.parametrize("case", FAULTS)
 def test_a_spec_fault_of_check_is_found(case: str, method: str, tmp_path: Path) -> None:

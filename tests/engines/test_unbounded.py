@@ -40,6 +40,7 @@ PROVED = ["two_phase_commit", "lock_server", "ring_election", "raft_election", "
 SLOW = ["lease_lock", "lamport_paxos", "flexible_paxos", "paxos_log"]
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     "spec", [*PROVED, *(pytest.param(s, marks=pytest.mark.slow) for s in SLOW)]
 )
@@ -59,6 +60,7 @@ BROKEN = [
 ]
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(("spec", "name", "broken", "size"), BROKEN)
 def test_a_broken_variant_is_shown_at_a_small_size(
     spec: str, name: str, broken: str, size: int
@@ -110,6 +112,7 @@ AGREE = [
 ]
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(("spec", "name", "sizes"), AGREE)
 def test_what_is_proved_for_any_size_is_proved_for_a_small_one(
     spec: str, name: str, sizes: dict[str, int]
@@ -125,6 +128,7 @@ def test_what_is_proved_for_any_size_is_proved_for_a_small_one(
                 assert unbounded.ask(q, 3).status != "proved", q
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_missing_lemma_gives_a_counterexample_that_is_unreachable() -> None:
     proof = prove_any(
         without(spectrace.bind("two_phase_commit", "three"), "CommittedIsTold"),
@@ -267,6 +271,7 @@ WRONG = {
 }
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("case", WRONG)
 def test_small_bugs_are_found(case: str) -> None:
     proof = prove_any(bind_text(WRONG[case]), Settings(timeout=60))
@@ -389,6 +394,7 @@ def compare(text: str) -> None:
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
 
 
+@pytest.mark.slow(drafts=True)
 @settings(COMMON, max_examples=25, derandomize=True, phases=[Phase.generate])
 @given(specs())
 def test_random_specs(text: str) -> None:
