@@ -367,3 +367,33 @@ def test_slow_queries_are_retried_unless_one_is_refuted(refuted: bool) -> None:
     assert asked.count(quick) == 1 and {asked.count(a.query) for a in rest if a.query != quick} == {
         1 if refuted else 2
     }
+
+
+TWO_SENDS = """\
+protocol two_sends
+network bag
+message Ping
+single process Sender
+    var left: 0..2 = 2
+    action Send
+        require left > 0
+        left -= 1
+        send Ping
+    on Ping
+        pass
+invariant Bounded: left >= {least}
+terminal: true
+instance main:
+"""
+
+
+@pytest.mark.parametrize(("least", "verdict"), [(0, "unknown"), (1, "violated")])
+def test_the_base_case_widens_an_inferred_capacity(
+    least: int, verdict: str, tmp_path: Any, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """In a large instance, the search that infers capacities may stop before they suffice."""
+    monkeypatch.setattr("spectrace.core.typed.capacities.FIRST_ELEMENTS", 1)
+    monkeypatch.setattr("spectrace.proving.api.with_trial_capacities", lambda x: (x, False))
+    path = tmp_path / "two_sends.spec"
+    path.write_text(TWO_SENDS.format(least=least))
+    assert spectrace.prove(path, method="k-induction", k=3, jobs=1).verdict == verdict

@@ -20,10 +20,11 @@ from spectrace.base.deadline import (
     suspend_limits,
 )
 from spectrace.base.errors import UnsupportedError
+from spectrace.base.limits import Limits
 from spectrace.core.lower.lowering import lower
 from spectrace.core.semantics.initial import InitialOverflowError
 from spectrace.core.typed.instance import Instance
-from spectrace.engines.results import Verdict
+from spectrace.engines.results import Result, Verdict
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.bmc import check as bmc
 from spectrace.engines.smt.cti import find
@@ -33,8 +34,9 @@ from spectrace.engines.smt.plan import Answered, Query
 from spectrace.engines.smt.solve import Ask, answers
 from spectrace.engines.smt.timeouts import MAX_FACTOR
 from spectrace.proving.proof import Proof, Settings
-from spectrace.proving.reachability import examine_counterexample, explain_result
-from spectrace.sizing.widening import widen
+from spectrace.proving.reachability import examine_counterexample
+from spectrace.report.check import CheckReport
+from spectrace.sizing.widening import explore_with_widening, widen
 
 __all__ = [
     "Attempt",
@@ -297,15 +299,24 @@ def _record(proof: Proof, answer: Answered, progress: Callable[[Answered], None]
         progress(answer)
 
 
+def _check_base_case(instance: Instance, settings: Settings) -> tuple[Instance, Result]:
+    """Checks the first k states. Inferred capacities grow if these states need larger ones."""
+
+    def run(widened: Instance, limits: Limits, _: object) -> Result:
+        return bmc(widened, settings.k - 1, settings.deadlock, limits.time_limit)
+
+    limits = Limits(time_limit=cap_timeout(settings.end, None))
+    with suspend_limits():
+        return explore_with_widening(instance, limits, run, small=False)
+
+
 def _find_counterexample(proof: Proof, induction: Induction) -> None:
     """Examines the first refuted query. For k-induction also checks the first k states."""
     settings = proof.settings
     if settings.k > 1:
-        rest = cap_timeout(settings.end, None)
-        with suspend_limits():
-            base = bmc(proof.instance, settings.k - 1, settings.deadlock, rest)
+        instance, base = _check_base_case(proof.instance, settings)
         if base.trace is not None:
-            proof.counterexample = explain_result(proof, base)
+            proof.counterexample = CheckReport(instance, base, settings.deadlock).explain()
             return
         if base.verdict is Verdict.UNKNOWN and base.stopped_by not in ("depth", None):
             proof.answered.append(Answered(Query(p.INITIALLY), "unknown", base.seconds["total"]))
