@@ -160,15 +160,15 @@ class Writer:
 
     def _ranges(self) -> list[T]:
         """Numeric types, some of which differ only in their names or bounds."""
-        found = [f"0..{n}" for n in self.numbers]
+        ranges = [f"0..{n}" for n in self.numbers]
         rest = ["0..2", "0..1"]
         for n in self.numbers:
             rest += [f"0..{n} + 1", f"0..max({n} - 1, 0)", f"0..max({n} - 2, 0)", f"-1..{n}"]
         out = []
         self.large = self.pick(LARGE) if self.chance(20) else 0
         if self.large:
-            found.append(f"{self.large - 1}..{self.large + 1}")
-        for text in [*found, *self.rng.sample(rest, 1 + self.arithmetic)]:
+            ranges.append(f"{self.large - 1}..{self.large + 1}")
+        for text in [*ranges, *self.rng.sample(rest, 1 + self.arithmetic)]:
             self.bounds[text] = text
             if self.chance(40):
                 name = self.name()
@@ -227,12 +227,12 @@ class Writer:
         return T(kind, f"{kind}[{e.text}{cap}]", (e,))
 
     def _quorums(self) -> list[tuple[str, T]]:
-        found: list[tuple[str, T]] = []
+        families: list[tuple[str, T]] = []
         if self.chance(25):
             s = self.pick(self.sorts)
             n = self.name()
             self.lines.append(f"quorum {n} of {s.text}")
-            found.append((n, s))
+            families.append((n, s))
         if self.chance(25):
             s = self.pick(self.sorts)
             n = self.name()
@@ -242,8 +242,8 @@ class Writer:
                 f"quorum {n}({q}) of {s.text} where len({q}) {self.pick(['>=', '>=', '<='])} "
                 f"{least}"
             )
-            found.append((n, s))
-        return found
+            families.append((n, s))
+        return families
 
     def _network(self) -> None:
         self.processes: list[T] = []
@@ -262,9 +262,10 @@ class Writer:
                 self.pick([BOOL, self.small(), self.small()])
                 for _ in range(self.pick([0, 1, 1, 2]))
             )
-            self.messages[m], self.receivers[m] = fields, self.pick(self.processes)
-            said = ", ".join(f"{self.name()}: {t.text}" for t in fields)
-            self.lines.append(f"message {m}({said})" if said else f"message {m}")
+            self.messages[m] = fields
+            self.receivers[m] = self.pick(self.processes)
+            params = ", ".join(f"{self.name()}: {t.text}" for t in fields)
+            self.lines.append(f"message {m}({params})" if params else f"message {m}")
 
     def _variable(self, lines: list[str], word: str, into: list[Known], t: T) -> None:
         name = self.name()
@@ -382,7 +383,8 @@ class Writer:
         lines += [head, *("    " + x for x in self.body(known, variables, is_global))]
 
     def body(self, known: list[Known], variables: list[Known], is_global: bool) -> list[str]:
-        self.scope, self.may_use_sent = [*known, *variables], is_global and bool(self.messages)
+        self.scope = [*known, *variables]
+        self.may_use_sent = is_global and bool(self.messages)
         lines: list[str] = []
         todo = self.rng.sample(variables, min(len(variables), self.pick([1, 1, 2, 3])))
         if self.chance(45):
@@ -514,24 +516,24 @@ class Writer:
         """The readable expressions whose type satisfies `fits`, including items of maps and
         sequences, and fields.
         """
-        found = []
+        matching = []
         for x in self.scope:
             text = (
                 f"{x.text}'" if self.primed and x in self.variables and self.chance(50) else x.text
             )
             t = x.type
             if fits(t):
-                found.append(Known(text, t))
+                matching.append(Known(text, t))
             if t.kind == "map" and fits(t.parts[1]):
                 keys = [y.text for y in self.scope if y.type == t.parts[0]]
-                found += [Known(f"{text}[{self.pick(keys)}]", t.parts[1])] if keys else []
+                matching += [Known(f"{text}[{self.pick(keys)}]", t.parts[1])] if keys else []
             if t.kind == "seq" and self.chance(10) and fits(t.parts[0]):
-                found.append(Known(self.pick([f"{text}[0]", f"last({text})"]), t.parts[0]))
+                matching.append(Known(self.pick([f"{text}[0]", f"last({text})"]), t.parts[0]))
             if t.kind == "tup":
-                found += [Known(f"{text}[{i}]", u) for i, u in enumerate(t.parts) if fits(u)]
+                matching += [Known(f"{text}[{i}]", u) for i, u in enumerate(t.parts) if fits(u)]
             if t.kind == "rec":
-                found += [Known(f"{text}.{f}", u) for f, u in self.fields if fits(u)]
-        return found
+                matching += [Known(f"{text}.{f}", u) for f, u in self.fields if fits(u)]
+        return matching
 
     def value(self, t: T, depth: int) -> str:
         """An expression of this type; numbers may be out of range."""

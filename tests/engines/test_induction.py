@@ -118,7 +118,11 @@ class BruteForce:
                     for s in self.good
                 )
             case p.DEADLOCK:
-                moving = {id(s) for found in self.after.values() for s, _ in found}
+                moving = {
+                    id(s)
+                    for successors_of_action in self.after.values()
+                    for s, _ in successors_of_action
+                }
                 stuck = [s for s in self.good if id(s) not in moving]
                 return any(
                     not evaluate(self.instance.terminal, {}, EvaluationScope(self.instance, s))
@@ -140,10 +144,10 @@ def compare(text: str, note: Callable[[str], object] = event) -> None:
         plan = induction.plan
         queries = [plan.implied(n, frozenset()) for n in plan.invariants] + plan.rest(frozenset())
         for q in queries:
-            found = induction.ask(q)
-            assert found.status == ("refuted" if brute.possible(q) else "proved"), q
-            note(f"{q.kind} {found.status}")
-            if found.status == "refuted" and q.kind != p.POSSIBLE:
+            answer = induction.ask(q)
+            assert answer.status == ("refuted" if brute.possible(q) else "proved"), q
+            note(f"{q.kind} {answer.status}")
+            if answer.status == "refuted" and q.kind != p.POSSIBLE:
                 cti = find(induction, q)  # replayed by the reference interpreter
                 assert cti is not None and cti.minimal
     except TooLarge:
@@ -234,10 +238,10 @@ def test_the_smallest_counterexample() -> None:
 def test_processes_answer_everything_once(jobs: int) -> None:
     induction = Induction(spectrace.bind("two_phase_commit", "three"))
     queries = induction.plan.rest(frozenset())
-    found = list(answers(queries, induction.ask, jobs, 60))
-    assert {a.query for a in found} == set(queries) and len(found) == len(queries)
-    assert {a.status for a in found if a.query.kind != p.POSSIBLE} == {"proved"}
-    assert {a.status for a in found if a.query.kind == p.POSSIBLE} == {"refuted"}
+    results = list(answers(queries, induction.ask, jobs, 60))
+    assert {a.query for a in results} == set(queries) and len(results) == len(queries)
+    assert {a.status for a in results if a.query.kind != p.POSSIBLE} == {"proved"}
+    assert {a.status for a in results if a.query.kind == p.POSSIBLE} == {"refuted"}
 
 
 def test_terms_made_without_z3py_are_its_terms_and_are_released() -> None:
@@ -262,8 +266,8 @@ def test_a_child_that_uses_too_much_memory_is_killed() -> None:
             taken[::4096] = b"1" * len(taken[::4096])
         return Answered(q, "proved", 0.0)
 
-    found = answers([Query(p.FAULT, None, i) for i in range(8)], ask, 2, None, None, 10**8)
-    assert {a.query.action for a in found if a.status == "unknown"} == {3}
+    results = answers([Query(p.FAULT, None, i) for i in range(8)], ask, 2, None, None, 10**8)
+    assert {a.query.action for a in results if a.status == "unknown"} == {3}
 
 
 def test_children_end_with_a_parent_that_is_killed() -> None:
@@ -302,9 +306,9 @@ PROVED = [
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(("spec", "name"), PROVED)
 def test_shipped_lemmas_are_inductive(spec: str, name: str) -> None:
-    found = prove(spectrace.bind(spec, name), Settings(timeout=60, deadlock=name != "blocking"))
-    assert (found.verdict, found.impossible) == (Verdict.HOLDS, [])
-    assert not found.status("refuted") and not found.status("unknown")
+    proof = prove(spectrace.bind(spec, name), Settings(timeout=60, deadlock=name != "blocking"))
+    assert (proof.verdict, proof.impossible) == (Verdict.HOLDS, [])
+    assert not proof.status("refuted") and not proof.status("unknown")
 
 
 CHANNELS = """
@@ -354,11 +358,9 @@ def test_slow_queries_are_retried_unless_one_is_refuted(refuted: bool) -> None:
     def ask(q: Query, seconds: float | None) -> Answered:
         asked.append(q)
         slow = seconds is not None and seconds < 60
-        return Answered(
-            q,
-            "refuted" if q == quick and refuted else "unknown" if slow and q != quick else "proved",
-            0.0,
-        )
+        if q == quick:
+            return Answered(q, "refuted" if refuted else "proved", 0.0)
+        return Answered(q, "unknown" if slow else "proved", 0.0)
 
     ask_all(proof, ask)
     rest = [a for a in proof.answered if a.query in plan.rest(proof.implied)]

@@ -66,12 +66,12 @@ def random_value(t, rng):
                 for k in types.values(key)
             )
         case types.Set(e, cap) | types.Seq(e, cap) | types.BagOf(e, cap):
-            found = [
+            items = [
                 random_value(e, rng) for _ in range(rng.choice((0, 1, rng.randint(0, cap or 4))))
             ]
             if isinstance(t, types.BagOf):
-                return Bag({x: found.count(x) for x in found})
-            return frozenset(found) if isinstance(t, types.Set) else tuple(found)
+                return Bag({x: items.count(x) for x in items})
+            return frozenset(items) if isinstance(t, types.Set) else tuple(items)
     return rng.choice(list(types.values(t))[:3])
 
 

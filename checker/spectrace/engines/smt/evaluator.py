@@ -1,6 +1,4 @@
-"""Evaluates single states with the solver terms that proofs use (template.py), to compare them with
-another engine.
-"""
+"""Evaluates single states with the terms that proofs use, for comparison with another engine."""
 
 from __future__ import annotations
 
@@ -32,8 +30,9 @@ class NotAState(Exception):
 
 
 class SymbolicEvaluator:
-    """Evaluates the terms of one instance. Encoding stops at the deadline `end`, leaving out some
-    properties or all actions. Raises TooLarge if the terms are too large.
+    """Evaluates the terms of one instance. Raises TooLarge if they are too large.
+
+    Encoding stops at the deadline `end`, leaving out some properties or all actions.
     """
 
     def __init__(self, instance: Instance, end: float | None = None) -> None:

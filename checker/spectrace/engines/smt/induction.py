@@ -1,8 +1,8 @@
-"""Queries of a plan, encoded for a finite instance: terms over a path of k + 1 states, answered by
-one incremental solver.
+"""Encodes the queries of a plan for one instance, as terms over a path of k + 1 states.
 
 All lemmas and invariants hold in the first k states, which differ from each other. A query is
-about the last of them, or the step from it. It is proved if no path satisfies it.
+about the last of them, or the step from it. It is proved if no path satisfies it. One incremental
+solver answers all queries.
 """
 
 from __future__ import annotations
@@ -73,9 +73,7 @@ class Induction:
         return self.template.at(self.good((name,)), 0)
 
     def bare(self, q: Query) -> z3.BoolRef:
-        """The condition that must be unsatisfiable, without the lemmas and invariants as hypotheses
-        (k = 1).
-        """
+        """Like `condition` for k = 1, but without the lemmas and invariants as hypotheses."""
         t = self.template
         return self._condition(replace(q, given=()), t.at(t.inside, 0))
 

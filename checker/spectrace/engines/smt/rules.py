@@ -265,7 +265,7 @@ def initial(
     body: if given, only these initial statements are run.
     """
     runner = _InitialRunner(program.vars)
-    start = _uninitialised(program)
+    start = _start_path(program)
     ends = list(runner.run(program.initial if body is None else tuple(body), start))
     if not ends:
         return start.state, [False]
@@ -273,7 +273,7 @@ def initial(
     return end.state, [end.guard, *runner.rules]
 
 
-def _uninitialised(program: Program) -> ExecutionPath:
+def _start_path(program: Program) -> ExecutionPath:
     return ExecutionPath(True, {name: arbitrary(t) for name, t in program.vars.items()}, {})
 
 
@@ -282,5 +282,5 @@ def initial_faults(program: Program) -> list[ExecutionPath]:
     if not any(isinstance(s, Check) for s in program.initial):
         return []
     runner = _InitialRunner(program.vars, "before a fault")
-    list(runner.run(program.initial, _uninitialised(program)))
+    list(runner.run(program.initial, _start_path(program)))
     return [path for path in runner.failed if path.guard is not False]

@@ -122,8 +122,9 @@ def _start(ask: Ask, timeout: float | None, memory: int | None) -> _Child:
 
 @contextmanager
 def interrupted_beyond(memory: int | None) -> Iterator[None]:
-    """In the block, interrupts the solver when the process has taken `memory` more bytes: signals
-    do not reach a running solver.
+    """Within the block, interrupts the solver once the process has grown by `memory` bytes.
+
+    This needs a thread, as signals do not reach a running solver.
     """
     limit = memory_limit(memory)
     finished = threading.Event()
@@ -146,8 +147,9 @@ def interrupted_beyond(memory: int | None) -> Iterator[None]:
 
 
 def ends_with(parent: int, memory: int | None = None) -> None:
-    """Ends this process when its parent ends, or when it has grown by `memory` bytes. A killed
-    parent cannot end its children.
+    """Makes this process exit when its parent does, or when it has grown by `memory` bytes.
+
+    A parent that is killed cannot stop its children.
     """
     limit = memory_limit(memory)
 

@@ -37,8 +37,6 @@ def same(f: Any) -> Formula:
     return Formula(f, f)
 
 
-F = Formula  # the former name
-
 TRUE = same(z3.BoolVal(True))
 FALSE = same(z3.BoolVal(False))
 

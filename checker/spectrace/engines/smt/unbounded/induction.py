@@ -115,10 +115,6 @@ class Unbounded:
         for query in (*implied, *self.plan.rest(frozenset())):
             list(self.cases(query))
 
-    # Former names.
-    w = property(lambda self: self.theory)
-    unread = property(lambda self: self.unencoded)
-
     def _property_names(self, kind: str) -> tuple[str, ...]:
         return tuple(prop.name for prop in self.model.properties if prop.kind == kind)
 

@@ -26,7 +26,6 @@ from spectrace.engines.smt.unbounded.formula import (
     same,
     unknown,
 )
-from spectrace.engines.smt.unbounded.network import Net as Net
 from spectrace.engines.smt.unbounded.shapes import (
     Cut,
     Members,

@@ -256,9 +256,6 @@ class ValueOperations(Comparisons):
         return [self.to_sort(value, self.sort(t))]
 
 
-World = ValueOperations  # the former name
-
-
 def _item(i: int, parts: Parts) -> Value:
     return parts.values[i]
 
