@@ -147,3 +147,8 @@ def test_a_node_chooses_among_the_listed_quorums(
     listed = choices()
     monkeypatch.setattr(quorums, "MAX_LISTED_IDENTITIES", 0)
     assert choices() == listed
+
+
+def test_a_node_chooses_a_quorum_of_a_large_sort() -> None:
+    panels = seat(FAMILIES[0], SEATING[0], 31, [15, 16, 31])
+    assert [len(p) for p in panels] == [0, 1, 20]

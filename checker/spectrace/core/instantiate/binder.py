@@ -133,8 +133,6 @@ class Binder:
                 raise CapacityExceeded(error.needs) from None
             raise BindError(f"this has no value here: {error.text}", e.span) from None
 
-    closed = evaluate_constant
-
     def expr(self, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
         """The expression, typed for this instance; `env` types the locals."""
         out = self._expr(count_quorums(self, e) if self.model.quorums else e, env)
