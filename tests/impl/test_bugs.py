@@ -134,12 +134,14 @@ def checks_that_find(
     return out
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("bug", BUGS)
 def test_a_bug_is_found(bug: str, tmp_path: Path) -> None:
     scenario, wanted = CAUGHT[bug]
     assert wanted <= checks_that_find(bug, scenario, wanted, range(SEEDS), tmp_path)
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("scenario", [RAFT, ZAB, LOCK, LOSSY], ids=["raft", "zab", "lock", "lossy"])
 def test_without_a_bug_nothing_is_found(scenario: Scenario, tmp_path: Path) -> None:
     assert checks_that_find(None, scenario, {"record", "anything"}, range(1), tmp_path) == set()

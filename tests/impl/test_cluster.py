@@ -113,6 +113,7 @@ def spectrace(capsys: Any, *argv: str) -> tuple[int, str]:
     return code, out + err
 
 
+@pytest.mark.slow
 def test_requests_on_the_command_line(tmp_path: Path, capsys: Any) -> None:
     """Every request of `spectrace client`.  A second cluster in the same folder is refused."""
     with running("raft", tmp_path) as cluster:

@@ -95,6 +95,7 @@ def test_format_ranking() -> None:
     assert format_ranking("abc", set()) == ""
 
 
+@pytest.mark.slow
 def test_what_a_spec_tolerates() -> None:
     """Two-phase commit stays consistent, but blocks if any process stops."""
     model = load("two_phase_commit")
@@ -128,6 +129,7 @@ def here(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(pool.WorkerPool, "run", run)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("here")
 def test_table() -> None:
     comparison = spectrace.compare("raft", "zab", seed=range(1, 6), condition=["one_client"])

@@ -60,6 +60,7 @@ SMALL: list[tuple[str, str | None, dict[str, Any], int, set[str] | None]] = [
 ]
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     ("name", "instance", "sizes", "classes", "never"), [x for x in SMALL if x[0] in shipped_specs()]
 )
@@ -117,6 +118,7 @@ instance main: fault crash(Side) <= 1, fault loss <= 1, fault duplication <= 1
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("network", ["bag", "fifo"])
 def test_faults_choices_and_several_initial_states(network: str) -> None:
     text = EVERYTHING.format(network=network, capacity="")

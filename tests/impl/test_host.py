@@ -142,6 +142,7 @@ def test_a_fifo_network_survives_restarts(tmp_path: Path) -> None:
     run_until(nodes, lambda: nodes["Receiver"].core.state.get("got", 0) >= sent["n"])
 
 
+@pytest.mark.slow
 def test_a_killed_node_continues_from_its_disk(tmp_path: Path) -> None:
     """After kill -9 a proposer never begins the same ballot again."""
     plan = make_plan(load("paxos"), None, None)

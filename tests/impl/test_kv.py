@@ -74,6 +74,7 @@ class Counting(StateMachine):
         return super()._execute(c)
 
 
+@pytest.mark.slow
 @settings(max_examples=200, deadline=None)
 @given(st.data())
 def test_a_forgotten_session_is_refused_and_nothing_is_executed_twice(data: Any) -> None:
@@ -252,6 +253,7 @@ def answered(name: str, seed: int, seconds: float) -> int:
     return sum(operation.returned is not None for operation in history)
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("name", ORDERED)
 def test_clients_see_one_store_whatever_fails(name: str) -> None:
     assert sum(answered(name, seed, 3.5) for seed in range(4)) > 20
