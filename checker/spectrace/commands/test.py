@@ -10,8 +10,8 @@ from typer import Argument, Option
 
 from spectrace.base import spec_files
 from spectrace.base.errors import UsageError
-from spectrace.checking.test_results import Tests, format_case
-from spectrace.checking.testing import Case, run_cases
+from spectrace.checking.test_results import format_case, run_tests
+from spectrace.checking.testing import Case
 from spectrace.commands import options
 from spectrace.engines.results import Limits
 from spectrace.report.output import is_stdout, print_json, print_lines, process_seconds
@@ -58,21 +58,20 @@ def command(
         raise UsageError(
             "--junit and --sarif both write to standard output", "name a file for one of them"
         )
-    names = spec_files.specs_to_test(specs or [])
-    progress = ProgressLine()
-    cases = list[Case]()
     limits = Limits(None, None, *options.parse_limits(max_memory, time_limit))
-    for case in run_cases(names.specs, slow, threads, progress, limits, ray):
+    progress = ProgressLine()
+
+    def print_case(case: Case) -> None:
         progress.done()
-        cases.append(case)
         if not json:
             print_lines(format_case(case), aside)
-        if case.interrupted:
-            break
-    tests = Tests(cases, names.others, process_seconds())
-    for file, text in ((junit, tests.junit), (sarif, tests.sarif)):
-        if file:
-            spec_files.write(file, text())
+
+    tests = run_tests(specs or [], slow, threads, limits, ray, progress, print_case)
+    tests.total = process_seconds()
+    if junit:
+        spec_files.write(junit, tests.junit())
+    if sarif:
+        spec_files.write(sarif, tests.sarif())
     if github or os.environ.get("GITHUB_ACTIONS") == "true":
         print_lines(tests.github().splitlines(), aside or json)
     if json:
