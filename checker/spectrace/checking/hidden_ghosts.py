@@ -12,8 +12,6 @@ from dataclasses import replace
 from spectrace.base.deadline import TimeLimitExceeded, seconds_left
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.search import run_search
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.instantiate.hiding import with_dependencies, with_toggle
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Model
 from spectrace.core.typed.traversal import assigned_variables
@@ -38,6 +36,9 @@ def search_and_confirm(
     written = _ghosts_of_fair_actions(instance, whole)
     if not written:
         return searched, result
+
+    # The binder is imported only here, since a cached check does not need it.
+    from spectrace.core.instantiate.hiding import with_dependencies, with_toggle
 
     options = replace(
         options, witnesses=(), deepest=False, save=None, resume=None, disk=False, reduce=False
@@ -95,6 +96,8 @@ def _check_fair_behaviours(
     end: float | None,
 ) -> tuple[Instance, Result]:
     """Checks the liveness properties and refinements of an instance on another model."""
+    from spectrace.core.instantiate.bind import bind
+
     try:
         seconds = None if end is None else seconds_left(end)
     except TimeLimitExceeded:
