@@ -33,7 +33,7 @@ GROWING: Values = {
 }
 OPTIMISED: Values = {
     "engines.native.jit.compiled.SECONDS_PER_LINE": 0.0,
-    f"{CODE}.lanes.DRAFT_SPLITS": 1000,
+    f"{CODE}.lanes.UNOPTIMISED_SPLITS": 1000,
     "engines.native.viewed.IMPROVED_AFTER": 0.0,
 }
 # The values of a group belong together.  A trial takes a random half of the groups.
