@@ -217,6 +217,8 @@ def test_a_cached_check_imports_no_compiler():
         "lark",
         "pydantic",
         "rich.console",
+        "spectrace.core.instantiate.binder",
+        "spectrace.core.lower.lowering",
         "spectrace.engines.native.codegen.compile",
     }
 

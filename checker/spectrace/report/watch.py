@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.instantiate.bind import bind_expression
 from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.ir import Expr
@@ -41,6 +40,7 @@ class WatchedExpressions:
 
 def parse_watched(instance: Instance, texts: Iterable[str]) -> WatchedExpressions | None:
     """Parses expressions in the scope of a property; None if there are none. Raises SpecErrors."""
+    from spectrace.core.instantiate.bind import bind_expression
     from spectrace.language.load import Phrases
 
     texts = [texts] if isinstance(texts, str) else list(texts)

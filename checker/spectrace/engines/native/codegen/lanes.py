@@ -34,7 +34,6 @@ LANES = 64
 MAX_LINES = 300  # the most lines of code for one quantifier
 MAX_NODES = 1000  # the most nodes visited for one quantifier
 UNOPTIMISED_SPLITS = 1  # the depth of case splits in unoptimised code, to generate it quickly
-DRAFT_SPLITS = UNOPTIMISED_SPLITS
 MAX_VALUES = 16  # the most values of a part of the state for a case split
 
 UNDEFINED: Value = object()

@@ -17,7 +17,7 @@ MULTIPLIER = np.uint64(0x9E3779B97F4A7C15)
 
 def sample_rows(blocks: Iterable[Rows], words: int, count: int) -> Rows:
     """The `count` rows with the least hashes, in the order of these."""
-    factors = np.cumprod(np.full(words, MULTIPLIER))
+    factors = np.cumprod(np.full(words, MULTIPLIER), dtype=np.uint64)
     chosen = np.empty((0, words), np.uint64)
     threshold = np.iinfo(np.uint64).max
     step = max(CHUNK, count)
