@@ -1,0 +1,1 @@
+"""The untyped core: the terms, values and meaning of TLA+ models."""
