@@ -1,0 +1,83 @@
+"""TLC's order of values, which decides CHOOSE and the order of successors."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+from spectrace.core.untyped.values import (
+    Boolean,
+    Function,
+    LazyFunction,
+    LazySet,
+    ModelValue,
+    Value,
+)
+
+_CACHE_SIZE = 200_000
+
+# TLC cannot compare values of two kinds, except that model values come first
+_MODEL_VALUE, _BOOLEAN, _NUMBER, _STRING, _FUNCTION, _SET, _INFINITE = range(7)
+
+
+class Order:
+    """The order of the values of one model.
+
+    Strings and model values are ordered by when TLC first sees their text. Sets and functions are
+    ordered by size, and then by their sorted contents: for functions first all keys, then all
+    values.
+    """
+
+    def __init__(self, names: Iterable[str] = ()) -> None:
+        self._ranks: dict[str, int] = {}
+        self._keys: dict[Value, Any] = {}
+        self._sorted: dict[frozenset[Value], tuple[Value, ...]] = {}
+        for name in names:
+            self.rank(name)
+
+    def rank(self, text: str) -> int:
+        """The position of a string. One that has not been seen comes after all others."""
+        return self._ranks.setdefault(text, len(self._ranks))
+
+    def key(self, value: Value) -> Any:
+        """What to sort by."""
+        if type(value) is int:
+            return (_NUMBER, value)
+        key = self._keys.get(value)
+        if key is None:
+            if len(self._keys) > _CACHE_SIZE:
+                self._keys.clear()
+            key = self._keys[value] = self._make_key(value)
+        return key
+
+    def _make_key(self, value: Value) -> Any:
+        kind = type(value)
+        if kind is str:
+            return (_STRING, self.rank(value))
+        if kind is ModelValue:
+            return (_MODEL_VALUE, self.rank(value.name))
+        if kind is Boolean:
+            return (_BOOLEAN, value.truth)
+        if kind is tuple or kind is Function:
+            items = self.items(value)
+            keys = [self.key(key) for key, _ in items]
+            return (_FUNCTION, len(items), keys, [self.key(item) for _, item in items])
+        if kind is frozenset:
+            return (_SET, len(value), sorted(map(self.key, value)))
+        assert isinstance(value, LazySet | LazyFunction), value
+        return self._make_key(value.expand()) if value.is_finite() else (_INFINITE, repr(value))
+
+    def sort(self, elements: frozenset[Value]) -> tuple[Value, ...]:
+        """The elements of a set, least first."""
+        ordered = self._sorted.get(elements)
+        if ordered is None:
+            if len(self._sorted) > _CACHE_SIZE:
+                self._sorted.clear()
+            ordered = self._sorted[elements] = tuple(sorted(elements, key=self.key))
+        return ordered
+
+    def items(self, function: tuple[Value, ...] | Function) -> Sequence[tuple[Value, Value]]:
+        """The keys and values of a function, least key first."""
+        if isinstance(function, tuple):
+            return list(enumerate(function, 1))
+        return [(key, function[key]) for key in self.sort(frozenset(function))]
