@@ -79,12 +79,14 @@ class CompiledInstance:
     With `log`, the network is not part of the state but an object with the methods `seen` and
     `having`. Properties over huge types then try only values that messages carry. Those that need
     all values are listed in `skipped`, and raise no error.
+
+    With `branches`, an action returns the branches that it took as a third value (see branches.py).
     """
 
-    def __init__(self, instance: Instance, log: bool = False) -> None:
+    def __init__(self, instance: Instance, log: bool = False, branches: bool = False) -> None:
         self.instance = instance
         self.log = log
-        self.module = GeneratedModule(instance)
+        self.module = GeneratedModule(instance, branches)
         self.skipped: list[tuple[Property, DomainTooLarge]] = []
         writes = [
             write_action(self.module, f"action_{i}", action, local=False, log=log)

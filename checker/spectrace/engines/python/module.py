@@ -9,6 +9,7 @@ from typing import Any
 from spectrace.base.python_code import without_syntax_warnings
 from spectrace.core.typed import ir, types
 from spectrace.core.typed.instance import Instance
+from spectrace.engines.python.branches import number_branches
 from spectrace.engines.python.helpers import HELPERS
 
 INDENT = "    "
@@ -34,8 +35,10 @@ class NotLocal(Exception):
 class GeneratedModule:
     """The source of the functions of an instance, and the values that it refers to by name."""
 
-    def __init__(self, instance: Instance) -> None:
+    def __init__(self, instance: Instance, branches: bool = False) -> None:
+        """`branches`: actions also return the branches that they took (see branches.py)."""
         self.instance = instance
+        self.branch_bits = number_branches(instance) if branches else None
         self.namespace: dict[str, Any] = dict(HELPERS)
         self.sites: list[ir.Node] = []  # the statements that can disable an action
         self._functions: list[str] = []

@@ -58,11 +58,7 @@ class StatementWriter(ExpressionWriter):
             case ir.Send():
                 self._write_send(s)
             case ir.IfStmt():
-                cond = self.expr(s.cond)
-                self.add_block(f"if {cond}:", self._capture_block(s.then))
-                orelse = self._capture_block(s.orelse)
-                if orelse:
-                    self.add_block("else:", orelse)
+                self._write_branches(s)
             case ir.ForAll():
                 iterable = self.domains.write_ordered(s.domain)
                 element = self.env[s.name] = self.name(s.name)
@@ -71,6 +67,18 @@ class StatementWriter(ExpressionWriter):
                 self._write_choice(s)
             case _:
                 raise AssertionError(s)
+
+    def _write_branches(self, s: ir.IfStmt) -> None:
+        cond = self.expr(s.cond)
+        then = self._capture_block(s.then)
+        orelse = self._capture_block(s.orelse)
+        if self.module.branch_bits and s.span in self.module.branch_bits:
+            true_bit, false_bit = self.module.branch_bits[s.span]
+            then.append(f"BRANCHES |= {true_bit:#x}")
+            orelse.append(f"BRANCHES |= {false_bit:#x}")
+        self.add_block(f"if {cond}:", then)
+        if orelse:
+            self.add_block("else:", orelse)
 
     def _write_choice(self, s: ir.Choose) -> None:
         """Writes a call of `pick`, with a generator that filters the options by the condition."""
@@ -245,7 +253,11 @@ def write_action(
     updates = "".join(f", {var!r}: {writer.vars[var]}" for var in sorted(writer.writes))
     next_state = f"{{**S{updates}}}" if updates else "S"
     head = f"def {name}(S, PARAMS, FIELDS, SENDER, pick):  # {action.name}"
-    writer.finish(head, prologue, f"{next_state}, SENT")
+    result = f"{next_state}, SENT"
+    if module.branch_bits is not None:
+        prologue.append("BRANCHES = 0")
+        result += ", BRANCHES"
+    writer.finish(head, prologue, result)
     return frozenset(writer.writes)
 
 
