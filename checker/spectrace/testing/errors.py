@@ -1,0 +1,25 @@
+"""The two ways in which driving goes wrong: the code differs, or the driver is mistaken."""
+
+from __future__ import annotations
+
+from spectrace.base.errors import UsageError
+
+
+class Mismatch(AssertionError):
+    """The code does something that the spec does not allow. The behaviour is shrunk and reported.
+
+    `expected` and `actual` are what the spec and the code have, as they are printed.
+    """
+
+    def __init__(self, text: str, expected: str | None = None, actual: str | None = None) -> None:
+        super().__init__(text)
+        self.text = text
+        self.expected = expected
+        self.actual = actual
+
+
+class DriverError(UsageError):
+    """The driver does not fit its spec: a missing method, a wrong name, a value's wrong shape."""
+
+    def __str__(self) -> str:
+        return f"{self.text}\nhint: {self.hint}" if self.hint else self.text
