@@ -1,0 +1,1 @@
+"""Runs the code under test on an event loop that the driver controls."""

@@ -1,0 +1,238 @@
+"""Calls the methods of a driver, and runs the tasks that they start."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable, Hashable, Iterator
+from contextlib import contextmanager, nullcontext, suppress
+from types import CoroutineType
+from typing import Any, TypeVar
+
+from spectrace.testing.aio.controls import AsyncControls, Scheduler
+from spectrace.testing.aio.loop import INCARNATION, VirtualLoop, without_running_loop
+from spectrace.testing.aio.watchdog import Interrupted, Watchdog
+from spectrace.testing.errors import DriverError, Mismatch
+
+T = TypeVar("T")
+
+CANCEL_ROUNDS = 10  # a task may wait again while it cleans up
+CLEANUP_TURNS = 100
+
+
+class Runtime:
+    """Runs behaviours one after another. Every call of the code under test goes through it.
+
+    step_timeout: the real seconds after which a call counts as hanging; None for no limit.
+    """
+
+    _driver: AsyncControls
+    _scheduler: Scheduler
+    _loop: VirtualLoop
+
+    def __init__(self, step_timeout: float | None = 10.0) -> None:
+        self._watchdog = Watchdog(step_timeout)
+        self._calls = 0
+
+    def __enter__(self) -> Runtime:
+        self._watchdog.__enter__()
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self._watchdog.__exit__()
+
+    @contextmanager
+    def behaviour(self, driver: AsyncControls) -> Iterator[None]:
+        """Gives the driver a new event loop, and cancels what is left on it afterwards."""
+        self._driver = driver
+        self._loop = VirtualLoop()
+        self._scheduler = Scheduler(self._loop, lambda: self._watchdog.call != 0)
+        driver._scheduler = self._scheduler
+        token = INCARNATION.set(None)
+        try:
+            with self._loop.as_running_loop():
+                try:
+                    with nullcontext() if driver.event_loop else without_running_loop():
+                        yield
+                finally:
+                    if self._loop.tasks or self._loop.has_generators:
+                        with suppress(Mismatch):
+                            self._watch(self._cancel_tasks)
+        finally:
+            INCARNATION.reset(token)
+            self._scheduler.restore_time()
+            self._loop.close()
+
+    @property
+    def at_rest(self) -> bool:
+        """Nothing runs until a step or a timer wakes it."""
+        return not self._loop.has_ready
+
+    @property
+    def idle(self) -> bool:
+        """Nothing runs until a step wakes it."""
+        return not self._loop.has_ready and self._loop.next_timer() is None
+
+    def act_as(self, process: Hashable | None) -> None:
+        """Makes the tasks that the next calls start belong to a process, or to none."""
+        INCARNATION.set(None if process is None else self._loop.incarnation(process))
+
+    def evaluate(self, function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+        """Calls `setup`, `observe` or `teardown`, waits for it, and returns its result."""
+        return self._watch(self._evaluate, function, args, kwargs)
+
+    def step(self, method: Callable[..., Any], /, *args: Any, **kwargs: Any) -> None:
+        """Calls the method of a step. If it is async, it may go on waiting in later steps.
+
+        Raises what the method, a task or a callback has raised.
+        """
+        self._watch(self._step, method, args, kwargs)
+
+    def settle(self) -> None:
+        """Runs the loop until it is at rest."""
+        self._watch(self._run_and_check, self._settle)
+
+    def turn(self) -> None:
+        """Runs one turn of the loop."""
+        self._watch(self._run_and_check, self._loop.turn)
+
+    def fire_next_timer(self) -> None:
+        """Moves the clock to the next timer, and runs the loop until it is at rest."""
+        self._watch(self._run_and_check, self._driver.advance)
+
+    def _watch(self, function: Callable[..., T], *args: Any) -> T:
+        watchdog = self._watchdog
+        self._calls += 1
+        try:
+            try:
+                watchdog.call = self._calls
+                result = function(*args)
+            finally:
+                watchdog.call = 0
+        except Interrupted as interruption:
+            watchdog.call = 0
+            raise self._hang_error() from interruption
+        if watchdog.late_call == self._calls:
+            raise self._hang_error()
+        return result
+
+    def _hang_error(self) -> Mismatch:
+        return Mismatch(
+            f"the code hangs: it has not returned within {self._watchdog.seconds:g} s"
+            " (the limit is `step_timeout`)"
+        )
+
+    def _evaluate(
+        self, function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]
+    ) -> Any:
+        result = function(*args, **kwargs)
+        if type(result) is CoroutineType:
+            result = self._await_result(result)
+        if self._driver.settle and self._loop.has_ready:
+            self._settle()
+        self._raise_background_error()
+        return result
+
+    def _await_result(self, coroutine: CoroutineType[Any, Any, Any]) -> Any:
+        task = self._start(coroutine)
+        for _ in range(self._driver.max_turns):
+            if task.done():
+                return _result_of(task)
+            if not self._loop.has_ready:
+                when = self._loop.next_timer()
+                if when is None:
+                    break
+                self._loop.now = when
+            self._loop.turn()
+        self._raise_background_error()
+        raise DriverError(
+            f"`{coroutine.__name__}` waits for something that never happens",
+            "start what has to wait with `self.spawn(...)`",
+        )
+
+    def _step(
+        self, method: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]
+    ) -> None:
+        result = method(*args, **kwargs)
+        if type(result) is CoroutineType:
+            task = self._start(result)
+            self._scheduler.name_task(task, (result.__name__, *args, *kwargs.values()))
+            if self._driver.settle:
+                self._run_through_sleeps(task)
+            if task.done() and not task.cancelling():
+                _result_of(task)
+        elif self._driver.settle and self._loop.has_ready:
+            self._settle()
+        self._raise_background_error()
+
+    def _start(self, coroutine: CoroutineType[Any, Any, Any]) -> asyncio.Task[Any]:
+        if not self._driver.event_loop:
+            coroutine.close()
+            raise DriverError(f"`{coroutine.__name__}` is async, but `event_loop` is False")
+        return self._loop.start_at_once(coroutine)
+
+    def _run_through_sleeps(self, task: asyncio.Task[Any]) -> None:
+        """Lets time pass while the task of the current step is in `asyncio.sleep`."""
+        self._settle()
+        for _ in range(self._driver.max_turns):
+            if not _is_sleeping(task) or self._loop.next_timer() is None:
+                return
+            self._driver.advance()
+        raise Mismatch(
+            "the step never stops sleeping; start an endless coroutine with `self.spawn(...)`"
+        )
+
+    def _settle(self) -> None:
+        self._scheduler.settle(self._driver.max_turns)
+
+    def _run_and_check(self, run: Callable[[], None]) -> None:
+        run()
+        self._raise_background_error()
+
+    def _raise_background_error(self) -> None:
+        """Raises the first error that the code has not handled."""
+        loop = self._loop
+        if loop.errors:
+            raise loop.errors.pop(0)
+        # While callbacks are ready, one of them may be about to take the error of a task.
+        if not loop.tasks or loop.has_ready:
+            return
+        finished = [task for task in loop.tasks if task.done()]
+        if finished:
+            loop.tasks = [task for task in loop.tasks if not task.done()]
+        for task in finished:
+            if task._log_traceback:  # it has an exception that nobody has retrieved
+                error = task.exception()
+                if error is not None and not isinstance(error, self._driver.allowed_errors):
+                    raise error
+
+    def _cancel_tasks(self) -> None:
+        loop = self._loop
+        loop.revive()
+        for _ in range(CANCEL_ROUNDS):
+            loop.tasks = [task for task in loop.tasks if not task.done()]
+            for task in loop.tasks:
+                task.cancel()
+            if not loop.tasks:
+                if not loop.has_generators:
+                    return
+                loop.create_task(loop.shutdown_asyncgens())
+            for _ in range(CLEANUP_TURNS):
+                if not loop.has_ready:
+                    break
+                loop.turn()
+
+
+def _result_of(task: asyncio.Task[Any]) -> Any:
+    try:
+        return task.result()
+    except asyncio.CancelledError as error:
+        raise Mismatch("the code raises CancelledError, but nothing has cancelled it") from error
+
+
+def _is_sleeping(task: asyncio.Task[Any]) -> bool:
+    awaited: Any = task.get_coro()
+    while type(awaited) is CoroutineType:
+        if awaited.cr_code is asyncio.sleep.__code__:
+            return True
+        awaited = awaited.cr_await
+    return False

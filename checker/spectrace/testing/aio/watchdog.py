@@ -1,0 +1,100 @@
+"""Interrupts a call of the code under test that does not return."""
+
+from __future__ import annotations
+
+import ctypes
+import signal
+import sys
+import threading
+import traceback
+from time import monotonic
+from types import FrameType
+from typing import Any
+
+POLL_SECONDS = 0.05
+# Its default action is to be ignored, so a late one is harmless. SIGALRM belongs to time limits.
+INTERRUPT = signal.SIGURG
+DEBUGGERS = ("bdb", "pdb", "_pydevd_bundle")
+
+
+class Interrupted(BaseException):
+    """Raised in the code that hangs. `except Exception` does not catch it."""
+
+
+class Watchdog:
+    """Watches the thread that enters it. That thread sets `call` around each call that may hang.
+
+    Only the main thread can be interrupted while it blocks in a system call. Other threads are
+    interrupted when they next run Python code.
+    """
+
+    def __init__(self, seconds: float | None) -> None:
+        self.seconds = seconds
+        # a number that identifies the running call; 0 between calls
+        self.call = 0
+        # the number of the last call that ran out of time
+        self.late_call = -1
+        self._limit = seconds or 0.0
+        self._slowest = 0.0
+        self._stopped = threading.Event()
+        self._thread: threading.Thread | None = None
+        self._previous_handler: Any = None
+
+    def __enter__(self) -> Watchdog:
+        if self.seconds is None:
+            return self
+        watched = threading.current_thread()
+        if watched is threading.main_thread():
+            self._previous_handler = signal.signal(INTERRUPT, self._on_signal) or signal.SIG_DFL
+        self._stopped.clear()
+        self._thread = threading.Thread(target=self._watch, args=[watched], daemon=True)
+        self._thread.start()
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self._stopped.set()
+        if self._thread is not None:
+            self._thread.join()
+        if self._previous_handler is not None:
+            signal.signal(INTERRUPT, self._previous_handler)
+
+    def _watch(self, watched: threading.Thread) -> None:
+        assert self.seconds is not None
+        seen = 0
+        since = monotonic()
+        while not self._stopped.wait(POLL_SECONDS):
+            call = self.call
+            if call != seen or not call:
+                if seen and seen != self.late_call:
+                    self._slowest = max(self._slowest, monotonic() - since)
+                seen = call
+                since = monotonic()
+            elif monotonic() - since >= self._limit:
+                self._interrupt(watched, call)
+                # Shrinking repeats the hang many times, so it waits less.
+                self._limit = min(self.seconds, max(self.seconds / 20, 10 * self._slowest, 0.25))
+
+    def _interrupt(self, watched: threading.Thread, call: int) -> None:
+        assert watched.ident is not None
+        if _is_debugged(watched.ident):
+            return
+        self.late_call = call
+        if watched is threading.main_thread():
+            signal.pthread_kill(watched.ident, INTERRUPT)
+        else:
+            ctypes.pythonapi.PyThreadState_SetAsyncExc(
+                ctypes.c_ulong(watched.ident), ctypes.py_object(Interrupted)
+            )
+
+    def _on_signal(self, number: int, frame: FrameType | None) -> None:
+        if self.call == self.late_call:
+            raise Interrupted
+
+
+def _is_debugged(thread_id: int) -> bool:
+    """Is the thread stopped in a debugger?"""
+    frame = sys._current_frames().get(thread_id)
+    if frame is None:
+        return False
+    modules = (outer.f_globals.get("__name__", "") for outer, _ in traceback.walk_stack(frame))
+    return any(name.partition(".")[0] in DEBUGGERS for name in modules)
