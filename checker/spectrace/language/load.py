@@ -146,7 +146,6 @@ class Loader:
         self._check_addresses()
         properties, terminal = self._properties()
         assumes = tuple(self._assume(d) for d in each(self.tree, s.AssumeDecl))
-        messages = Network(names, self.types).declare()
         sorts = tuple(
             n
             for n, t in names.types.items()
@@ -170,10 +169,7 @@ class Loader:
             [a.name for a in self.actions if not a.receive],
         )
         instances = {d.name.name: reader.read(d) for d in each(self.tree, s.InstanceDecl)}
-        scenarios = ScenarioReader(
-            names, self.types, self.actions, self.restarts, messages, instances
-        )
-        declared_scenarios = tuple(scenarios.read(d) for d in each(self.tree, s.ScenarioDecl))
+        messages, declared_scenarios = self._messages_and_scenarios(instances)
         network = self._network()
         warn_unused(names)
         protocol = next(iter(each(self.tree, s.Protocol)), None)
@@ -542,6 +538,32 @@ class Loader:
             for a in self.actions
         ]
         self.restarts = {name: loops.check_loops(body) for name, body in self.restarts.items()}
+
+    def _messages_and_scenarios(
+        self, instances: dict[str, m.InstanceDecl]
+    ) -> tuple[dict[str, m.MessageDecl], tuple[m.Scenario, ...]]:
+        """Declares the messages, after all other expressions have been read.
+
+        A message stores its sender if any expression asks for it. Scenarios need the messages and
+        may ask too, so they are read again if that happens.
+        """
+
+        def read_scenarios(messages: dict[str, m.MessageDecl]) -> tuple[m.Scenario, ...]:
+            reader = ScenarioReader(
+                self.names, self.types, self.actions, self.restarts, messages, instances
+            )
+            return tuple(reader.read(d) for d in each(self.tree, s.ScenarioDecl))
+
+        network = Network(self.names, self.types)
+        messages = network.declare()
+        scenarios = read_scenarios(messages)
+        if scenarios:
+            redeclared = network.declare()
+            if any(redeclared[name].sender != messages[name].sender for name in messages):
+                messages = redeclared
+                scenarios = read_scenarios(messages)
+        network.warn_unused()
+        return messages, scenarios
 
     def _check_addresses(self) -> None:
         names = self.names

@@ -28,6 +28,10 @@ class Network:
     def declare(self) -> dict[str, m.MessageDecl]:
         return {name: self._message(message) for name, message in self.names.messages.items()}
 
+    def warn_unused(self) -> None:
+        for message in self.names.messages.values():
+            self._warn_if_unused(message)
+
     def _message(self, msg: Message) -> m.MessageDecl:
         to = self._addressee(msg)
         sender = self._sender(msg)
@@ -44,7 +48,6 @@ class Network:
                     "`send` in an action of a process",
                 )
         self._check_parties(msg, to, sender)
-        self._warn_if_unused(msg)
         cap: ir.Expr | None = None
         if msg.decl.capacity:
             capacity = self.types.capacity(msg.decl.capacity)

@@ -367,6 +367,7 @@ class Binder:
 
     def _sent(self, e: ir.Sent, env: dict[str, types.Type]) -> ir.Expr:
         message = self.messages[e.message]
+        assert message.sender or not e.sender, f"`from` would be ignored for {e.message}"
 
         def bind_pattern(a: ir.Expr | None, t: types.Type | None) -> ir.Expr | None:
             return None if a is None or t is None else self.expr(a, env)
