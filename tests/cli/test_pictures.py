@@ -62,7 +62,7 @@ def test_formats(cli: Command, trace: Path, tmp_path: Path) -> None:
     [
         (("TRACE", "--as", "sgv"), "did you mean `svg`?"),
         (("TRACE", "-o", "x.svg"), "-o is for --as"),
-        (("lock.spec", "--as", "svg"), "lock.spec is none"),
+        (("lock.spec", "--as", "svg"), "lock.spec is not one"),
         (
             ("TRACE", "--as", "svg", "-o", "no/such/folder.svg"),
             "cannot write no/such/folder.svg: no such file or directory",

@@ -108,7 +108,7 @@ def test_a_map_that_depends_on_its_keys_is_dense(monkeypatch: Any) -> None:
 def test_the_store_returns_the_last_written_map(tmp_path: Path) -> None:
     store = Disk(tmp_path / "node.db", {"m": SPARSE})
     v = Sparse(None, {})
-    store.started()
+    store.mark_started()
     for k, x in [(5, 1), (7, 2), (5, None), (1 << 35, 3)]:
         v = v.set(k, x)
         store.commit(WriteBatch({"m": v}))
