@@ -116,7 +116,7 @@ def test_a_log_that_is_replaced_or_cut_is_no_longer_followed(
     monkeypatch.setattr(time, "sleep", other)
     assert run([*COMMAND, str(log)]) == 1
     assert (
-        "log.ndjson: after line 4: another file has its name now, or it was cut"
+        "log.ndjson: after line 4: it was replaced or truncated"
         in capsys.readouterr().out
     )
 
