@@ -14,7 +14,7 @@ from __future__ import annotations
 import heapq
 from collections import deque
 from collections.abc import Callable, Collection, Iterable, Iterator
-from itertools import islice, pairwise, tee
+from itertools import islice, pairwise, takewhile, tee
 from operator import eq
 from typing import NamedTuple
 
@@ -144,6 +144,16 @@ def find_shortest_lasso(
     return best
 
 
+def keep_shorter(
+    best: Lasso | None, stems: Iterable[list[int]], cycle: Callable[[int], CycleSearch]
+) -> Lasso | None:
+    """The result of `find_shortest_lasso` if it is shorter than `best`, and else `best`."""
+    if best is None:
+        return find_shortest_lasso(stems, cycle)
+    lasso = find_shortest_lasso(takewhile(lambda stem: len(stem) <= best.length, stems), cycle)
+    return lasso if lasso and lasso.length < best.length else best
+
+
 def _find_greedy_lasso(
     stems: Iterable[list[int]], cycle: Callable[[int], CycleSearch]
 ) -> Lasso | None:
@@ -180,6 +190,7 @@ class CycleSearch:
     visits: the cycle must have a state for which this is true.
     targets: the successors of a state, if they are cheaper to compute than `steps`.
     same: do two numbers denote the same state?
+    enabled: the conditions that are enabled in a state, if they are not those of its steps.
     """
 
     def __init__(
@@ -190,6 +201,7 @@ class CycleSearch:
         steps: Steps,
         targets: Callable[[int], Iterable[int]] | None = None,
         same: Callable[[int, int], bool] = eq,
+        enabled: Callable[[int], Conditions] | None = None,
     ) -> None:
         self.inside = inside
         self.visits = visits
@@ -198,6 +210,7 @@ class CycleSearch:
         self.targets = targets or (
             lambda n: (target for target, _ in steps(n) if target is not None)
         )
+        self.enabled = enabled or (lambda n: frozenset(p for _, met in steps(n) for p in met))
         self.start = start
         self.path: Walk = []
         self.steps_examined = 0
@@ -271,7 +284,7 @@ class CycleSearch:
 
     def _possible(self, n: int) -> Conditions:
         if n not in self._enabled:
-            self._enabled[n] = frozenset(p for _, conditions in self.steps(n) for p in conditions)
+            self._enabled[n] = self.enabled(n)
         return self._enabled[n]
 
     def _missing(self) -> list[Requirement]:
