@@ -13,7 +13,7 @@ Invariant: a cached result is true for the inputs cached with it, whatever was c
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import field, replace
 from itertools import product
 from typing import Any
@@ -26,15 +26,18 @@ from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Property
 from spectrace.core.typed.sequences import common_prefix_length as compare_items
 from spectrace.core.typed.traversal import free_names, parts
-from spectrace.core.typed.types import Int, Option, Seq, Tuple, Type, card, values
+from spectrace.core.typed.types import Int, Option, Seq, Set, Sort, Tuple, Type, card, values
 from spectrace.core.typed.values import Value
 
 # These cannot collide with a spec's own names, which are numbered.
 FIRST = "first"
 END = "end"
 MAX_CASES = 64  # quantifiers over at most this many values are expanded
+MAX_IDS = 1 << 24  # a `forall` over more cases, up to this many, is checked by id (keyed.py)
 
 Evaluate = Callable[[ir.Expr, dict[str, Value]], Value]  # evaluates an expression in an environment
+# the variables that are read → the binders that index them; None if read in other ways too
+Cells = dict[str, frozenset[str] | None]
 
 
 @dataclass(frozen=True)
@@ -132,11 +135,15 @@ class PropertyClause:
     prefix: Prefix | None = None
     # the inputs of the scan or prefix as one expression, which is none if the guard is false
     frame: ir.Expr | None = None
-    # the variables that it reads → the binders that index them; None if read in other ways too
-    cells: dict[str, frozenset[str] | None] = field(default_factory=dict)
+    cells: Cells = field(default_factory=dict)
     rows: list[dict[str, Value]] = field(default_factory=list)  # all values of the binders
     # the rows by a binder and its value
     rows_by_binder: dict[tuple[str, Value], list[dict[str, Value]]] = field(default_factory=dict)
+
+    @property
+    def is_keyed(self) -> bool:
+        """Has it too many rows to list them?"""
+        return _has_many_cases(self.binders)
 
     def first_expr(self) -> ir.Expr:
         """The expression to evaluate first: the frame, or else the body."""
@@ -184,6 +191,8 @@ class PropertyClause:
 
 def is_cheap(clause: PropertyClause) -> bool:
     """Does a clause only quantify over small types, so that it stays cheap in long runs?"""
+    if clause.is_keyed:
+        return False
     return not any(map(_is_expensive, filter(None, (clause.body, clause.guard))))
 
 
@@ -202,7 +211,7 @@ def split_into_clauses(instance: Instance, prop: Property) -> Iterator[PropertyC
     A clause may fault if an earlier one is false.
     """
     for binders, guards, body, scan in _split(prop.expr, (), ()):
-        prefix = _prefix(body) if scan is None else None
+        prefix = None if scan or _has_many_cases(binders) else _prefix(body)
         if scan is None and prefix is None:
             body = _implies(guards, body)
             guard = None
@@ -211,12 +220,12 @@ def split_into_clauses(instance: Instance, prop: Property) -> Iterator[PropertyC
         clause = PropertyClause(
             prop, binders, guard, body, scan, prefix, _frame(guard, scan or prefix)
         )
-        binder_names = frozenset(n for n, _ in binders)
-        for e in filter(None, (body, guard, scan.over if scan else None)):
-            for var, b in reads_at(instance, e, binder_names):
-                indexed_by = clause.cells.get(var, frozenset())
-                clause.cells[var] = None if b is None or indexed_by is None else indexed_by | {b}
         names = [n for n, _ in binders]
+        exprs = filter(None, (body, guard, scan.over if scan else None))
+        clause.cells = find_cells(instance, exprs, frozenset(names))
+        if clause.is_keyed:
+            yield clause
+            continue
         clause.rows = [
             dict(zip(names, row, strict=True))
             for row in product(*(list(values(t)) for _, t in binders))
@@ -225,6 +234,19 @@ def split_into_clauses(instance: Instance, prop: Property) -> Iterator[PropertyC
             for item in row.items():
                 clause.rows_by_binder.setdefault(item, []).append(row)
         yield clause
+
+
+def find_cells(instance: Instance, exprs: Iterable[ir.Expr], binders: frozenset[str]) -> Cells:
+    cells: Cells = {}
+    for e in exprs:
+        for var, binder in reads_at(instance, e, binders):
+            indexed_by = cells.get(var, frozenset())
+            cells[var] = None if binder is None or indexed_by is None else indexed_by | {binder}
+    return cells
+
+
+def _has_many_cases(binders: tuple[tuple[str, Type], ...]) -> bool:
+    return any(card(t) > MAX_CASES for _, t in binders)
 
 
 def _frame(guard: ir.Expr | None, source: Scan | Prefix | None) -> ir.Expr | None:
@@ -281,10 +303,15 @@ def _split(
     e: ir.Expr, binders: tuple[tuple[str, Type], ...], guards: tuple[ir.Expr, ...]
 ) -> Iterator[Part]:
     match e:
-        case ir.Quant(kind="forall", name=n, domain=ir.Apply(op="all", attr=t), body=body) if (
-            card(t) <= MAX_CASES
-        ):
+        case ir.Quant(kind="forall", name=n, domain=ir.Apply(op="all", attr=t), body=body) if card(
+            t
+        ) <= (MAX_IDS if isinstance(t, Sort) else MAX_CASES):
             yield from _split(body, (*binders, (n, t)), guards)
+        case ir.Quant(
+            kind="forall", name=n, domain=ir.Read(type=Set(Sort() as t)) as members, body=body
+        ) if MAX_CASES < card(t) <= MAX_IDS:
+            is_member = ir.Apply(body.type, "in_set", (ir.Local(t, n), members))
+            yield from _split(body, (*binders, (n, t)), (*guards, is_member))
         case ir.If(cond=a, then=b, orelse=ir.Const(value=False)):  # a and b
             yield from _split(a, binders, guards)
             yield from _split(b, binders, guards)
@@ -294,7 +321,7 @@ def _split(
             yield from _split(inner, binders, guards)
         case ir.Quant(
             kind="forall", name=n, domain=ir.Apply(op="indices", args=(over,)), body=body
-        ) if isinstance(over.type, Seq) and not _reads_messages(body):
+        ) if isinstance(over.type, Seq) and not (_reads_messages(body) or _has_many_cases(binders)):
             yield binders, guards, body, _scan(e, n, over, body)
         case _:
             yield binders, guards, e, None
@@ -453,7 +480,10 @@ def reads_at(
     """
     names = names or {}
     match e:
-        case ir.Apply(op="index", args=(ir.Read() as var, key)):
+        case (
+            ir.Apply(op="index", args=(ir.Read() as var, key))
+            | ir.Apply(op="in_set", args=(key, ir.Read() as var))
+        ):
             if (at := _binder(key, binders, names)) is not None:
                 yield var.var, at
             else:

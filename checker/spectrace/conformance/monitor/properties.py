@@ -17,6 +17,7 @@ from spectrace.conformance.monitor.clauses import (
     reads_at,
     split_into_clauses,
 )
+from spectrace.conformance.monitor.keyed import KeyedClause
 from spectrace.conformance.monitor.steps import Valuation, Valuations, is_overflow
 from spectrace.core.semantics.interpreter import EvaluationError, State
 from spectrace.core.typed.instance import Instance
@@ -54,6 +55,7 @@ class PropertyChecker:
         self.clauses = [
             clause for prop in kept for clause in split_into_clauses(values.instance, prop)
         ]
+        self.keyed = {id(c): KeyedClause(c, values) for c in self.clauses if c.is_keyed}
         self.last: State | None = None  # the last state that was checked and found correct
         self.plans: dict[Changed | None, Plan] = {}
         # clause of a step property → rows to check again, even if unchanged
@@ -78,7 +80,14 @@ class PropertyChecker:
             return self.values.value(e, row, before or after, after)
 
         for clause, first_value, rows in plan:
-            if clause.property.kind != "step":
+            if self.keyed and (keyed := self.keyed.get(id(clause))):
+                value = step_value if keyed.is_step else state_value
+                suspects = (
+                    self._check_without_frame(clause, row, value)
+                    for row in keyed.suspects(before, after)
+                )
+                violation = next(filter(None, suspects), None)
+            elif clause.property.kind != "step":
                 violation = self._find_violation(
                     clause, first_value, rows, after, None, state_value
                 )
@@ -157,8 +166,10 @@ class PropertyChecker:
         plan: Plan = []
         for clause in self.clauses:
             first_value = self.values.function(clause.first_expr())
-            rows = clause.rows if changed is None else self._rows(clause, dict(changed))
-            if rows or clause.property.kind == "step":
+            rows = clause.rows
+            if changed is not None and rows:
+                rows = self._rows(clause, dict(changed))
+            if rows or clause.property.kind == "step" or id(clause) in self.keyed:
                 plan.append((clause, first_value, rows))
         if len(self.plans) >= MAX_PLANS:
             self.plans.clear()
@@ -175,9 +186,8 @@ class PropertyChecker:
                 return clause.rows
             for b in binders:
                 touched.setdefault(b, set()).update(keys)
-        return _merge_rows(
-            [clause.rows_by_binder[n, k] for n, keys in touched.items() for k in keys]
-        )
+        by_binder = clause.rows_by_binder  # a map can have keys that a binder does not range over
+        return _merge_rows([by_binder.get((n, k), []) for n, keys in touched.items() for k in keys])
 
 
 def _make_violation(
