@@ -14,7 +14,7 @@ from spectrace.core.typed.operators import CALLS
 from spectrace.language.instances import COUNTS, FAULTS, VERDICTS
 from spectrace.language.lalr import parser
 from spectrace.language.resolve import BUILT_IN, NETWORKS
-from spectrace.language.syntax import DECLARATIONS, MEMBERS, RESERVED
+from spectrace.language.syntax import DECLARATIONS, MEMBERS, MODALS, RESERVED
 
 FILE = Path(__file__).parent / "vscode" / "syntaxes" / "spectrace.tmLanguage.json"
 CONSTANTS = {"true", "false", "none"}
@@ -32,7 +32,8 @@ BEFORE_OPERAND = r"(?=\s+(?!(?:and|or|implies|in|not in|subset|if|else|with)\b)[
 
 
 def parser_keywords() -> set[str]:
-    return {t.pattern.value for t in parser().terminals if t.pattern.value.isidentifier()}
+    literals = {terminal.pattern.value for terminal in parser().terminals}
+    return {*filter(str.isidentifier, literals), *MODALS}
 
 
 def any_of(words: set[str] | frozenset[str] | tuple[str, ...]) -> str:
@@ -120,7 +121,7 @@ def expression_rules() -> list[dict[str, Any]]:
         match(rf"\b(?:{any_of(TYPES)})\b", "storage.type"),
         match(rf"\b(?:{any_of(control)})\b", "keyword.control"),
         match(rf"{AFTER_OPERAND}({any_of(infix)})\b{BEFORE_OPERAND}", "keyword.other"),
-        match(rf"(?<=: |\. )(?:always|eventually)\b{BEFORE_OPERAND}", "keyword.other"),
+        match(rf"(?<=: |\. |\()(?:{any_of(MODALS)})\b{BEFORE_OPERAND}", "keyword.other"),
         match(rf"\b(?:{any_of({*BUILT_IN, *CALLS})})(?=\()", "support.function"),
         match(r"\b\w+(?=\()", "entity.name.function"),
         match(r"\b\d+\b", "constant.numeric"),

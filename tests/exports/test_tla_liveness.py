@@ -23,7 +23,8 @@ from spectrace.core.typed.operators.table import apply
 from spectrace.language.load import load_model
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
-from test_liveness import agree, circling_text, passing_text
+from test_liveness import agree, circling_text, passing_text, small
+from test_nested_liveness import load, measure_lassos, nested_text
 
 SEED, SPECS = (
     int(os.environ.get(f"SPECTRACE_{name}", default))
@@ -54,6 +55,23 @@ def test_tlc_agrees_on_fairness(chunk: int, tmp_path: Path) -> None:
         assert tlc.holds == bool(hold), (
             f"{number}: {[t.name for t in hold or others]}\n{tlc.text[-1500:]}\n\n{text}"
         )
+
+
+@pytest.mark.slow
+def test_tlc_agrees_on_nested_formulas(tmp_path: Path) -> None:
+    jar()
+    count = max(1, SPECS // 10)
+    for number in range(SEED * count, (SEED + 1) * count):
+        text = nested_text(number)
+        instance = load(text)
+        if not small(instance):
+            continue
+        lengths = measure_lassos(instance)
+        hold = [t for t in instance.temporal if lengths[t.name] is None]
+        violated = [t for t in instance.temporal if lengths[t.name] is not None]
+        for asked in filter(None, (hold, violated[:1])):
+            tlc = run_tlc(replace(instance, temporal=tuple(asked)), False, tmp_path, deadlock=False)
+            assert tlc.holds == (asked is hold), f"{number}\n{tlc.text[-1500:]}\n\n{text}"
 
 
 @pytest.mark.slow

@@ -16,21 +16,23 @@ from lark import Lark, Token
 from spectrace.core.typed import ir
 from spectrace.language.lalr import GRAMMAR
 from spectrace.language.layout import IndentationLayout
+from spectrace.language.syntax import MODALS
 
 # Rules of the grammar, its keywords and signs in quotes, and its other terminals.
 SYNTAX = """
-ENABLED FIELD GAP NAME NUMBER STEPS STRING action acts anything arguments asks assign assume binder
-block bound branch call choose choosing collection condition crashes define either enabled enum fair
-fairness fault field fields flat forges generator group guard handler high import_ index instance
-invoked keyword let list_of literal liveness loop low map_type mapping member message name named
-network network_fault network_item number option_type param paren pass_ prime process property_
-protocol quantified quorum range_type receives record refines reset restart run scenario send sent
-set_of setting slice_ sort source stages start step_await step_either step_if step_jump step_while
-steps stops target temporal ternary tuple_type typedef update variable view who with_
+ALWAYS ENABLED EVENTUALLY FIELD GAP NAME NUMBER STEPS STRING action acts anything arguments asks
+assign assume binder block bound branch call choose choosing collection condition crashes define
+either enabled enum fair fairness fault field fields flat forges generator group guard handler high
+import_ index instance invoked keyword leads_to let list_of literal liveness loop low map_type
+mapping member message modal name named network network_fault network_item number option_type param
+paren pass_ prime process property_ protocol quantified quorum range_type receives record refines
+reset restart run scenario send sent set_of setting slice_ sort source stages start step_await
+step_either step_if step_jump step_while steps stops target ternary tuple_type typedef update
+variable view who with_
 "!=" "%" "&" "'" "(" ")" "*" "+" "+=" "," "-" "-=" "->" "." ".." "//" ":" ":=" "<" "<=" "=" "==" ">"
-">=" "?" "Byzantine" "[" "]" "action" "always" "and" "as" "asks" "assume" "await" "bag" "bound"
+">=" "?" "Byzantine" "[" "]" "action" "and" "as" "asks" "assume" "await" "bag" "bound"
 "break" "capacity" "choose" "choosing" "continue" "crashes" "def" "discard" "duplicates" "durable"
-"either" "elif" "else" "enum" "eventually" "exists" "expect" "fair" "false" "fault" "for" "forall"
+"either" "elif" "else" "enum" "exists" "expect" "fair" "false" "fault" "for" "forall"
 "from" "ghost" "good" "hide" "if" "implies" "import" "impossible" "in" "instance" "invariant"
 "jointly" "leads_to" "lemma" "let" "liveness" "loses" "map" "meets" "message" "network" "none" "not"
 "of" "on" "or" "param" "pass" "process" "protocol" "quorum" "reachable" "receives" "record"
@@ -92,7 +94,7 @@ def _parser() -> Lark:
 
 @cache
 def _terminal_names() -> dict[str, str]:
-    names = {}
+    names = {word.upper(): word.upper() for word in MODALS}  # the layout makes these
     for terminal in _parser().terminals:
         if terminal.name not in _parser().ignore_tokens and not terminal.name.startswith("_NL"):
             is_literal = terminal.pattern.type == "str"

@@ -202,7 +202,22 @@ class Properties:
         trigger = self._literal().text
         forms = ["eventually"] * 3 + ["always eventually", "eventually always"]
         forms += [f"{trigger} leads_to", f"{trigger} leads_to always"]
-        self._add_temporal("liveness", f"{prefix}{self.rng.choice(forms)} {goal}")
+        formula = f"{self.rng.choice(forms)} {goal}"
+        if self.chance(35):
+            formula = self._nest(formula, prefix)
+            prefix = "" if "who0:" in formula else prefix
+        self._add_temporal("liveness", f"{prefix}{formula}")
+
+    def _nest(self, formula: str, quantifier: str) -> str:
+        """A nested formula around `formula`. It may contain `quantifier`, or its dual."""
+        if quantifier and self.chance(40):
+            quantifier = quantifier.replace("forall", self.rng.choice(["forall", "exists"]))
+            formula = f"{quantifier}({formula})"
+        modals = ["", "always ", "eventually ", "always eventually ", "eventually always "]
+        other = f"({self.rng.choice(modals)}{self._literal().text})"
+        connective = self.rng.choice(["implies", "implies", "and", "or", "leads_to"])
+        outer = self.rng.choice(["", "", "", "not ", "always ", "eventually "])
+        return f"{outer}({other} {connective} ({formula}))"
 
     def recoverable(self) -> None:
         self._add_temporal("recoverable", self.rng.choice([self._goal(), self._literal()]).text)

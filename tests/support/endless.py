@@ -11,6 +11,7 @@ from spectrace.core.semantics.interpreter import EvaluationScope, State, evaluat
 from spectrace.core.semantics.liveness import conditions_met, quantifier_cases
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Temporal
+from spectrace.core.typed.temporal import TemporalExpr, TemporalOp, TemporalQuant
 from spectrace.engines.results import Trace
 from spectrace.report.named_values import strip_names
 
@@ -79,6 +80,8 @@ def is_false(
         return bool(evaluate(e, env, EvaluationScope(instance, s)))
 
     match prop.kind:
+        case "nested":
+            return not is_true_from(instance, prop.formula, env, [*stem, *cycle], len(stem), 0)
         case "eventually":
             return not any(holds(prop.first, s) for s in (*stem, *cycle))
         case "always eventually":
@@ -93,6 +96,39 @@ def is_false(
         holds(prop.first, s) and not any(holds(prop.then, x) for x in (*run[i:], *cycle))
         for i, s in enumerate(run)
     )
+
+
+def is_true_from(
+    instance: Instance, formula: TemporalExpr, env: dict, run: list[State], loop: int, start: int
+) -> bool:
+    """Is a formula true at position `start` of a run that repeats `run[loop:]` forever?"""
+
+    def value(part: TemporalExpr, at: int = start, names: dict = env) -> bool:
+        return is_true_from(instance, part, names, run, loop, at)
+
+    def future(at: int) -> range:
+        return range(min(at, loop), len(run))
+
+    match formula:
+        case TemporalQuant(kind=kind, name=name, domain=domain, body=body):
+            values = (value(body, start, {**env, name: x}) for x in evaluate(domain, env))
+            return all(values) if kind == "forall" else any(values)
+        case TemporalOp(op="always", operands=[body]):
+            return all(value(body, at) for at in future(start))
+        case TemporalOp(op="eventually", operands=[body]):
+            return any(value(body, at) for at in future(start))
+        case TemporalOp(op="not", operands=[body]):
+            return not value(body)
+        case TemporalOp(op="and", operands=[left, right]):
+            return value(left) and value(right)
+        case TemporalOp(op="or", operands=[left, right]):
+            return value(left) or value(right)
+        case TemporalOp(op="implies", operands=[left, right]):
+            return not value(left) or value(right)
+        case TemporalOp(op="leads_to", operands=[left, right]):
+            triggers = [at for at in future(start) if value(left, at)]
+            return all(any(value(right, later) for later in future(at)) for at in triggers)
+    return bool(evaluate(formula, env, EvaluationScope(instance, run[start])))
 
 
 def can_recover(instance: Instance, prop: Temporal, state: State) -> bool:

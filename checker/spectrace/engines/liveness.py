@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from dataclasses import replace
 
+from spectrace.core.semantics.formulas import is_fair_cycle, is_violated_on_lasso
 from spectrace.core.semantics.interpreter import State
 from spectrace.core.semantics.lasso import Lasso
 from spectrace.core.semantics.liveness import FairnessCondition, conditions_met
@@ -31,8 +32,12 @@ def mark_unfinished(result: Result, stopped_by: str | None) -> Result:
     return result.with_(verdict=Verdict.UNKNOWN, stopped_by=stopped_by, exhaustive=False)
 
 
-def report_liveness_violation(result: Result, prop: Temporal, trace: Trace) -> Result:
-    """Updates a result without violations with this liveness counterexample."""
+def report_liveness_violation(
+    instance: Instance, result: Result, prop: Temporal, trace: Trace
+) -> Result:
+    """Updates a result without violations with this counterexample. Raises Disagreement."""
+    if trace.loop is not None:
+        _confirm_lasso(instance, prop, trace.states, trace.loop)
     message = "there is no way back" if prop.kind == "recoverable" else ""
     return result.with_(
         verdict=Verdict.VIOLATED,
@@ -41,6 +46,17 @@ def report_liveness_violation(result: Result, prop: Temporal, trace: Trace) -> R
         trace=trace,
         stopped_by="event",
     )
+
+
+def _confirm_lasso(instance: Instance, prop: Temporal, states: list[State], loop: int) -> None:
+    """Evaluates the fairness and the property on a lasso, by their definitions."""
+    if states[-1] != states[loop]:
+        raise Disagreement(f"the counterexample to {prop.name} does not return to its cycle")
+    positions = states if loop == len(states) - 1 else states[:-1]
+    if not is_fair_cycle(instance, positions[loop:]):
+        raise Disagreement(f"the counterexample to {prop.name} is not fair")
+    if not is_violated_on_lasso(instance, prop, positions, loop):
+        raise Disagreement(f"{prop.name} is true of its counterexample")
 
 
 def replay_lasso(instance: Instance, lasso: Lasso, state: Callable[[int], State]) -> Trace:

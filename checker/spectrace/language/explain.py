@@ -61,7 +61,7 @@ def explain(source: Source, error: Exception) -> Diagnostic:
 def expected_terminals(e: UnexpectedInput) -> frozenset[str]:
     """The terminals that the parser expected."""
     parser: Any = e.interactive_parser
-    return frozenset(parser.accepts())
+    return frozenset(parser.accepts()) - {"ALWAYS", "EVENTUALLY"}  # they are also names
 
 
 def _match_common_error(source: Source, line: int, column: int) -> tuple[str, str, Span] | None:

@@ -20,6 +20,7 @@ from spectrace.language.rules import (
     operators,
     quantifiers,
     queries,
+    temporal,
 )
 from spectrace.language.rules.checker import TypeChecker
 from spectrace.language.rules.operators import COMPARE, resolve_overload
@@ -32,6 +33,8 @@ RULES: dict[type[s.Expr], Callable[[TypeChecker, Any], ir.Expr]] = {
     s.Binary: operators.check_binary,
     s.Ternary: operators.check_ternary,
     s.Quantified: quantifiers.check_quantifier,
+    s.Modal: temporal.reject_temporal,
+    s.LeadsTo: temporal.reject_temporal,
     s.With: indexing.check_with,
     s.Member: lookup.check_member,
     s.Index: indexing.check_index,

@@ -13,7 +13,7 @@ from lark import Token
 from lark.lark import PostLex
 
 from spectrace.base.source import Span
-from spectrace.language.syntax import DECLARATIONS, MEMBERS
+from spectrace.language.syntax import DECLARATIONS, MEMBERS, MODALS
 
 STATEMENT_HEADS = frozenset(
     ["DEF", "ACTION", "ON", "IF", "ELIF", "ELSE", "FOR", "JOINTLY", "STRONGLY", "FAIR"]
@@ -25,6 +25,7 @@ OTHER_HEADS = frozenset(["PROTOCOL", "IMPORT", "STEPS", "PROCESS", "SINGLE", "RE
 BLOCK_HEADS = CONTROL_HEADS | (STATEMENT_HEADS - {"DEF"}) | SCENARIO_HEADS | OTHER_HEADS
 # in their blocks, a keyword of DECLARATION_WORDS starts a line as a plain name
 NAMING_HEADS = STATEMENT_HEADS | SCENARIO_HEADS
+BEFORE_NAME = frozenset(["LIVENESS", "FIELD", "FORALL", "EXISTS", "FOR", "ENABLED", "SENT"])
 BRACKETS = {"(": 1, "[": 1, "{": 1, ")": -1, "]": -1, "}": -1}
 DECLARATION_WORDS = frozenset(
     w.upper() for w in (*DECLARATIONS, *MEMBERS, "await", "break", "continue", "either", "while")
@@ -51,10 +52,14 @@ class IndentationLayout(PostLex):
         depth = 0
         first = ""
         valued = False
+        previous = ""
         for token in stream:
             if token.type != "_NL":
                 if not first and token.type in DECLARATION_WORDS and heads[-1] in NAMING_HEADS:
                     token = token.update(type="NAME")  # a variable may be called `step`
+                if first == "LIVENESS" and token in MODALS and previous not in BEFORE_NAME:
+                    token = token.update(type=token.upper())  # elsewhere these words are names
+                previous = token.type
                 first = first or token.type
                 first = "STEPS" if token.type == "STEPS" else first
                 valued = valued or token.value == "="

@@ -12,6 +12,7 @@ from spectrace.base.errors import Diagnostic, SpecErrors
 from spectrace.base.source import Source, Span
 from spectrace.core.typed import ir
 from spectrace.core.typed import model as m
+from spectrace.core.typed.temporal import join_conditions
 from spectrace.core.typed.types import BOOL, INT, Set, Sort, Type, Unknown
 from spectrace.language import syntax as s
 from spectrace.language.addresses import check_gaps, ranges_of
@@ -29,6 +30,7 @@ from spectrace.language.resolve import Resolver, each
 from spectrace.language.rules.definitions import check_definition
 from spectrace.language.rules.lookup import check_global
 from spectrace.language.rules.quantifiers import check_binder_domain
+from spectrace.language.rules.temporal import FormulaChecker
 from spectrace.language.scenarios import IdentityNames, ScenarioReader
 from spectrace.language.scope import TRUE, LocalName, Scope, element
 from spectrace.language.statements import Statements
@@ -380,6 +382,14 @@ class Loader:
             for name in b.names:
                 local = infer.declare(name, element(domain.type), "the bound name")
                 binders.append((local.name, domain))
+        if d.kind == "nested":
+            what = "the set of a quantifier around a temporal formula"
+            checker = FormulaChecker(infer, lambda: self.infer("constant", what=what))
+            formula = checker.check(d.first)
+            joined = join_conditions(formula, f"{d.name.name}#")
+            return m.Temporal(
+                d.kind, d.name.name, tuple(binders), joined, formula=formula, span=d.name.span
+            )
         position = f"after `{d.kind}`" if d.then is None else "before `leads_to`"
         first = infer.boolean(d.first, f"the expression {position}")
         then = infer.boolean(d.then, f"the expression after `{d.kind}`") if d.then else None

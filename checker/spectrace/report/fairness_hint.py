@@ -15,6 +15,7 @@ from dataclasses import replace
 from itertools import islice
 
 from spectrace.core.semantics import liveness
+from spectrace.core.semantics.formulas import find_formula_violations
 from spectrace.core.semantics.initial import initial_states
 from spectrace.core.semantics.liveness import FairnessCondition, ReferenceGraph
 from spectrace.core.semantics.meter import Meter, WorkLimitExceeded
@@ -37,9 +38,8 @@ FAILURE = re.compile(
 REACTION = re.compile(r"detect|handle|notice|suspect|report|recover|repair|heal|restart|over|end")
 
 ActionName = tuple[str | None, str]  # the process, and the action
-Cycles = tuple[
-    ReferenceGraph, list[set[int]], set[int]
-]  # a graph, its fair components, the states to visit
+# a graph, its fair components, and the sets of states that a cycle must visit
+Cycles = tuple[ReferenceGraph, list[set[int]], list[set[int]]]
 
 
 def is_failure(action: Transition) -> bool:
@@ -99,13 +99,16 @@ class _Experiment:
             if temporal.name != name:
                 continue
             for env in liveness.quantifier_cases(temporal):
-                if violation := liveness.find_violation(self.instance, declared, temporal, env):
+                if temporal.kind == "nested":
+                    for nested in find_formula_violations(self.instance, declared, temporal, env):
+                        yield declared, nested.components, nested.visits
+                elif violation := liveness.find_violation(self.instance, declared, temporal, env):
                     _, _, visits, components = violation
-                    yield declared, components, visits
+                    yield declared, components, [visits]
         for refinement in self.instance.refinements:
             if refinement.name == name:
                 for unfair in fairness_violations(self.instance, refinement, declared):
-                    yield unfair.graph, unfair.parts, unfair.visits
+                    yield unfair.graph, unfair.parts, [unfair.visits]
 
     def _steps(
         self, graph: ReferenceGraph, state: int, fair: Collection[ActionName]
@@ -130,8 +133,9 @@ class _Experiment:
             for component in components:
                 for state in component:
                     fairer.steps[state] = self._steps(graph, state, fair)
-                if any(liveness.fair_components(component, fairer, visits)):
-                    return False
+                for part in liveness.fair_components(component, fairer, component):
+                    if all(part & states for states in visits):
+                        return False
         return True
 
 

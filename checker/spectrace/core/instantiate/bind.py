@@ -40,6 +40,7 @@ from spectrace.core.typed.model import (
 )
 from spectrace.core.typed.operators.table import FALSE
 from spectrace.core.typed.subtyping import TypeMismatch, max_elements, trim_capacity
+from spectrace.core.typed.temporal import TemporalExpr, TemporalOp, TemporalQuant, join_conditions
 from spectrace.core.typed.traversal import free_names, reads
 from spectrace.core.typed.values import Value
 
@@ -222,8 +223,21 @@ class InstanceBuilder:
             bound = self.binder.expr(domain, env)
             env[name] = elem(bound)
             binders.append((name, bound))
+        if t.formula is not None:
+            formula = self._formula(t.formula, env)
+            joined = join_conditions(formula, f"{t.name}#")
+            return replace(t, binders=tuple(binders), first=joined, formula=formula)
         then = self.binder.expr(t.then, env) if t.then is not None else None
         return replace(t, binders=tuple(binders), first=self.binder.expr(t.first, env), then=then)
+
+    def _formula(self, formula: TemporalExpr, env: dict[str, types.Type]) -> TemporalExpr:
+        if isinstance(formula, TemporalOp):
+            return replace(formula, operands=tuple(self._formula(f, env) for f in formula.operands))
+        if isinstance(formula, TemporalQuant):
+            domain = self.binder.expr(formula.domain, env)
+            body = self._formula(formula.body, {**env, formula.name: elem(domain)})
+            return replace(formula, domain=domain, body=body)
+        return self.binder.expr(formula, env)
 
     def _records(self) -> dict[str, types.Record]:
         declared = map(self.binder.type, self.model.types.values())

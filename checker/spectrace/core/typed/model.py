@@ -15,6 +15,7 @@ from typing import Any
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.source import Source
 from spectrace.core.typed.ir import Expr, Node, Stmt
+from spectrace.core.typed.temporal import TemporalExpr
 from spectrace.core.typed.types import Enum, Record, Type
 
 
@@ -175,12 +176,14 @@ class Temporal(Node):
     kind: str
     """"eventually", "eventually always" or "always eventually" `first`; "leads_to" or "leads_to
     always" from `first` to `then`; or "recoverable": from every reachable state the protocol can
-    reach one in which `first` is true."""
+    reach one in which `first` is true; or "nested": any other `formula`. Then `first` evaluates
+    all its conditions (`join_conditions`), so it reads what they read and fails where they do."""
     name: str
     binders: tuple[tuple[str, Expr], ...]
     """The names and domains of the outer `forall`."""
     first: Expr
     then: Expr | None = None
+    formula: TemporalExpr | None = None
 
 
 @dataclass(frozen=True)

@@ -11,12 +11,14 @@ from spectrace.base.deadline import (
     enforce_limits,
     memory_limit,
 )
-from spectrace.core.semantics import liveness
+from spectrace.core.semantics import formulas, liveness
 from spectrace.core.semantics.lasso import (
+    Conditions,
     CycleSearch,
     Lasso,
     find_shortest_lasso,
     find_stems,
+    keep_shorter,
     shortest_paths,
 )
 from spectrace.core.typed.instance import Instance
@@ -55,12 +57,16 @@ def _check_properties(instance: Instance, result: Result) -> Result:
         else:
             trace = _find_shortest_counterexample(instance, graph, prop)
         if trace is not None:
-            return report_liveness_violation(result, prop, trace)
+            return report_liveness_violation(instance, result, prop, trace)
     return conclude_liveness(result)
 
 
 def _list_targets(graph: liveness.ReferenceGraph, node: int) -> list[int]:
     return [target for target, _, _ in graph.steps[node] if target is not None]
+
+
+def _list_steps(graph: liveness.ReferenceGraph, node: int) -> list[tuple[int | None, Conditions]]:
+    return [(target, conditions) for target, conditions, _ in graph.steps[node]]
 
 
 def _find_unrecoverable_trace(
@@ -89,13 +95,13 @@ def find_counterexample(
     instance: Instance, graph: liveness.ReferenceGraph, prop: Temporal, env: liveness.Env
 ) -> Lasso | None:
     """A counterexample for one combination of values of the outer `forall`."""
+    if prop.kind == "nested":
+        return _find_nested_counterexample(instance, graph, prop, env)
     violation = liveness.find_violation(instance, graph, prop, env)
     if violation is None:
         return None
     begins, stays, visits, components = violation
-
-    def list_steps(node: int) -> list[tuple[int | None, frozenset[liveness.FairnessCondition]]]:
-        return [(target, conditions) for target, conditions, _ in graph.steps[node]]
+    list_steps = partial(_list_steps, graph)
 
     def search_cycle(start: int) -> CycleSearch:
         component = next(nodes for nodes in components if start in nodes)
@@ -112,3 +118,18 @@ def find_counterexample(
         early_stems,
         begins.__contains__,
     )
+
+
+def _find_nested_counterexample(
+    instance: Instance, graph: liveness.ReferenceGraph, prop: Temporal, env: liveness.Env
+) -> Lasso | None:
+    def search_cycle(violation: formulas.FormulaViolation, start: int) -> CycleSearch:
+        component = next(nodes for nodes in violation.components if start in nodes)
+        steps = partial(_list_steps, graph)
+        search = CycleSearch(start, component.__contains__, lambda _: True, steps)
+        return formulas.require_visits(search, [nodes.__contains__ for nodes in violation.visits])
+
+    best = None
+    for violation in formulas.find_formula_violations(instance, graph, prop, env):
+        best = keep_shorter(best, violation.stems, partial(search_cycle, violation))
+    return best and formulas.without_visits(best)

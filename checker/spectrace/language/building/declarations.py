@@ -20,6 +20,7 @@ from spectrace.language.building.children import (
     span_over,
     start_of,
 )
+from spectrace.language.building.temporal import classify
 
 
 @dataclass(slots=True)
@@ -163,7 +164,7 @@ class Declarations(Children):
         )
 
     def liveness(self, c: list[Any]) -> s.Decl:
-        binders, kind, first, then = c[3]
+        binders, kind, first, then = classify(c[3])
         return s.LivenessDecl(span_over(c[:2]), self.ident(c[1]), binders, kind, first, then)
 
     def import_(self, c: list[Any]) -> s.Decl:
@@ -181,13 +182,6 @@ class Declarations(Children):
         t = c[1]
         spec = s.DocLine(span_of(t), t[1:-1]) if t.type == "STRING" else self.ident(t)
         return s.RefinesDecl(span_over(c[:2]), spec, _mapping_lines(c))
-
-    def temporal(self, c: list[Any]) -> tuple[list[s.Binder], str, s.Expr, s.Expr | None]:
-        if c[0] == "forall" and isinstance(c[-1], tuple):
-            binders, kind, first, then = c[-1]
-            return [*(x for x in c if isinstance(x, s.Binder)), *binders], kind, first, then
-        first, *then = [x for x in c if isinstance(x, s.Expr)]
-        return [], " ".join(x for x in c if isinstance(x, Token)), first, then[0] if then else None
 
     def fields(self, c: list[Any]) -> list[s.Field]:
         return s.Listed(span_over(c), nodes(c))

@@ -20,6 +20,7 @@ from spectrace.language.building.children import (
     span_over,
     start_of,
 )
+from spectrace.language.building.temporal import build_leads_to, build_modal
 from spectrace.language.wording import no_method
 
 MAX_DIGITS = 4000  # maximum length of a number literal; Python's int() accepts 4,300 digits
@@ -81,6 +82,12 @@ class ExpressionRules(Children):
         return s.Quantified(
             span_over(c), str(c[0]), [x for x in c if isinstance(x, s.Binder)], c[-1]
         )
+
+    def modal(self, c: list[Any]) -> s.Expr:
+        return build_modal(str(c[0]), span_over(c), c[1], self.notes)
+
+    def leads_to(self, c: list[Any]) -> s.Expr:
+        return build_leads_to(c[0], c[2], self.notes)
 
     def binder(self, c: list[Any]) -> s.Binder:
         kind = isinstance(c[-1], s.TypeExpr)

@@ -13,6 +13,7 @@ from spectrace.language.printing.expressions import (
     format_arguments,
     format_binders,
     format_expr,
+    format_leads_to,
     format_type,
     inner_span,
     is_split,
@@ -145,7 +146,9 @@ def _format_liveness(d: s.LivenessDecl) -> list[Doc]:
     docs: list[Doc] = [Break()]
     if d.binders:
         docs += [*format_binders("forall", d.binders[0], d.binders), Break()]
-    if d.then is None:
+    if d.kind == "nested":
+        docs += format_leads_to(d.first) if isinstance(d.first, s.LeadsTo) else format_expr(d.first)
+    elif d.then is None:
         docs += [word(f"{d.kind} ", d.first), *format_expr(d.first)]
     else:
         docs += format_expr(d.first, TERNARY + 1, NOTHING)

@@ -2,8 +2,8 @@
 
 The author's brackets between Boolean operators, as in `(a and b) or c`, are kept for readability.
 
-Quantifiers, `with` and `… if … else …` extend as far to the right as they can. The argument
-`open_ended` says which of them need no brackets at a given position.
+Quantifiers, `always`, `eventually`, `with` and `… if … else …` extend as far to the right as they
+can. The argument `open_ended` says which of them need no brackets at a given position.
 """
 
 from __future__ import annotations
@@ -40,7 +40,9 @@ def _needs_brackets(e: s.Expr, level: int, open_ended: int) -> bool:
     match e:
         case s.Ternary():
             return level > TERNARY or open_ended == NOTHING
-        case s.Quantified():
+        case s.LeadsTo():
+            return True
+        case s.Quantified() | s.Modal():
             return open_ended == NOTHING or level >= SENT
         case s.With():
             return open_ended < ANYTHING or level >= SENT
@@ -97,7 +99,7 @@ def bracket(
 def _parenthesise(e: s.Expr) -> list[Doc]:
     """An expression in brackets."""
     inner = s.Name(inner_span(e), "")  # a dummy node with the span inside the brackets
-    return bracket("(", [format_expr(e)], ")", e.span, [inner])
+    return bracket("(", [RULES[type(e)](e, ANYTHING)], ")", e.span, [inner])
 
 
 def _last_line(docs: Sequence[Doc], span: Span) -> int:
@@ -208,6 +210,23 @@ def _format_quantifier(e: s.Quantified, open_ended: int) -> list[Doc]:
         *format_binders(e.kind, e, e.binders),
         Group([inner], is_split([e.binders[-1], e.body])),
     ]
+
+
+def _format_modal(e: s.Modal, open_ended: int) -> list[Doc]:
+    head = word(f"{e.op} ", e)
+    if isinstance(e.body, s.Binary) and (e.body.inside or s.is_temporal(e.body)):
+        return [head, *_parenthesise(e.body)]
+    return [head, *format_expr(e.body, TERNARY, open_ended)]
+
+
+def format_leads_to(e: s.LeadsTo, open_ended: int = ANYTHING) -> list[Doc]:
+    """`a leads_to b`, without the brackets that it needs inside another formula."""
+    if s.is_temporal(e.left):
+        left = _parenthesise(e.left)
+    else:
+        left = format_expr(e.left, TERNARY + 1, NOTHING)
+    right = [word("leads_to ", e.right), *format_expr(e.right, TERNARY, open_ended)]
+    return [Group([*left, Break(), *right], is_split([e.left, e.right]))]
 
 
 def format_binders(kind: str, node: s.Node, binders: Sequence[s.Binder]) -> list[Doc]:
@@ -331,6 +350,8 @@ RULES: dict[type[s.Expr], Callable[[Any, int], list[Doc]]] = {
     s.Binary: _format_binary,
     s.Ternary: _format_ternary,
     s.Quantified: _format_quantifier,
+    s.Modal: _format_modal,
+    s.LeadsTo: format_leads_to,
     s.With: _format_with,
     s.Member: lambda e, _: [*format_expr(e.base, POSTFIX), word(f".{e.name.name}", e.name)],
     s.Index: _format_index,

@@ -20,6 +20,10 @@ DECLARATIONS = words(
     "terminal instance scenario impossible jointly strongly fair"
 )
 MEMBERS = words("import var durable ghost def action steps on jointly strongly fair")
+SIMPLE_FORMS = (
+    *("eventually", "eventually always", "always eventually"),
+    *("leads_to", "leads_to always"),
+)
 
 
 @dataclass(slots=True)
@@ -240,7 +244,8 @@ class LivenessDecl(Decl):
     """A liveness property, which must hold for each value of the binders.
 
     The kinds "eventually", "eventually always" and "always eventually" apply to `first`. The kinds
-    "leads_to" and "leads_to always" lead from `first` to `then`.
+    "leads_to" and "leads_to always" lead from `first` to `then`. In these five, both are conditions
+    on a state. Any other formula has the kind "nested", and is `first`.
     """
 
     name: Ident

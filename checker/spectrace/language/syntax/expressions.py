@@ -36,6 +36,8 @@ WORDS = words(
     "and or not in implies if elif else for forall exists true false none self sent with subset "
     "set seq bag map bool int"
 )
+MODALS = words("always eventually")  # keywords only in a `liveness` declaration
+CONNECTIVES = words("not and or implies")  # these also combine temporal formulas
 
 
 @dataclass(slots=True)
@@ -107,6 +109,34 @@ class Quantified(Expr):
     kind: str  # "forall" or "exists"
     binders: list[Binder]
     body: Expr
+
+
+@dataclass(slots=True)
+class Modal(Expr):
+    """`always body` or `eventually body`"""
+
+    op: str
+    body: Expr
+
+
+@dataclass(slots=True)
+class LeadsTo(Expr):
+    left: Expr
+    right: Expr
+
+
+def is_temporal(e: Expr) -> bool:
+    """Does `e` have a temporal operator that is inside nothing but connectives and quantifiers?"""
+    pending = [e]
+    while pending:
+        match pending.pop():
+            case Modal() | LeadsTo():
+                return True
+            case Unary(op="not", operand=body) | Quantified(body=body):
+                pending.append(body)
+            case Binary(op=op, left=left, right=right) if op in CONNECTIVES:
+                pending += [left, right]
+    return False
 
 
 @dataclass(slots=True)

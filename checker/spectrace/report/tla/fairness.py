@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from spectrace.core.semantics.formulas import written_formula
 from spectrace.core.typed import ir
 from spectrace.core.typed.instance import Transition
 from spectrace.core.typed.model import Temporal
 from spectrace.core.typed.operators.table import apply
+from spectrace.core.typed.temporal import TemporalExpr, TemporalOp, TemporalQuant
 from spectrace.core.typed.traversal import reads
 from spectrace.core.typed.types import card
 from spectrace.report.tla.expressions import ExpressionTranslator
@@ -21,13 +23,9 @@ from spectrace.report.tla.steps import (
 )
 
 MAX_COMBINATIONS = 256  # of the arguments of a fair action: TLC makes a formula for each
-FORMULAS = {
-    "eventually": "<>({})",
-    "always eventually": "[]<>({})",
-    "eventually always": "<>[]({})",
-    "leads_to": "({}) ~> ({})",
-    "leads_to always": "({}) ~> []({})",
-}
+PREFIX_OPERATORS = {"always": "[]", "eventually": "<>", "not": "~"}
+INFIX_OPERATORS = {"and": "/\\", "or": "\\/", "implies": "=>", "leads_to": "~>"}
+QUANTIFIERS = {"forall": "\\A", "exists": "\\E"}
 
 
 def translate_fairness(
@@ -93,13 +91,29 @@ def translate_temporal(expressions: ExpressionTranslator, temporal: Temporal) ->
         (expressions.names.local(name), expressions.translate(domain))
         for name, domain in temporal.binders
     ]
-    conditions = []
-    for e in (temporal.first, temporal.then):
-        if e is not None:
-            condition = expressions.translate(e)
-            # TLC evaluates `<>TRUE` as false, so a constant condition must read a variable.
-            conditions.append(condition if reads(e) else f"({condition}) /\\ vars = vars")
-    return _for_all(binders) + FORMULAS[temporal.kind].format(*conditions)
+    return _for_all(binders) + _translate_formula(expressions, written_formula(temporal))
+
+
+def _translate_formula(expressions: ExpressionTranslator, formula: TemporalExpr) -> str:
+    if isinstance(formula, TemporalQuant):
+        name = expressions.names.local(formula.name)
+        binder = f"{name} \\in {expressions.translate(formula.domain)}"
+        body = _translate_formula(expressions, formula.body)
+        return f"{QUANTIFIERS[formula.kind]} {binder} : {body}"
+    if isinstance(formula, TemporalOp):
+        operands = [_translate_operand(expressions, operand) for operand in formula.operands]
+        if formula.op in PREFIX_OPERATORS:
+            return PREFIX_OPERATORS[formula.op] + operands[0]
+        return f" {INFIX_OPERATORS[formula.op]} ".join(operands)
+    condition = expressions.translate(formula)
+    # TLC evaluates `<>TRUE` as false, so a constant condition must read a variable.
+    return condition if reads(formula) else f"({condition}) /\\ vars = vars"
+
+
+def _translate_operand(expressions: ExpressionTranslator, formula: TemporalExpr) -> str:
+    text = _translate_formula(expressions, formula)
+    is_modal = isinstance(formula, TemporalOp) and formula.op in ("always", "eventually")
+    return text if is_modal else f"({text})"
 
 
 def _for_all(binders: Iterable[tuple[str, str]]) -> str:

@@ -15,12 +15,10 @@ from spectrace.core.semantics.liveness import FairnessCondition
 from spectrace.core.temporal.formulas import And, Formula, Not, has_action
 from spectrace.core.temporal.tableau import Ending
 from spectrace.engines.native.kernels.kernel_code import get_kernels
-from spectrace.engines.native.liveness.graph import Array, Truths
+from spectrace.engines.native.liveness.graph import NO_MOVES, NO_TURNS, Array, Truths
 
 CYCLE_KERNELS = get_kernels("cycles")
 
-NO_MOVES = np.zeros((1, 1), np.int32)  # `moves` for a single case, which no edge changes
-NO_TURNS = np.zeros(1, np.int32)  # not empty, so that `components` counts self-loops
 NO_COMPONENT = -1
 # A witness in a large component is usually found in a sample, which saves evaluating the rest.
 SAMPLE_STRIDES = (2048, 32, 1)

@@ -10,8 +10,8 @@ from spectrace.core.semantics.lasso import Lasso, keep_shorter
 from spectrace.core.temporal.formulas import TRUE, Atom, Formula
 from spectrace.core.temporal.normal_form import conjoin, normalize, split_violations
 from spectrace.core.temporal.tableau import Tableau
-from spectrace.engines.native.liveness.endings import NO_MOVES, NO_TURNS, EndingCycles
-from spectrace.engines.native.liveness.graph import Array, StateGraph, Truths
+from spectrace.engines.native.liveness.endings import EndingCycles
+from spectrace.engines.native.liveness.graph import NO_MOVES, NO_TURNS, Array, StateGraph, Truths
 from spectrace.engines.native.liveness.product import Edges, Letters, Product, collect_letters
 
 

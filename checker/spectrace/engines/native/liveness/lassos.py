@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from functools import cached_property
+from itertools import pairwise
 
 import numpy as np
 
@@ -18,11 +19,11 @@ from spectrace.engines.native.kernels import graph_fields as g
 from spectrace.engines.native.kernels.fields import NO_PARENT
 from spectrace.engines.native.liveness.edge_collector import CYCLE_KERNELS, Array
 from spectrace.engines.native.liveness.edges import LivenessGraph
+from spectrace.engines.native.liveness.graph import NO_MOVES
 from spectrace.engines.native.liveness.walk import GraphWalk
 from spectrace.engines.native.searching.memory import Region
 
 NODE_BYTES = 40  # approximate memory per node
-NO_MOVES = np.zeros((1, 1), np.int32)  # `moves` for a single case, which no edge changes
 
 
 class LassoFinder:
@@ -57,7 +58,7 @@ class LassoFinder:
         idle = edges.idle if moves.shape[1] == 1 else np.repeat(edges.idle, moves.shape[1])
         marks[(idle != 0) & (marks & (g.STAYS | g.VISITS) == g.STAYS | g.VISITS)] |= g.STOPS
         zone = np.where(marks & g.STAYS, np.int32(1), np.int32(-1))
-        self._mark_fair(marks, zone, targets, moves)
+        self.mark_fair(marks, zone, targets, moves)
         walk = GraphWalk(edges, targets, moves)
 
         def cycle(start: int) -> CycleSearch:
@@ -92,7 +93,7 @@ class LassoFinder:
                 return exchanged, orbit_count
         return np.zeros((self.edges.ways.count, 0), np.int32), self.edges.ways.count
 
-    def _mark_fair(self, marks: Array, zone: Array, targets: Array, moves: Array) -> None:
+    def mark_fair(self, marks: Array, zone: Array, targets: Array, moves: Array) -> None:
         """Marks the nodes that a fair behaviour can visit infinitely often, by refining strongly
         connected components.
         """
@@ -188,6 +189,15 @@ class LassoFinder:
             state = parent
         stem = [walk.begin(state, case)]
         for edge in reversed(path):
+            stem.append(walk.after(stem[-1], edge))
+        return stem
+
+    def follow(self, nodes: list[int], walk: GraphWalk) -> list[int]:
+        """The positions of a walk along a path of nodes."""
+        stem = [walk.begin(*divmod(nodes[0], walk.cases))]
+        for node, following in pairwise(nodes):
+            edges = self._between(node // walk.cases, following // walk.cases, self.edges.targets)
+            edge = next(e for e in edges if walk.node_after(node, e) == following)
             stem.append(walk.after(stem[-1], edge))
         return stem
 

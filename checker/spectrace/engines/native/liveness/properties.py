@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator
-from functools import cached_property
+from functools import cache, cached_property
 
 import numpy as np
 
@@ -12,12 +12,17 @@ from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enfo
 from spectrace.core.lower.layout import Slot, layout
 from spectrace.core.lower.lowering import Lowering
 from spectrace.core.lower.packing import StateLayout, pack, state_layout
+from spectrace.core.semantics.formulas import ExpandedProperty
+from spectrace.core.semantics.lasso import Lasso
 from spectrace.core.semantics.liveness import SHAPES, Env, quantifier_cases
+from spectrace.core.temporal.formulas import Atom
 from spectrace.core.typed import ir
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Temporal
-from spectrace.core.typed.renaming import close_under_renamings, find_orbits
+from spectrace.core.typed.operators.table import FALSE
+from spectrace.core.typed.renaming import close_under_renamings, find_orbits, identities_in
 from spectrace.core.typed.symmetry import skip_symmetric
+from spectrace.core.typed.temporal import TemporalQuant, list_parts
 from spectrace.core.typed.traversal import subst
 from spectrace.engines.liveness import (
     conclude_liveness,
@@ -25,12 +30,16 @@ from spectrace.engines.liveness import (
     remaining_limits,
     report_liveness_violation,
 )
+from spectrace.engines.native.codegen.property_bits import split_into_words
 from spectrace.engines.native.jit.compiled import MAX_PREDICATES
 from spectrace.engines.native.kernels import graph_fields as g
 from spectrace.engines.native.kernels.fields import NO_PARENT
 from spectrace.engines.native.liveness.edge_collector import CYCLE_KERNELS, GRAPH_KERNELS, Array
 from spectrace.engines.native.liveness.edges import LivenessGraph, TooManyPermutations, bare_program
-from spectrace.engines.native.liveness.lassos import NO_MOVES, LassoFinder
+from spectrace.engines.native.liveness.graph import NO_MOVES
+from spectrace.engines.native.liveness.lassos import LassoFinder
+from spectrace.engines.native.liveness.nested import NestedSearch
+from spectrace.engines.native.liveness.walk import GraphWalk
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.results import Result, Trace
@@ -71,6 +80,7 @@ class LivenessChecker:
         self.exploration = exploration
         self.search = exploration.search
         self.instance = exploration.instance
+        self._first_bits: dict[str, int] = {}  # of each property's conditions, see `_truths`
 
     def check(self, result: Result) -> Result:
         started = time.perf_counter()
@@ -78,7 +88,7 @@ class LivenessChecker:
             for prop in self.instance.temporal:
                 trace = self.counterexample(prop)
                 if trace is not None:
-                    return report_liveness_violation(result, prop, trace)
+                    return report_liveness_violation(self.instance, result, prop, trace)
         result.seconds["endless"] = time.perf_counter() - started
         result.peak_memory_bytes = max(
             result.peak_memory_bytes, self.search.used_bytes + self.edges.peak
@@ -103,54 +113,60 @@ class LivenessChecker:
     @cached_property
     def _truths(self) -> tuple[StateLayout, dict[str, int]]:
         """Compiles the conditions of all properties. Returns a layout with extra slots for the
-        variables of the outer `forall`, and the addresses of the functions.
+        bound names, and the addresses of the functions.
         """
         base = state_layout(self.exploration.program.vars)
         lowering = Lowering(self.instance)
         words = base.words
         slots = dict(base.slots)
         types = dict(base.types)
-        functions = dict[str, list[ir.Expr]]()
-        for n, prop in enumerate(self.instance.temporal):
+        conditions: list[ir.Expr] = []
+        for prop in self.instance.temporal:
             names: dict[str, ir.Expr] = {}
-            for name, domain in prop.binders:
+            for name, domain in (*prop.binders, *_inner_binders(prop)):
                 kind = domain.type.elem  # type: ignore[attr-defined]
                 var = f"{name} of {prop.name}"
                 names[name] = ir.Read(kind, var)
                 slots[var] = Slot(words, 0)
                 types[var] = kind
                 words += layout(kind).words if layout(kind).wide else 1
-            conditions = [
-                lowering.total(subst(e, names)) for e in (prop.first, prop.then or prop.first)
-            ]
-            functions.setdefault(f"truths{2 * n // MAX_PREDICATES}", []).extend(conditions)
+            self._first_bits[prop.name] = len(conditions)
+            conditions += [lowering.total(subst(e, names)) for e in _list_conditions(prop)]
+        functions = {
+            f"truths{n}": list(group) for n, group in enumerate(split_into_words(conditions))
+        }
         places = StateLayout(words, slots, types)
         program = bare_program(self.exploration.program, places)
         return places, self.edges.compile(program, places, functions)
 
+    def _evaluate_pair(self, prop: Temporal, index: int, envs: list[Env]) -> Array:
+        """The values of the property's conditions `index` and `index + 1`, as two bits for each
+        state and case. `index` must be even.
+        """
+        places, functions = self._truths
+        names = [name for name, _ in (*prop.binders, *_inner_binders(prop))]
+        slots = [places.slots[f"{name} of {prop.name}"].word for name in names]
+        first_word = slots[0] if slots else places.words
+        values = np.zeros((len(envs), places.words - first_word), np.uint64)
+        for case, env in enumerate(envs):
+            for name, value in env.items():
+                var = f"{name} of {prop.name}"
+                packed = pack(places.types[var], value)
+                values[case, places.slots[var].word - first_word :][: len(packed)] = packed
+        row = np.zeros(places.words, np.uint64)
+        truth = np.zeros((self.edges.count, len(envs)), np.uint8)
+        word, bit = divmod(self._first_bits[prop.name] + index, MAX_PREDICATES)
+        for part, first in zip(self.edges.partitions, self.edges.firsts, strict=False):
+            evaluated = GRAPH_KERNELS.evaluate_cases(
+                part.p, functions[f"truths{word}"], bit, address_of(row), first_word,
+                values.view(np.int64), truth[first : first + part.count],
+            )  # fmt: skip
+            self.search.check_halt(evaluated == part.count)
+        return truth
+
     def marks(self, prop: Temporal, envs: list[Env]) -> Array:
         """The marks (kernels/graph_fields.py) of each state in each of these cases."""
-        places, functions = self._truths
-        n = self.instance.temporal.index(prop)
-        names = [f"{name} of {prop.name}" for name, _ in prop.binders]
-        packed = []
-        for env in envs:
-            words: list[int] = []
-            for var, value in zip(names, env.values(), strict=True):
-                words += pack(places.types[var], value)
-            packed.append(words)
-        values = np.array(packed, np.uint64).astype(np.int64).reshape(len(envs), -1)
-        row = np.zeros(places.words, np.uint64)
-        first_word = places.slots[names[0]].word if names else 0
-        truth = np.zeros((self.edges.count, len(envs)), np.uint8)
-        function = functions[f"truths{2 * n // MAX_PREDICATES}"]
-        bit = 2 * n % MAX_PREDICATES
-        for part, first in zip(self.edges.partitions, self.edges.firsts, strict=False):
-            own_truth = truth[first : first + part.count]
-            evaluated = GRAPH_KERNELS.evaluate_cases(
-                part.p, function, bit, address_of(row), first_word, values, own_truth
-            )
-            self.search.check_halt(evaluated == part.count)
+        truth = self._evaluate_pair(prop, 0, envs)
         if prop.kind == "recoverable":
             return np.where(truth & 1, g.STAYS | g.VISITS, g.STAYS).astype(np.uint8)
         shape = SHAPES[prop.kind]
@@ -188,16 +204,37 @@ class LivenessChecker:
 
     def _find_lasso(self, prop: Temporal) -> Trace | None:
         """A short counterexample."""
-        early = SHAPES[prop.kind].may_begin_in_cycle
-        lassos = (
-            self.lassos.find(self.marks(prop, envs).reshape(-1), moves, may_begin_in_cycle=early)
-            for envs, moves in self.cases(prop)
-        )
+        search = self._search_nested if prop.kind == "nested" else self._search_simple
+        lassos = (search(prop, envs, moves) for envs, moves in self.cases(prop))
         violations = [x for x in lassos if x is not None]
         if not violations:
             return None
         lasso, walk = min(violations, key=lambda x: len(x[0].stem) + len(x[0].cycle))
         return walk.trace(lasso)
+
+    def _search_simple(
+        self, prop: Temporal, envs: list[Env], moves: Array
+    ) -> tuple[Lasso, GraphWalk] | None:
+        marks = self.marks(prop, envs).reshape(-1)
+        early = SHAPES[prop.kind].may_begin_in_cycle
+        return self.lassos.find(marks, moves, may_begin_in_cycle=early)
+
+    def _search_nested(
+        self, prop: Temporal, envs: list[Env], moves: Array
+    ) -> tuple[Lasso, GraphWalk] | None:
+        cases = [ExpandedProperty(prop, env) for env in envs]
+        if self.exploration.symmetry and not _agree_on_inner_values(prop, cases):
+            raise TooManyPermutations  # the tableau would have to be renamed along each edge
+        conditions = _list_conditions(prop)
+
+        @cache
+        def truth(atom: Atom) -> Array:
+            condition, _ = cases[0].atoms[atom.number]
+            index = next(i for i, other in enumerate(conditions) if other is condition)
+            values = [case.atoms[atom.number][1] for case in cases]
+            return self._evaluate_pair(prop, index, values).reshape(-1) & 1 != 0
+
+        return NestedSearch(self.lassos, moves, truth).find(cases[0].formula)
 
     # ── recoverable ──
 
@@ -224,6 +261,29 @@ class LivenessChecker:
         order, _ = edges.order
         nearest = order[np.flatnonzero(marks[order] & g.RECURRENT == 0)[0]]
         return self.exploration.trace(edges.search_id(int(nearest)))
+
+
+def _list_conditions(prop: Temporal) -> list[ir.Expr]:
+    """The conditions of a property. They are evaluated in pairs, so some are only padding."""
+    if prop.formula is None:
+        return [prop.first, prop.then or prop.first]
+    conditions = [part for part in list_parts(prop.formula) if isinstance(part, ir.Expr)]
+    return [listed for condition in conditions for listed in (condition, FALSE)]
+
+
+def _inner_binders(prop: Temporal) -> list[tuple[str, ir.Expr]]:
+    """The names and sets of the quantifiers inside a nested formula."""
+    parts = [] if prop.formula is None else list_parts(prop.formula)
+    return [(part.name, part.domain) for part in parts if isinstance(part, TemporalQuant)]
+
+
+def _agree_on_inner_values(prop: Temporal, cases: list[ExpandedProperty]) -> bool:
+    """Do the inner quantifiers have the same values in all cases, and none with an identity?"""
+    names = [name for name, _ in _inner_binders(prop)]
+    values = {
+        tuple(tuple(env.get(name) for name in names) for _, env in case.atoms) for case in cases
+    }
+    return len(values) == 1 and not any(True for _ in identities_in(values.pop()))
 
 
 def representatives(instance: Instance, prop: Temporal) -> Iterator[Env]:
