@@ -151,6 +151,31 @@ MODULES = frozenset(_MODULES)
 STANDARD_MODULES = frozenset(list(_MODULES)[: list(_MODULES).index("Folds")])
 """The modules that come with TLC itself."""
 
+_OVERRIDDEN = {
+    "Functions": "IsInjective AntiFunction FoldFunction FoldFunctionOnSet",
+    "FiniteSetsExt": "Quantify kSubset FoldSet",
+    "SequencesExt": """SetToSeq SetToSeqs Contains LongestCommonPrefix FoldSeq FoldLeft FoldRight
+        FoldLeftDomain FoldRightDomain ReplaceFirstSubSeq ReplaceAllSubSeqs IsPrefix SelectInSeq
+        SelectInSubSeq SelectLastInSeq SelectLastInSubSeq RemoveFirst RemoveFirstMatch Suffixes
+        AllSubSeqs""",
+    "BagsExt": "FoldBag",
+    "Graphs": "SimplePath AreConnectedIn IsStronglyConnected",
+    "UndirectedGraphs": "SimplePath AreConnectedIn ConnectedComponents",
+    "Bitwise": "& | ^^ Not shiftR",
+    "Combinatorics": "factorial choose",
+    "VectorClocks": "CausalOrder",
+    "CSV": "CSVWrite CSVWriteRecord CSVRead CSVRecords",
+    "IOUtils": """IOSerialize IODeserialize Serialize Deserialize IOExec IOEnvExec IOExecTemplate
+        IOEnvExecTemplate IOEnv atoi""",
+    "SVG": "SVGElemToString NodeOfRingNetwork NodesOfDirectedMultiGraph PointOnLine",
+    "GraphViz": "DotDiGraph",
+    "Statistics": "ChiSquare",
+}
+OVERRIDDEN = frozenset(
+    f"{module}!{name}" for module, names in _OVERRIDDEN.items() for name in names.split()
+)
+"""The community operators that TLC computes in Java, even in a user's own copy of the module."""
+
 
 @cache
 def defined_in(module: str) -> dict[str, Builtin]:

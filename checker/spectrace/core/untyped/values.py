@@ -16,6 +16,7 @@ Values do not know their order, which depends on the model: see `order.py`.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
+from itertools import islice
 from typing import Any, ClassVar, Final, TypeAlias
 
 from spectrace.core.untyped.errors import EvaluationError
@@ -123,7 +124,7 @@ class LazySet:
         raise NotImplementedError
 
     def members(self) -> Iterable[Value]:
-        """The elements of a finite set, in any order."""
+        """The elements of a finite set, each once, in any order."""
         raise NotImplementedError
 
     def size(self) -> int:
@@ -147,19 +148,23 @@ class LazySet:
     def expand(self) -> frozenset[Value]:
         if self._expanded is None:
             self.require_finite()
-            elements = set()
-            for element in self.members():
-                elements.add(element)
-                if len(elements) > MAX_SET_SIZE:
-                    raise EvaluationError(
-                        f"cannot build a set with more than {MAX_SET_SIZE:,} elements",
-                        "make the constants smaller, or only test for membership in this set",
-                    )
-            self._expanded = frozenset(elements)
+            self._expanded = self.collect(self.members())
         return self._expanded
 
+    @staticmethod
+    def collect(members: Iterable[Value]) -> frozenset[Value]:
+        elements = frozenset(islice(members, MAX_SET_SIZE + 1))
+        if len(elements) > MAX_SET_SIZE:
+            raise EvaluationError(
+                f"cannot build a set with more than {MAX_SET_SIZE:,} elements",
+                "make the constants smaller, or only test for membership in this set",
+            )
+        return elements
+
     def __hash__(self) -> int:
-        return hash(self.expand()) if self.is_finite() else hash(type(self).__name__)
+        if self.is_finite() and (self.max_size() <= MAX_SET_SIZE or self.size() <= MAX_SET_SIZE):
+            return hash(self.expand())
+        return 0
 
     def __eq__(self, other: object) -> bool:
         if isinstance(other, frozenset):
@@ -168,7 +173,9 @@ class LazySet:
             return False
         if self is other or (type(self) is type(other) and self.parts() == other.parts()):
             return True
-        return self.is_finite() and other.is_finite() and self.expand() == other.expand()
+        if not (self.is_finite() and other.is_finite()):
+            return False
+        return self.size() == other.size() and self.expand() == other.expand()
 
     def parts(self) -> object:
         """What it is made of. Sets of one class with equal parts are equal."""

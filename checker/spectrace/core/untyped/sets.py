@@ -1,0 +1,443 @@
+"""The lazy sets, and the operators on sets."""
+
+from __future__ import annotations
+
+import itertools
+import math
+from collections.abc import Callable, Iterable, Sequence
+from functools import lru_cache
+
+from spectrace.core.untyped.operands import (
+    as_finite_set,
+    as_number,
+    as_set,
+    equal,
+    reject_element,
+    require_comparable,
+    wrong_operand,
+)
+from spectrace.core.untyped.order import Order
+from spectrace.core.untyped.values import (
+    Function,
+    LazyFunction,
+    LazySet,
+    ModelValue,
+    Value,
+    is_set,
+    make_function,
+)
+
+Show = Callable[[Value], str]
+
+_LONGEST_LISTED_INTERVAL = 1024
+_LARGEST_EXPONENT = 256
+"""Bounds of sizes need not be exact above this power of two."""
+
+
+def member(value: Value, collection: Value) -> bool:
+    if type(collection) is not frozenset:
+        if not isinstance(collection, LazySet):
+            raise wrong_operand("a set", collection)
+        return collection.contains(value)
+    if value in collection:
+        return True
+    kind = type(value)
+    if kind is ModelValue and not value.type:
+        return False
+    for element in collection:
+        if type(element) is not kind or kind is ModelValue:
+            require_comparable(value, element)
+    return False
+
+
+def elements(collection: Value, order: Order) -> Iterable[Value]:
+    """The elements of a set, least first."""
+    if type(collection) is frozenset:
+        return order.sort(collection)
+    as_set(collection).require_finite()
+    if isinstance(collection, OrderedSet):
+        return collection.ordered(order)
+    return order.sort(collection.expand())
+
+
+def is_finite(collection: Value) -> bool:
+    return type(collection) is frozenset or bool(as_set(collection).is_finite())
+
+
+def cardinality(collection: Value) -> int:
+    if type(collection) is frozenset:
+        return len(collection)
+    as_set(collection).require_finite()
+    return int(collection.size())
+
+
+def max_size(collection: Value) -> int:
+    return len(collection) if type(collection) is frozenset else int(collection.max_size())
+
+
+def _members(collection: Value) -> Iterable[Value]:
+    if type(collection) is frozenset:
+        return collection
+    collection.require_finite()
+    return collection.members()  # type: ignore[no-any-return]
+
+
+def is_subset(left: Value, right: Value) -> bool:
+    if type(left) is frozenset and type(right) is frozenset and left <= right:
+        return True
+    if type(left) is PowerSet and type(right) is PowerSet:
+        return is_subset(left.base, right.base)
+    if type(left) is Interval and type(right) is Interval:
+        return right.low <= left.low and left.high <= right.high
+    # no early exit: whether there is an error must not depend on Python's order of a set
+    return all([member(element, right) for element in _members(as_set(left))])  # noqa: C419
+
+
+def cup(left: Value, right: Value) -> Value:
+    if type(left) is frozenset and type(right) is frozenset:
+        return left | right
+    return union([left, right])
+
+
+def union(sets: Sequence[Value]) -> Value:
+    if all(type(as_set(part)) is frozenset for part in sets):
+        return frozenset().union(*sets)
+    return Union(tuple(map(as_set, sets)))
+
+
+def cap(left: Value, right: Value) -> Value:
+    if type(left) is frozenset:
+        return frozenset([element for element in left if member(element, right)])
+    if type(right) is frozenset:
+        return cap(right, left)
+    if not is_finite(left):
+        left, right = right, left
+    return Filter(as_set(left), as_set(right).contains)
+
+
+def difference(left: Value, right: Value) -> Value:
+    if type(left) is frozenset:
+        return frozenset([element for element in left if not member(element, right)])
+    return Difference(as_set(left), as_set(right))
+
+
+def interval(low: Value, high: Value) -> Value:
+    if as_number(high) - as_number(low) < _LONGEST_LISTED_INTERVAL:
+        return _list_interval(low, high)
+    return Interval(low, high)
+
+
+@lru_cache(maxsize=512)
+def _list_interval(low: int, high: int) -> frozenset[int]:
+    return frozenset(range(low, high + 1))
+
+
+class OrderedSet(LazySet):
+    """A lazy set that can list its elements in order, one at a time."""
+
+    def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
+        """Its elements: in order, if `listing` gives those of its parts in order."""
+        raise NotImplementedError
+
+    def members(self) -> Iterable[Value]:
+        return self.generate(_members) if self._expanded is None else self._expanded
+
+    def ordered(self, order: Order) -> Iterable[Value]:
+        if self.max_size() > _LONGEST_LISTED_INTERVAL:
+            return self.generate(lambda part: elements(part, order))
+        return order.sort(self.expand())
+
+
+class Interval(OrderedSet):
+    """`low..high`, if it is long."""
+
+    def __init__(self, low: int, high: int) -> None:
+        self.low = low
+        self.high = high
+
+    def contains(self, value: Value) -> bool:
+        if type(value) is not int:
+            return reject_element(value, self)
+        return self.low <= value <= self.high
+
+    def is_finite(self) -> bool:
+        return True
+
+    def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
+        return range(self.low, self.high + 1)
+
+    def size(self) -> int:
+        return self.high - self.low + 1
+
+    def parts(self) -> object:
+        return self.low, self.high
+
+    def describe(self, show: Show) -> str:
+        return f"{self.low}..{self.high}"
+
+
+class InfiniteSet(LazySet):
+    """`Nat`, `Int`, `STRING` or `Any`."""
+
+    def __init__(self, name: str, kind: type | None, least: int | None = None) -> None:
+        self.name = name
+        self.kind = kind
+        self.least = least
+
+    def contains(self, value: Value) -> bool:
+        if type(value) is not self.kind:
+            return self.kind is None or reject_element(value, self)
+        return self.least is None or value >= self.least
+
+    def is_finite(self) -> bool:
+        return False
+
+    def parts(self) -> object:
+        return self.name
+
+    def describe(self, show: Show) -> str:
+        return self.name
+
+
+NAT = InfiniteSet("Nat", int, least=0)
+INT = InfiniteSet("Int", int)
+STRING = InfiniteSet("STRING", str)
+ANY = InfiniteSet("Any", None)
+
+
+class SequenceSet(LazySet):
+    """`Seq(base)`."""
+
+    def __init__(self, base: Value) -> None:
+        self.base = base
+
+    def contains(self, value: Value) -> bool:
+        if type(value) is LazyFunction:
+            value = value.expand()
+        if type(value) is not tuple:
+            return reject_element(value, self)
+        base = self.base
+        return all(member(item, base) for item in value)
+
+    def is_finite(self) -> bool:
+        return False
+
+    def parts(self) -> object:
+        return self.base
+
+    def describe(self, show: Show) -> str:
+        return f"Seq({show(self.base)})"
+
+
+class PowerSet(OrderedSet):
+    """`SUBSET base`."""
+
+    def __init__(self, base: Value) -> None:
+        self.base = as_set(base)
+
+    def contains(self, value: Value) -> bool:
+        if not is_set(value):
+            raise wrong_operand("a set, to look for it in a SUBSET", value)
+        return is_subset(value, self.base)
+
+    def is_finite(self) -> bool:
+        return is_finite(self.base)
+
+    def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
+        items = list(listing(self.base))
+        for count in range(len(items) + 1):
+            yield from map(frozenset, itertools.combinations(items, count))
+
+    def size(self) -> int:
+        return 1 << min(cardinality(self.base), _LARGEST_EXPONENT)
+
+    def max_size(self) -> int:
+        return 1 << min(max_size(self.base), _LARGEST_EXPONENT)
+
+    def parts(self) -> object:
+        return self.base
+
+    def describe(self, show: Show) -> str:
+        return f"SUBSET ({show(self.base)})"
+
+
+class FunctionSet(OrderedSet):
+    """`[domain -> target]`."""
+
+    def __init__(self, domain: Value, target: Value) -> None:
+        self.domain = as_set(domain)
+        self.target = as_set(target)
+
+    def contains(self, value: Value) -> bool:
+        if type(value) is LazyFunction:
+            value = value.expand()
+        if type(value) is tuple:
+            keys = interval(1, len(value))
+            items: Iterable[Value] = value
+        elif type(value) is Function:
+            keys = frozenset(value)
+            items = value.values()
+        else:
+            return reject_element(value, self)
+        target = self.target
+        # no early exit, as in `is_subset`
+        return equal(keys, self.domain) and all([member(item, target) for item in items])  # noqa: C419
+
+    def is_finite(self) -> bool:
+        return is_finite(self.domain) and (is_finite(self.target) or self.domain == frozenset())
+
+    def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
+        keys = list(listing(self.domain))
+        targets = list(listing(self.target)) if keys else []
+        for items in itertools.product(targets, repeat=len(keys)):
+            yield make_function(dict(zip(keys, items, strict=True)))
+
+    def size(self) -> int:
+        return self._count(cardinality)
+
+    def max_size(self) -> int:
+        return self._count(max_size)
+
+    def _count(self, measure: Callable[[Value], int]) -> int:
+        exponent = min(measure(self.domain), _LARGEST_EXPONENT)
+        return int(measure(self.target) ** exponent) if exponent else 1
+
+    def parts(self) -> object:
+        return self.domain, self.target
+
+    def describe(self, show: Show) -> str:
+        return f"[{show(self.domain)} -> {show(self.target)}]"
+
+
+class Product(OrderedSet):
+    """`A \\X B \\X ...`."""
+
+    def __init__(self, factors: Iterable[Value]) -> None:
+        self.factors = tuple(map(as_set, factors))
+
+    def contains(self, value: Value) -> bool:
+        if type(value) is LazyFunction:
+            value = value.expand()
+        if type(value) is tuple:
+            return len(value) == len(self.factors) and all(map(member, value, self.factors))
+        if type(value) is Function and all(type(key) is int for key in value):
+            return False
+        return reject_element(value, self)
+
+    def is_finite(self) -> bool:
+        return all(map(is_finite, self.factors))
+
+    def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
+        return itertools.product(*map(listing, self.factors))
+
+    def size(self) -> int:
+        return math.prod(map(cardinality, self.factors))
+
+    def max_size(self) -> int:
+        return math.prod(map(max_size, self.factors))
+
+    def parts(self) -> object:
+        return self.factors
+
+    def describe(self, show: Show) -> str:
+        return "(" + " \\X ".join(map(show, self.factors)) + ")"
+
+
+class RecordSet(Product):
+    """`[a : A, b : B]`. The fields are given in TLC's order."""
+
+    def __init__(self, fields: Sequence[str], factors: Iterable[Value]) -> None:
+        super().__init__(factors)
+        self.fields = dict(zip(fields, self.factors, strict=True))
+
+    def contains(self, value: Value) -> bool:
+        if type(value) is LazyFunction:
+            value = value.expand()
+        if type(value) is not Function:
+            return value != () and reject_element(value, self)
+        if len(value) != len(self.fields):
+            return False
+        for field, allowed in self.fields.items():
+            if field not in value or not member(value[field], allowed):
+                return False
+        return True
+
+    def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
+        for items in super().generate(listing):
+            yield Function(zip(self.fields, items, strict=True))
+
+    def parts(self) -> object:
+        return self.fields
+
+    def describe(self, show: Show) -> str:
+        return f"[{', '.join(f'{name}: {show(part)}' for name, part in self.fields.items())}]"
+
+
+class Union(LazySet):
+    """The union of sets of which some are lazy."""
+
+    def __init__(self, sets: tuple[Value, ...]) -> None:
+        self.sets = sets
+
+    def contains(self, value: Value) -> bool:
+        # `x \in S \cup {c}` tests the listed set first, as TLC does
+        if any(type(part) is frozenset and value in part for part in self.sets):
+            return True
+        return any(member(value, part) for part in self.sets)
+
+    def is_finite(self) -> bool:
+        return all(map(is_finite, self.sets))
+
+    def members(self) -> Iterable[Value]:
+        return dict.fromkeys(itertools.chain.from_iterable(map(as_finite_set, self.sets)))
+
+    def max_size(self) -> int:
+        return sum(map(max_size, self.sets))
+
+    def parts(self) -> object:
+        return self.sets
+
+    def describe(self, show: Show) -> str:
+        return "(" + " \\cup ".join(map(show, self.sets)) + ")"
+
+
+class Filter(OrderedSet):
+    """The elements of a lazy set that pass a test."""
+
+    def __init__(self, base: Value, test: Callable[[Value], bool]) -> None:
+        self.base = base
+        self.test = test
+
+    def contains(self, value: Value) -> bool:
+        return member(value, self.base) and self.test(value)
+
+    def is_finite(self) -> bool:
+        return is_finite(self.base)
+
+    def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
+        return filter(self.test, listing(self.base))
+
+    def ordered(self, order: Order) -> Iterable[Value]:
+        if self._expanded is None:
+            self._expanded = self.collect(filter(self.test, elements(self.base, order)))
+        return order.sort(self._expanded)
+
+    def max_size(self) -> int:
+        return max_size(self.base) if self._expanded is None else len(self._expanded)
+
+    def describe(self, show: Show) -> str:
+        return f"{{x \\in {show(self.base)} : ...}}"
+
+
+class Difference(Filter):
+    """`base \\ removed`, for a lazy `base`."""
+
+    def __init__(self, base: Value, removed: Value) -> None:
+        super().__init__(base, lambda value: not member(value, removed))
+        self.removed = removed
+
+    def parts(self) -> object:
+        return self.base, self.removed
+
+    def describe(self, show: Show) -> str:
+        return f"({show(self.base)} \\ {show(self.removed)})"
