@@ -41,8 +41,9 @@ def test_messages_match_the_golden_file(path: Path) -> None:
 def test_every_code_has_an_example() -> None:
     """Every error code occurs in a golden file."""
     reported = "\n".join(p.with_suffix(".txt").read_text(encoding="utf-8") for p in SPECS)
-    # its spec would be huge: see test_broken.py
-    assert [code for code in CODES if f"[{code}]" not in reported] == ["E109"]
+    # E109: its spec would be huge, see test_broken.py. E8: see tla/test_tla_errors.py
+    missing = [code for code in CODES if f"[{code}]" not in reported and code[:2] != "E8"]
+    assert missing == ["E109"]
 
 
 def test_exactly_the_marked_lines_are_reported() -> None:

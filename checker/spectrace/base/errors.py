@@ -100,6 +100,13 @@ CODES: dict[str, str] = {
     "E703": "abstract spec with messages",
     "E704": "part of the abstract spec without a counterpart",
     "E705": "unknown name of the abstract spec",
+    # E8: TLA+ modules and configurations
+    "E801": "module cannot be imported",
+    "E802": "operators need parentheses",
+    "E803": "wrong level",
+    "E804": "invalid name of a subexpression",
+    "E805": "invalid configuration",
+    "E806": "not supported",
     # W6: warnings
     "W601": "never read",
     "W602": "never assigned",

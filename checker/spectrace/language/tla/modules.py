@@ -1,0 +1,119 @@
+"""Finds, parses and resolves the modules that a spec needs."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Sequence
+from pathlib import Path
+
+from spectrace.base.arguments import suggest_name
+from spectrace.base.source import Source
+from spectrace.core.untyped import builtins
+from spectrace.language.tla import errors, syntax, text
+from spectrace.language.tla.levels import LevelChecker
+from spectrace.language.tla.parse import parse_module
+from spectrace.language.tla.resolve import Resolver
+from spectrace.language.tla.syntax import Module, Reference, Symbol
+
+SHIPPED_FOLDER = Path(builtins.__file__).parent / "modules"
+# Their files define numbers in terms that no model checker evaluates.
+NUMBER_MODULES = ("Naturals", "Integers", "Reals")
+
+
+class ModuleLoader:
+    """Looks for a module in the folders, in the root module's file, then among the built-in."""
+
+    def __init__(self, root: Source, folders: Sequence[Path]) -> None:
+        self.root = root
+        self.folders = folders
+        self.modules: dict[str, Module] = {}
+        """The loaded modules, each after those that it imports."""
+        self.parsed: list[text.Code | str] = []
+        """In the order of reading: the code of each module, or its name if it is built in."""
+        self.finished: list[text.Code | str] = []
+        """The same, in the order of `modules`."""
+        self.warnings: list[str] = []
+        self.levels = LevelChecker()
+        self._open: list[str] = []
+        self._natives: dict[str, Symbol] = {}
+
+    def load_root(self) -> Module:
+        """Raises SpecErrors or UsageError."""
+        return self._load(self.root, text.find_first_module(self.root), None)
+
+    def find(self, reference: Reference) -> Module:
+        name = reference.name
+        if name in self.modules:
+            return self.modules[name]
+        if name in self._open:
+            cycle = " -> ".join([*self._open[self._open.index(name) :], name])
+            message = f"modules import each other: {cycle}"
+            hint = "move what they share into a module of its own"
+            raise errors.error(errors.UNKNOWN_MODULE, message, reference.location, hint)
+        if name in NUMBER_MODULES:
+            return self._load_builtin(reference)
+        if source := self._read(name, self.folders):
+            return self._load(source, text.find_first_module(source), reference)
+        start = text.find_module(self.root, name)
+        if start is not None:
+            return self._load(self.root, start, reference)
+        if name in builtins.MODULES:
+            return self._load_builtin(reference)
+        if source := self._read(name, [SHIPPED_FOLDER]):
+            return self._load(source, text.find_first_module(source), reference)
+        known = [path.stem for folder in self.folders for path in folder.glob("*.tla")]
+        hint = f"put {name}.tla beside the spec, or name its folder with --library"
+        if suggestion := suggest_name(name, [*known, *sorted(builtins.MODULES)]):
+            hint = f"{suggestion} Otherwise, {hint}"
+        message = f"cannot find the module {name}"
+        raise errors.error(errors.UNKNOWN_MODULE, message, reference.location, hint)
+
+    @staticmethod
+    def _read(name: str, folders: Sequence[Path]) -> Source | None:
+        paths = (folder / f"{name}.tla" for folder in folders)
+        return next((text.read_source(path) for path in paths if os.path.isfile(path)), None)
+
+    def _load(self, source: Source, start: int, wanted: Reference | None) -> Module:
+        code = text.Code(source, text.extract_module(source, start))
+        self.parsed.append(code)
+        module = parse_module(code)
+        if wanted and module.name != wanted.name:
+            assert module.location is not None
+            message = f"the module in {wanted.name}.tla is called {module.name}"
+            hint = "a module and its file must have the same name"
+            raise errors.error(errors.UNKNOWN_MODULE, message, module.location, hint)
+        self._open.append(module.name)
+        Resolver(module, self.find, self.warnings, self._overrides_of(module.name)).resolve_module()
+        self.levels.check_module(module)
+        self._open.pop()
+        self.modules[module.name] = module
+        self.finished.append(code)
+        return module
+
+    def _overrides_of(self, name: str) -> dict[str, Symbol]:
+        """The operators that stay built in if the user has a copy of their module, as in TLC."""
+        if name not in builtins.MODULES:
+            return {}
+        return {
+            builtin.name: self._native(builtin)
+            for builtin in builtins.defined_in(name).values()
+            if name in builtins.STANDARD_MODULES or builtin.key in builtins.OVERRIDDEN
+        }
+
+    def _native(self, builtin: builtins.Builtin) -> Symbol:
+        if builtin.key not in self._natives:
+            native = syntax.Native(builtin.name, None, builtin.parameters, builtin)
+            self._natives[builtin.key] = native
+        return self._natives[builtin.key]
+
+    def _load_builtin(self, reference: Reference) -> Module:
+        name = reference.name
+        self.parsed.append(name)
+        module = Module(name, None, [], [])
+        for builtin in builtins.exported_by(name).values():
+            module.exports[builtin.name] = self._native(builtin)
+        module.symbols = module.exports
+        module.uses_proof_library = not builtins.defined_in(name)
+        self.modules[name] = module
+        self.finished.append(name)
+        return module
