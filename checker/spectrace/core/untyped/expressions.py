@@ -51,6 +51,7 @@ _FORMULAS = frozenset(
         *(Kind.SUBSETEQ, Kind.FORALL, Kind.EXISTS, Kind.ENABLED, Kind.COMPOSE),
     }
 )
+_LOOPS = BINDERS | {Kind.ENABLED, Kind.COMPOSE}
 _NEVER_LAZY = frozenset(
     {
         *(_FORMULAS | LITERALS),
@@ -159,9 +160,7 @@ class Expressions:
         if not term.free:
             return _once(code)
         cost = 1 + sum(self._costs.get(part, 0) for part in term.operands)
-        if term.kind in BINDERS or term.kind in (Kind.ENABLED, Kind.COMPOSE):
-            cost = _MEMO_COST
-        elif any(part.kind is Kind.LAMBDA for part in term.operands):
+        if term.kind in _LOOPS or any(part.kind is Kind.LAMBDA for part in term.operands):
             cost = _MEMO_COST
         if cost < _MEMO_COST:
             self._costs[term] = cost

@@ -359,7 +359,7 @@ def sort_causally(
     for entry in as_sequence(log):
         queues.setdefault(node(entry), []).append(entry)
     for owner, queue in queues.items():
-        queue.sort(key=lambda entry: as_number(apply(clock(entry), owner)))  # noqa: B023
+        queue.sort(key=lambda entry: as_number(apply(clock(entry), owner)))
     taken = dict.fromkeys(context.elements(frozenset(queues)), 0)
 
     def is_ready(owner: Value) -> bool:
