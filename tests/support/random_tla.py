@@ -81,7 +81,7 @@ FORMS = {
         "<fun U> \\in [Nodes -> <set U>]",
         "<rec U> \\in [n : Nat, v : <set U>]",
         "<pair U> \\in <set U> \\X BOOLEAN",
-        "<int> \\in {$int \\in Int : <bool>}",
+        "<!int> \\in {$int \\in Int : <bool>}",
     ],
     "str": ["<str>"],
     "node": ["<node>"],

@@ -187,7 +187,7 @@ class InfiniteSet(LazySet):
     def contains(self, value: Value) -> bool:
         if type(value) is not self.kind:
             return self.kind is None or reject_element(value, self)
-        return self.least is None or value >= self.least
+        return self.least is None or as_number(value) >= self.least
 
     def is_finite(self) -> bool:
         return False

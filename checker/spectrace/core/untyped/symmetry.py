@@ -80,7 +80,7 @@ def _read_permutations(evaluator: Evaluator) -> list[Permutation]:
     for function in evaluator.elements(functions) if is_set(functions) else [None]:
         if function == ():
             continue
-        if not _is_permutation(function):
+        if function is None or not _is_permutation(function):
             error = EvaluationError(
                 "SYMMETRY needs a set of permutations of model values, but found "
                 + describe(functions if function is None else function),

@@ -191,21 +191,6 @@ _define_paths("UndirectedGraphs", _either_way)
 
 # Graphs
 
-define("Graphs!EmptyGraph")(lambda: _graph(frozenset(), ()))
-define("Graphs!DirectedSubgraph")(lambda graph: _subgraphs(graph, tuple))
-define("Graphs!IsStronglyConnected")(lambda graph: _is_connected(_nodes(graph), _forwards(graph)))
-define("Graphs!ConnectionsIn")(lambda graph: _closure(_nodes(graph), _forwards(graph), True))
-define("Graphs!GraphUnion")(lambda g, h: _graph(_nodes(g) | _nodes(h), _edges(g) | _edges(h)))
-define("Graphs!Ancestors")(lambda graph, node: _reach(node, _nodes(graph), _backwards(graph)))
-define("Graphs!Descendants")(lambda graph, node: _reach(node, _nodes(graph), _forwards(graph)))
-define("Graphs!Successors")(lambda graph, node: successors(graph, frozenset([node])))
-define("Graphs!Predecessors")(lambda graph, node: predecessors(graph, frozenset([node])))
-define("Graphs!OutDegree")(lambda graph, node: len(successors(graph, frozenset([node]))))
-define("Graphs!InDegree")(lambda graph, node: len(predecessors(graph, frozenset([node]))))
-define("Graphs!Roots")(lambda graph: _nodes(graph) - successors(graph, _nodes(graph)))
-define("Graphs!Leaves")(lambda graph: _nodes(graph) - predecessors(graph, _nodes(graph)))
-define("Graphs!IsDag")(lambda graph: boolean(is_directed(graph) and not has_cycle(graph)))
-
 
 @define("Graphs!AllSuccessors")
 def successors(graph: Value, sources: Value) -> Nodes:
@@ -274,6 +259,22 @@ def _all_graphs(context: Context, nodes: Value, edges: Value) -> Value:
 @define("Graphs!Graphs")
 def directed_graphs(context: Context, nodes: Value) -> Value:
     return _all_graphs(context, nodes, sets.Product([nodes, nodes]))
+
+
+define("Graphs!EmptyGraph")(lambda: _graph(frozenset(), ()))
+define("Graphs!DirectedSubgraph")(lambda graph: _subgraphs(graph, tuple))
+define("Graphs!IsStronglyConnected")(lambda graph: _is_connected(_nodes(graph), _forwards(graph)))
+define("Graphs!ConnectionsIn")(lambda graph: _closure(_nodes(graph), _forwards(graph), True))
+define("Graphs!GraphUnion")(lambda g, h: _graph(_nodes(g) | _nodes(h), _edges(g) | _edges(h)))
+define("Graphs!Ancestors")(lambda graph, node: _reach(node, _nodes(graph), _backwards(graph)))
+define("Graphs!Descendants")(lambda graph, node: _reach(node, _nodes(graph), _forwards(graph)))
+define("Graphs!Successors")(lambda graph, node: successors(graph, frozenset([node])))
+define("Graphs!Predecessors")(lambda graph, node: predecessors(graph, frozenset([node])))
+define("Graphs!OutDegree")(lambda graph, node: len(successors(graph, frozenset([node]))))
+define("Graphs!InDegree")(lambda graph, node: len(predecessors(graph, frozenset([node]))))
+define("Graphs!Roots")(lambda graph: _nodes(graph) - successors(graph, _nodes(graph)))
+define("Graphs!Leaves")(lambda graph: _nodes(graph) - predecessors(graph, _nodes(graph)))
+define("Graphs!IsDag")(lambda graph: boolean(is_directed(graph) and not has_cycle(graph)))
 
 
 # UndirectedGraphs

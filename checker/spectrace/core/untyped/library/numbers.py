@@ -25,9 +25,8 @@ define("Bitwise!^^")(lambda a, b: as_number(a) ^ as_number(b))
 @define("Bitwise!Not")
 def invert_bits(number: Value) -> int:
     """Only the bits up to the highest one that is set."""
-    if as_number(number) < 0:
-        return 0
-    return as_number(number) ^ ((1 << number.bit_length()) - 1)
+    bits = max(as_number(number), 0)
+    return bits ^ ((1 << bits.bit_length()) - 1)
 
 
 @define("Bitwise!shiftR")
