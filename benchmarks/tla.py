@@ -1,0 +1,318 @@
+"""Checks the TLA+ models in a folder, and compares the answers and the CPU time with TLC's.
+
+    python benchmarks/tla.py FOLDER [--tlc tla2tools.jar] [--only TEXT] [--time-limit SECONDS]
+
+The models are those of the manifests in a checkout of tlaplus/Examples, the rows of `--answers`,
+or else every `.cfg` beside a module of the same name. Each is checked in a new process, with one
+thread, on a temporary copy of the folder. The exit code is 1 if an answer differs from TLC's.
+"""
+
+from __future__ import annotations
+
+import argparse
+import csv
+import json
+import os
+import re
+import shlex
+import shutil
+import signal
+import statistics
+import sys
+import tempfile
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+from measuring import Measurement, measure
+from tools import spectrace_command
+
+# The verdicts, in the words of the manifests, by exit code.
+SHARED_VERDICTS = {
+    0: "success",
+    10: "assumption failure",
+    11: "deadlock failure",
+    12: "safety failure",
+    13: "liveness failure",
+    75: "eval error",
+}
+OUR_VERDICTS = SHARED_VERDICTS | {2: "rejected", 20: "unknown"}
+TLC_VERDICTS = SHARED_VERDICTS | {
+    14: "eval error",
+    76: "eval error",
+    77: "eval error",
+    150: "rejected",
+    151: "rejected",
+}
+SYNONYMS = {
+    "assert failure": "eval error",
+    "parse error": "rejected",
+    "config error": "rejected",
+    "not run": "unknown",
+    "timeout": "unknown",
+}
+TLC_COUNTS = re.compile(r"([\d,]+) states generated, ([\d,]+) distinct states found")
+STARTS_PROGRAMS = re.compile(r"\bIO(Env)?Exec")
+GRACE_SECONDS = 20  # after its time limit, until a process is killed
+# the CPU seconds of TLC that divide the models into groups
+SPEED_GROUPS = {"over 5 minutes": 300, "30 s to 5 minutes": 30, "under 30 s": 0}
+
+
+@dataclass(frozen=True)
+class Answer:
+    """What a checker says about a model, and at which cost."""
+
+    verdict: str = "unknown"
+    distinct: int | None = None
+    generated: int | None = None
+    cpu: float | None = None  # seconds of the whole process
+    peak_mib: float | None = None
+    remark: str = ""
+
+
+@dataclass(frozen=True)
+class Model:
+    """A module with a configuration. The paths are relative to the folder."""
+
+    module: str
+    config: str
+    recorded: Answer = Answer()
+    deadlock: bool = True
+
+
+@dataclass(frozen=True)
+class Comparison:
+    """The two answers for one model."""
+
+    model: Model
+    ours: Answer
+    tlc: Answer
+
+    @property
+    def has_counts(self) -> bool:
+        """After a violation, the counts depend on where exactly a search stops."""
+        return self.tlc.verdict == "success" and self.tlc.distinct is not None
+
+    @property
+    def status(self) -> str:
+        if self.ours.verdict == "unknown":
+            return "unfinished"
+        if self.tlc.verdict == "unknown":
+            return "no reference"
+        if self.ours.verdict != self.tlc.verdict:
+            return "DIFFERS"
+        if self.has_counts and self.ours.distinct != self.tlc.distinct:
+            return "DIFFERS"
+        return "agrees"
+
+    @property
+    def speedup(self) -> float | None:
+        if self.status != "agrees" or not (self.tlc.cpu and self.ours.cpu):
+            return None
+        return self.tlc.cpu / self.ours.cpu
+
+
+# ── the models ──
+
+
+def read_manifests(folder: Path) -> Iterator[Model]:
+    for path in sorted(folder.glob("specifications/*/manifest.json")):
+        for module in json.loads(path.read_text(encoding="utf-8"))["modules"]:
+            for model in module["models"]:
+                if model["mode"] == "exhaustive search":
+                    counts = (model.get("distinctStates"), model.get("totalStates"))
+                    yield Model(module["path"], model["path"], Answer(model["result"], *counts))
+
+
+def read_answers(path: Path) -> Iterator[Model]:
+    """Reads a table with the columns module, cfg, verdict, distinct and generated."""
+    with path.open(encoding="utf-8", newline="") as file:
+        for row in csv.DictReader(file, delimiter="\t", quoting=csv.QUOTE_NONE):
+            answer = Answer(
+                verdict=SYNONYMS.get(row["verdict"], row["verdict"]),
+                distinct=int(row["distinct"]) if row["distinct"] else None,
+                generated=int(row["generated"]) if row["generated"] else None,
+                cpu=float(row["cpu_s"]) if row.get("cpu_s") else None,
+            )
+            yield Model(row["module"], row["cfg"], answer, row.get("check_deadlock") != "no")
+
+
+def pair_files(folder: Path) -> Iterator[Model]:
+    for config in sorted(folder.rglob("*.cfg")):
+        if config.with_suffix(".tla").is_file():
+            name = config.relative_to(folder)
+            yield Model(str(name.with_suffix(".tla")), str(name))
+
+
+def find_models(folder: Path, answers: Path | None) -> list[Model]:
+    """The models, those with the fewest recorded states first."""
+    listed = list(read_manifests(folder))
+    if answers:
+        by_config = {model.config: model for model in listed}
+        listed = [
+            by_config.get(model.config, model) if model.recorded.verdict == "unknown" else model
+            for model in read_answers(answers)
+        ]
+    models = listed or list(pair_files(folder))
+    return sorted(models, key=lambda m: (m.recorded.distinct is None, m.recorded.distinct))
+
+
+def starts_programs(module: Path, seen: set[Path]) -> bool:
+    """Might TLC start another program for this module, or for one that it names?"""
+    seen.add(module)
+    text = module.read_text(encoding="utf-8", errors="replace")
+    words = set(re.findall(r"\w+", text))
+    named = [path for path in module.parent.glob("*.tla") if path.stem in words]
+    if STARTS_PROGRAMS.search(text):
+        return True
+    return any(path not in seen and starts_programs(path, seen) for path in named)
+
+
+# ── the checkers ──
+
+
+def run_spectrace(model: Model, folder: Path, options: argparse.Namespace) -> Answer:
+    command = [*spectrace_command(), "check", model.module, "--config", model.config, "--json"]
+    command += ["--allow-writes", "--time-limit", f"{options.time_limit}s", "--disk", "none"]
+    if not model.deadlock:
+        command.append("--no-deadlock")
+    for library in options.library:
+        command += ["--library", str(library.resolve())]
+    run = measure(command, folder, options.time_limit + GRACE_SECONDS)
+    answer = _start_answer(run, OUR_VERDICTS)
+    if not run.stdout.startswith("{"):
+        return replace(answer, remark=run.stderr.strip().rpartition("\n")[2])
+    report = json.loads(run.stdout)
+    if error := report.get("error"):
+        return replace(answer, remark=(error["diagnostics"] or [error])[0]["message"])
+    return replace(
+        answer,
+        distinct=report["distinct_states"],
+        generated=report["generated_states"],
+        remark=report["message"],
+    )
+
+
+def run_tlc(model: Model, folder: Path, options: argparse.Namespace) -> Answer:
+    module = folder / model.module
+    if starts_programs(module, set()):
+        return model.recorded
+    with tempfile.TemporaryDirectory() as scratch:
+        command = _make_tlc_command(options, Path(scratch))
+        command += ["-workers", "1", "-metadir", scratch, "-config", str(folder / model.config)]
+        if not model.deadlock:
+            command.append("-deadlock")
+        run = measure([*command, str(module)], folder, options.tlc_time_limit)
+    answer = _start_answer(run, TLC_VERDICTS)
+    if answer.verdict == "unknown":
+        return replace(model.recorded, cpu=None)
+    if counts := TLC_COUNTS.findall(run.stdout):
+        generated, distinct = (int(count.replace(",", "")) for count in counts[-1])
+        return replace(answer, distinct=distinct, generated=generated)
+    return answer
+
+
+def _make_tlc_command(options: argparse.Namespace, home: Path) -> list[str]:
+    if not options.tlc.endswith(".jar"):
+        return shlex.split(options.tlc)
+    # Without this file, TLC contacts a server for usage statistics.
+    (home / ".tlaplus").mkdir()
+    (home / ".tlaplus" / "esc.txt").write_text("NO_STATISTICS\n")
+    paths = [*options.tlc.split(os.pathsep), *options.library]
+    class_path = os.pathsep.join(str(Path(path).resolve()) for path in paths)
+    settings = ["-XX:+UseSerialGC", f"-Duser.home={home}", "-Dtlc2.tool.impl.Tool.cdot=true"]
+    return ["java", *settings, "-cp", class_path, "tlc2.TLC", "-lncheck", "final"]
+
+
+def _start_answer(run: Measurement, verdicts: dict[int, str]) -> Answer:
+    was_killed = run.exit_code == -signal.SIGKILL
+    verdict = "unknown" if was_killed else verdicts.get(run.exit_code, f"exit {run.exit_code}")
+    return Answer(verdict, cpu=run.cpu, peak_mib=run.peak_mib)
+
+
+# ── the report ──
+
+
+def format_row(comparison: Comparison) -> str:
+    ours = comparison.ours
+    tlc = comparison.tlc
+    generated_differs = ours.generated != tlc.generated
+    cells = [
+        f"{comparison.status:<12}",
+        f"{ours.verdict:<18}",
+        _format_number(ours.distinct, ",", 11),
+        _format_number(ours.cpu, ".2f", 7),
+        _format_number(tlc.cpu, ".2f", 7),
+        _format_number(comparison.speedup, ".1f", 6),
+        _format_number(ours.peak_mib, ".0f", 5),
+        _format_number(tlc.peak_mib, ".0f", 7),
+        comparison.model.config.removeprefix("specifications/"),
+    ]
+    if comparison.status == "DIFFERS":
+        cells.append(f"(TLC: {tlc.verdict}, {tlc.distinct} states) {ours.remark}")
+    elif comparison.status == "agrees" and comparison.has_counts and generated_differs:
+        cells.append(f"({ours.generated} states generated; TLC: {tlc.generated})")
+    return " ".join(cells)
+
+
+def _format_number(number: float | None, form: str, width: int) -> str:
+    return ("" if number is None else format(number, form)).rjust(width)
+
+
+def summarise(comparisons: list[Comparison]) -> Iterator[str]:
+    statuses = Counter(comparison.status for comparison in comparisons)
+    yield f"{len(comparisons)} models: " + ", ".join(f"{n} {s}" for s, n in statuses.items())
+    counted = [comparison for comparison in comparisons if comparison.has_counts]
+    equal = [comparison for comparison in counted if comparison.status == "agrees"]
+    generated = sum(c.ours.generated == c.tlc.generated for c in equal)
+    yield (
+        f"{len(counted)} with counts: equal distinct states in {len(equal)}, "
+        f"and equal generated states in {generated}"
+    )
+    upper = float("inf")
+    for name, lower in SPEED_GROUPS.items():
+        ratios = [c.speedup for c in comparisons if c.speedup and lower <= (c.tlc.cpu or 0) < upper]
+        upper = lower
+        if ratios:
+            yield (
+                f"TLC needs {name}: {len(ratios)} models, TLC / spectrace has the median "
+                f"{statistics.median(ratios):.1f} ({min(ratios):.1f} to {max(ratios):.1f})"
+            )
+
+
+def parse_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("folder", type=Path, metavar="FOLDER")
+    parser.add_argument("--tlc", metavar="JAR|COMMAND", help="also run TLC; jars as a class path")
+    parser.add_argument("--answers", type=Path, metavar="TSV", help="TLC's recorded answers")
+    parser.add_argument("--only", action="append", metavar="TEXT", help="paths with this text")
+    parser.add_argument("--library", action="append", type=Path, default=[], metavar="FOLDER")
+    parser.add_argument("--time-limit", type=float, default=60, metavar="SECONDS")
+    parser.add_argument("--tlc-time-limit", type=float, default=1800, metavar="SECONDS")
+    return parser.parse_args()
+
+
+def main() -> int:
+    options = parse_options()
+    models = find_models(options.folder, options.answers)
+    models = [m for m in models if any(text in m.config for text in options.only or [""])]
+    if not models:
+        sys.exit(f"there are no such models in {options.folder}")
+    print(f"{'':<12} {'verdict':<18}    distinct   CPU s   TLC s  ratio   MiB TLC MiB model")
+    comparisons = []
+    with tempfile.TemporaryDirectory() as scratch:
+        folder = Path(scratch) / "models"
+        shutil.copytree(options.folder, folder, ignore=shutil.ignore_patterns(".git", "*.pdf"))
+        os.environ["SPECTRACE_CACHE_DIR"] = str(Path(scratch) / "cache")  # times are of first runs
+        for model in models:
+            ours = run_spectrace(model, folder, options)
+            tlc = run_tlc(model, folder, options) if options.tlc else model.recorded
+            comparisons.append(Comparison(model, ours, tlc))
+            print(format_row(comparisons[-1]), flush=True)
+    print("", *summarise(comparisons), sep="\n")
+    return int(any(comparison.status == "DIFFERS" for comparison in comparisons))
+
+
+if __name__ == "__main__":
+    sys.exit(main())
