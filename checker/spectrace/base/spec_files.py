@@ -29,6 +29,9 @@ PACKAGE = Path(__file__).resolve().parent.parent
 # The folder with specs/, docs/ and traces/: the package, or the root of a checkout.
 HERE = PACKAGE if (PACKAGE / "specs").is_dir() else PACKAGE.parent.parent
 ENDINGS = (".spec", ".spectrace")
+TLA_ENDINGS = (".tla", ".cfg")
+TLA_COMMANDS = "`check`, `simulate`, `explore` and `test` take TLA+ (see `spectrace docs tla`)"
+EXPORT_MARK = b": written by spectrace"  # near the beginning of an exported module
 # The word `protocol`, after white space, invisible characters and comments.
 SPEC_BEGINNING = re.compile(
     r"(?:[\s\u200b-\u200f\u2060\ufeff]|#[^\r\n\x0b\x0c\x85\u2028\u2029]*+)*+protocol\b(?!\s*[=(.])"
@@ -82,6 +85,34 @@ def shipped_binding(name: str) -> Path | None:
 def is_named_spec(path: Path) -> bool:
     """Does the file have one of the endings of specs?"""
     return path.suffix.lower() in ENDINGS
+
+
+def is_tla(spec: object) -> bool:
+    """Is this the path of a TLA+ module, or of a configuration of TLC?"""
+    return isinstance(spec, str | Path) and Path(spec).suffix.lower() in TLA_ENDINGS
+
+
+def find_configured_module(config: Path) -> Path | None:
+    """The module beside a configuration with the longest name that begins the configuration's."""
+    prefixes = [config.stem[:length] for length in range(len(config.stem), 0, -1)]
+    modules = (config.with_name(f"{prefix}.tla") for prefix in prefixes)
+    return next(filter(os.path.isfile, modules), None)
+
+
+def find_configs(module: Path) -> list[Path]:
+    """The configurations of a TLA+ module: `Spec.cfg`, `SpecSmall.cfg` and so on, sorted."""
+    configs = sorted(module.parent.glob("*.cfg"))
+    return [config for config in configs if find_configured_module(config) == module]
+
+
+def is_tla_model(path: Path) -> bool:
+    """Is this a TLA+ module with a configuration, which was not exported from another spec?"""
+    if path.suffix != ".tla" or not find_configs(path):
+        return False
+    try:
+        return not any(EXPORT_MARK in line for line in path.read_bytes().split(b"\n", 2)[:2])
+    except OSError:
+        return True  # so that the error is reported
 
 
 def find(spec: str) -> Path:
@@ -160,8 +191,8 @@ def specs_in(folder: Path) -> list[Path]:
 
 def _suggest_spec(spec: str, path: Path, shipped: dict[str, Path]) -> str | None:
     beside = [str(p) for p in specs_in(path.parent)]
-    for ending in ENDINGS:
-        if f"{spec}{ending}" in beside:
+    for ending in (*ENDINGS, ".tla"):
+        if os.path.isfile(f"{spec}{ending}"):
             return f"did you mean `{spec}{ending}`?"
     names = [*shipped, *(n.rsplit("/", 1)[1] for n in shipped if "/" in n), *beside]
     shown = ", ".join(shipped)
@@ -228,7 +259,7 @@ def _find_specs_below(folder: Path) -> Iterator[Path]:
         if path.is_dir():
             if not path.is_symlink() and not _is_environment(path):
                 yield from _find_specs_below(path)
-        elif is_named_spec(path):
+        elif is_named_spec(path) or is_tla_model(path):
             yield path
 
 
@@ -255,6 +286,8 @@ def read(spec: str) -> Source:
     if spec == "-":
         return Source("<stdin>", _decode_spec(sys.stdin.buffer.read(), "standard input"))
     path = find(spec)
+    if is_tla(path):
+        raise UsageError(f"this command does not work for TLA+, such as {spec}", TLA_COMMANDS)
     return Source(_display_path(path), _decode_spec(load_bytes(path), str(path)))
 
 

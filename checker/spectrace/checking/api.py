@@ -24,6 +24,7 @@ from spectrace.base.errors import AuditError, UsageError
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.checking.options import SearchOptions
 from spectrace.loading.api import bind_within
+from spectrace.loading.tla_options import find_tla_options
 
 if TYPE_CHECKING:
     from spectrace.base.command_result import CommandResult
@@ -45,7 +46,7 @@ def check(
     reduce: bool = False,
     deadlock: bool = True,
     threads: int = 1,
-    engine: Literal["native", "python"] = "native",
+    engine: Literal["auto", "native", "python"] = "auto",
     max_states: int | None = None,
     max_depth: int | None = None,
     max_memory: int | None = None,
@@ -61,20 +62,25 @@ def check(
     ray: str | None = None,
     audit: bool | float | str = True,
     progress: Callable[[Progress], None] | None = None,
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
+    allow_writes: bool = False,
+    on_print: Callable[[str], None] | None = None,
 ) -> Result:
     """Explores every reachable state of an instance.
 
         result = spectrace.check("two_phase_commit", sizes={"RM": 4})
         assert result.verdict == "holds" and result.exhaustive
 
-    - spec: A path, the name of a shipped protocol, or a model from `load`.
+    - spec: A path (`.spec` or `.tla`), the name of a shipped protocol, or a model from `load`.
     - instance: The name of an instance; by default the first.
-    - sizes: Overrides of sort sizes and parameters.
+    - sizes: Overrides of sort sizes and parameters, or of the constants of a TLA+ module.
     - symmetry: Use symmetry reduction.
     - reduce: Merge states with equal futures. The counts then differ from TLC's.
     - deadlock: Report deadlocks.
     - threads: The number of threads.
-    - engine: "python" is the slow reference interpreter.
+    - engine: "python" is the slow reference interpreter, and "native" is machine code. "auto" is
+      "native", except for TLA+ models that take less time to explore than to compile.
     - max_states: A limit. At any limit the verdict is "unknown".
     - max_depth: A limit on the number of steps.
     - max_memory: A limit in bytes.
@@ -90,24 +96,36 @@ def check(
     - ray: The address of a Ray cluster, or "local" for several processes on this machine.
     - audit: How long the reference interpreter tries to refute `holds`: seconds, "full" or False.
     - progress: Called now and then during the search.
+    - config: For TLA+, the configuration; by default the `.cfg` with the name of the module.
+    - library: For TLA+, folders with further modules.
+    - allow_writes: Let a TLA+ module write files.
+    - on_print: Called with each line that a TLA+ module prints.
 
     Raises what `bind` does, UnsupportedError if the engine cannot represent the instance, and
     AuditError if the audit refutes `holds`.
     """
     options = SearchOptions.from_arguments(locals())
+    tla = find_tla_options(locals())
     from spectrace.engines.results import Limits, Result, Verdict
 
     started = time.perf_counter()
     arguments.check_numbers(0, max_states=max_states, max_depth=max_depth, max_memory=max_memory)
     limits = Limits(max_states, max_depth, max_memory, time_limit)
+    if engine == "auto" and not tla:
+        options = replace(options, engine="native")
     try:
+        if tla:
+            from spectrace.checking.tla.api import check_module
+
+            arguments.check_numbers(1, arguments.MAX_THREADS, threads=threads)
+            return check_module(tla, replace(options, limits=limits), every, watch)
         bound, remaining = bind_within(spec, instance, sizes, limits, faults)
     except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
         return Result(
             Verdict.UNKNOWN,
             exhaustive=False,
             stopped_by=limit.kind,
-            engine=engine,
+            engine="python" if engine == "python" else "native",
             reporter=_LimitReporter(limit),
         )
     watched = None

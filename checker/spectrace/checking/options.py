@@ -21,7 +21,8 @@ class SearchOptions:
     reduce: bool = False
     deadlock: bool = True
     threads: int = 1
-    engine: Literal["native", "python"] = "native"
+    engine: Literal["auto", "native", "python"] = "native"
+    """Only TLA+ has "auto": machine code, unless the reference evaluator is done sooner."""
 
     witnesses: tuple[str, ...] = ()
     """The `reachable` properties whose traces are wanted."""

@@ -28,13 +28,26 @@ def prepare_folders(
 
     Each is None if it is not wanted. Raises UsageError, CheckpointError.
     """
+    model = instance.model
+    return open_folders(
+        model.name, model.source.whole, lambda: _describe(instance, options), options
+    )
+
+
+def open_folders(
+    name: str, text: str, describe: Callable[[], dict[str, Any]], options: SearchOptions
+) -> tuple[SearchFolder | None, Callable[[], SearchFolder] | None]:
+    """Like `prepare_folders`, for a spec with this name and text in any language.
+
+    describe: returns the settings that must be the same to resume.
+    """
     from spectrace.engines.native.searching.checkpoint import SearchFolder
     from spectrace.engines.native.searching.temporary import make_temporary_folder
 
     save = options.save
     resume = options.resume
     disk = options.disk
-    native = options.engine == "native"
+    native = options.engine != "python"
     saved_in = save if resume is None else resume
     if save is not None and resume is not None and Path(save) != Path(resume):
         raise UsageError(
@@ -51,15 +64,13 @@ def prepare_folders(
         raise UsageError("only the native engine can continue on disk")
     if not native or (saved_in is None and disk is False):
         return None, None
-    must_match = {
-        "the text of the spec": hashlib.sha256(instance.model.source.whole.encode()).hexdigest()
-    }
+    must_match = {"the text of the spec": hashlib.sha256(text.encode()).hexdigest()}
     version = import_module("spectrace").__version__
     if saved_in is not None:
         folder = SearchFolder(
             Path(saved_in),
             resume is not None,
-            _describe(instance, options),
+            describe(),
             must_match,
             version,
             shared=options.ray is not None,
@@ -68,15 +79,14 @@ def prepare_folders(
     if isinstance(disk, bool):
 
         def make_folder() -> SearchFolder:
-            settings = _describe(instance, options)
-            folder = make_temporary_folder(instance.model.name, settings, must_match, version)
+            folder = make_temporary_folder(name, describe(), must_match, version)
             return replace(folder, resumable=not options.reduce)
 
         return None, make_folder
     spill_folder = SearchFolder(
         Path(disk),
         False,
-        _describe(instance, options),
+        describe(),
         must_match,
         version,
         temporary=True,

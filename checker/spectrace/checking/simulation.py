@@ -2,211 +2,37 @@
 
 from __future__ import annotations
 
-import sys
 import time
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
-from typing import Any, Literal, overload
-
-import msgspec
-from rich.text import Text
+from typing import Literal
 
 from spectrace.base import arguments
-from spectrace.base.arguments import suggest_name
-from spectrace.base.command_result import CommandResult, to_lines
 from spectrace.base.deadline import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
     enforce_limits,
     memory_limit,
 )
-from spectrace.base.errors import UnsupportedError, UsageError
-from spectrace.base.spec_files import write
+from spectrace.base.errors import UnsupportedError
+from spectrace.checking.simulation_result import Simulation as Simulation
+from spectrace.checking.simulation_result import Walks
+from spectrace.checking.weights import validate_weights
 from spectrace.core.semantics.interpreter import State
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Model
 from spectrace.engines.results import Limits, Result, Trace, Verdict
 from spectrace.loading.api import bind_within
-from spectrace.report import text as report
+from spectrace.loading.tla_options import find_tla_options
 from spectrace.report.check import CheckReport
 from spectrace.report.names import TraceNamer
-from spectrace.report.trace import to_itf
 from spectrace.sizing.exploring import reporting_unsupported
 from spectrace.sizing.widening import explore_with_widening
 
-# The JSON keys that are the same as for `check`.
-SHARED_KEYS = (
-    "spec",
-    "file",
-    "instance",
-    "sizes",
-    "property",
-    "message",
-    "place",
-    "fired",
-    "witnesses",
-    "bound",
-    "faults",
-    "trace",
-    "reason",
-    "stopped_by",
-)
-
-
 INITIAL_SAMPLE = 1_000  # random initial states, where there are too many to list
-
-
-class Walks(Sequence[Trace]):
-    """A lazy sequence of traces: each is built on access."""
-
-    def __init__(self, number: int, build: Callable[[int], Trace]) -> None:
-        self._number = number
-        self._build = build
-
-    def __len__(self) -> int:
-        return self._number
-
-    @overload
-    def __getitem__(self, at: int) -> Trace: ...
-    @overload
-    def __getitem__(self, at: slice) -> list[Trace]: ...
-    def __getitem__(self, at: int | slice) -> Trace | list[Trace]:
-        chosen = range(self._number)[at]
-        return self._build(chosen) if isinstance(chosen, int) else [self._build(n) for n in chosen]
-
-    def __eq__(self, other: object) -> bool:
-        return isinstance(other, Sequence) and list(self) == list(other)
-
-    __hash__ = None  # type: ignore[assignment]
-
-    def __add__(self, other: Sequence[Trace]) -> list[Trace]:
-        return [*self, *other]
-
-    def __radd__(self, other: Sequence[Trace]) -> list[Trace]:
-        return [*other, *self]
-
-    def __reduce__(self) -> tuple[Any, ...]:
-        """Copies and pickles as a plain list."""
-        return list, (list(self),)
-
-
-@dataclass
-class Simulation(CommandResult):
-    """The result of random walks.
-
-    result: has the trace of the failing walk, or else the verdict "unknown". Its text, data and
-        exit code are those of the simulation.
-    traces: all walks, up to the failing one. Each is built on access.
-    """
-
-    seed: int
-    result: Result
-    traces: Sequence[Trace] = field(repr=False)
-    report: CheckReport = field(kw_only=True, repr=False)
-    files: list[str] = field(default_factory=list)
-
-    @property
-    def trace(self) -> Trace | None:
-        """The failing walk, if there is one."""
-        return self.result.trace
-
-    @property
-    def steps(self) -> int:
-        """The steps of all walks."""
-        return self.result.transitions
-
-    @property
-    def verdict(self) -> str:  # type: ignore[override]
-        """The verdict of the failing walk, or "nothing_found"."""
-        return self.result.verdict.value if self.wrong else "nothing_found"
-
-    @property
-    def wrong(self) -> bool:
-        return self.result.verdict is not Verdict.UNKNOWN
-
-    @property
-    def exit(self) -> int:
-        if self.wrong or self.result.stopped_by or self.result.message:
-            return self.report.exit
-        return 0
-
-    def lines(self) -> list[str]:
-        instance = self.report.instance
-        result = self.result
-        files = self.files
-        summary = (
-            f"{report.format_count(len(self.traces), 'random walk')}, "
-            f"{report.format_count(self.steps, 'step')}, seed {self.seed}"
-        )
-        lines = [report.format_title(instance)]
-        if self.wrong:
-            lines += report.format_walk_failure(result, summary)
-        else:
-            lines += report.format_walk_success(summary, result, instance)
-            if result.message:
-                lines.append(Text(f"  {result.message}"))
-        if files:
-            last = f" … {files[-1]}" if len(files) > 1 else ""
-            lines.append(Text(f"  wrote {files[0]}{last}"))
-        if result.trace is not None:
-            lines += [Text(""), *report.format_trace(instance, result.trace)]
-        return to_lines(lines + self.report.explain().limit())
-
-    def data(self) -> dict[str, Any]:
-        common = self.report.data()
-        return {
-            "verdict": self.verdict,
-            **{k: common[k] for k in SHARED_KEYS},
-            "seed": self.seed,
-            "traces": len(self.traces),
-            "steps": self.steps,
-            "depth": self.result.depth,
-            "files": self.files,
-            "seconds": self.total,
-        }
-
-    def draw(self, form: str = "html") -> str:
-        from spectrace.report.diagrams.formats import render_diagram
-
-        # The report's headline is that of an exhaustive search, which a walk is not.
-        diagram = self.report.picture()
-        diagram.claim = str(self.lines()[1])
-        diagram.facts = [report.format_sizes(self.report.instance)]
-        return render_diagram(diagram, form)
-
-    def pictured(self) -> bool:
-        return self.report.pictured()
-
-    @arguments.validate_arguments
-    def save(self, output: str | Path) -> list[str]:
-        """Writes the walk with a violation, or else all walks, as ITF files.
-
-        Returns their names.
-        """
-        output = Path(output)
-        trace = self.result.trace
-        selected = [trace] if trace is not None else self.traces
-        is_single = len(selected) == 1 or str(output) == "-"
-        files = [
-            output if is_single else _add_number(output, n) for n in range(1, len(selected) + 1)
-        ]
-        for file, trace in zip(files, selected, strict=True):
-            write(file, self._format_itf(trace))
-        return [str(f) for f in files]
-
-    def _format_itf(self, trace: Trace) -> str:
-        data = to_itf(self.report.instance, trace, f"a random walk, seed {self.seed}")
-        return msgspec.json.format(msgspec.json.encode(data), indent=1).decode() + "\n"
-
-
-def _add_number(path: Path, n: int) -> Path:
-    """`walk.itf.json` → `walk-3.itf.json`"""
-    stem, dot, end = path.name.partition(".")
-    # `write` reports that this is a folder
-    return path.with_name(f"{stem}-{n}{dot}{end}") if path.name else path
 
 
 @arguments.validate_arguments
@@ -225,6 +51,10 @@ def simulate(
     faults: str | Sequence[str] = "",
     weights: Mapping[str, float] | None = None,
     engine: Literal["native", "python"] = "native",
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
+    allow_writes: bool = False,
+    on_print: Callable[[str], None] | None = None,
 ) -> Simulation:
     """Walks through an instance at random: `traces` walks of at most `depth` steps.
 
@@ -240,20 +70,28 @@ def simulate(
     - weights: The relative probabilities of actions, by name; the default is 1. For example,
       {"Timeout": 0.1} makes time-outs rare.
     - engine: "python" is the slow reference interpreter. "native" falls back to it for instances
-      that machine code cannot represent.
+      that machine code cannot represent. TLA+ is always simulated by the reference evaluator.
+    - config, library, allow_writes, on_print: For TLA+, as for `check`.
 
     Raises what `bind` does, and TimeLimitExceeded or MemoryLimitExceeded if a limit is hit before
     the first step.
     """
+    tla = find_tla_options(locals())
     arguments.check_numbers(0, traces=traces, depth=depth, max_memory=max_memory)
     limits = limits or Limits()
     if max_memory is not None:
         limits = replace(limits, max_memory=max_memory)
     if time_limit is not None:
         limits = replace(limits, time_limit=time_limit)
-    bound, remaining = bind_within(spec, instance, sizes, limits, faults)
     seed = arguments.choose_seed(seed)
-    action_weights = _validate_weights(bound, weights or {})
+    if tla:
+        from spectrace.checking.tla.walks import WalkOptions, simulate_module
+
+        walking = WalkOptions(traces, depth, seed, deadlock, limits, weights or {})
+        return simulate_module(tla, walking)
+    bound, remaining = bind_within(spec, instance, sizes, limits, faults)
+    actions = {action.name for action in bound.actions}
+    action_weights = validate_weights(bound.model.name, actions, weights or {})
     batches: list[WalkBatch] = []
 
     def walk(instance: Instance, remaining: Limits, _: bool) -> Result:
@@ -274,23 +112,6 @@ def simulate(
         Simulation, seed, traces=walks, report=CheckReport(bound, result, deadlock)
     )
     return simulation(result.with_(reporter=simulation))
-
-
-def _validate_weights(instance: Instance, weights: Mapping[str, float]) -> dict[str, float]:
-    """Validates the weights of actions. Raises UsageError."""
-    actions = {a.name for a in instance.actions}
-    for name, weight in weights.items():
-        if name not in actions:
-            raise UsageError(
-                f"{instance.model.name} has no action `{name}`",
-                suggest_name(name, actions) or f"it has {', '.join(sorted(actions))}",
-            )
-        if not 0 <= weight <= sys.float_info.max:
-            raise UsageError(
-                f"the weight of {name} is {weight!r}",
-                "it must be 0 or more; the default is 1",
-            )
-    return dict(weights)
 
 
 @dataclass
@@ -336,17 +157,3 @@ def _walk_batch(
     except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
         result.stopped_by = limit.kind
     return WalkBatch(result, walk_traces)
-
-
-def parse_weights(items: Iterable[str]) -> dict[str, float]:
-    """The values of --weight. Raises UsageError."""
-    weights = {}
-    for item in items:
-        name, _, text = item.rpartition("=")
-        try:
-            weights[name.strip()] = float(text)
-        except ValueError:
-            raise UsageError(
-                f"--weight {item}: it takes ACTION=W", "for example --weight Timeout=0.1"
-            ) from None
-    return weights

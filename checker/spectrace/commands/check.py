@@ -13,10 +13,13 @@ from spectrace.language.settings import parse_definitions
 
 
 def command(
-    spec: options.Spec,
+    spec: options.SpecOrModule,
     instance: options.Instance = None,
     define: options.Defines = None,
     faults: options.Faults = None,
+    config: options.Config = None,
+    library: options.Library = None,
+    allow_writes: options.AllowWrites = False,
     no_symmetry: Annotated[
         bool, Option("--no-symmetry", help="Disable symmetry reduction.")
     ] = False,
@@ -50,9 +53,11 @@ def command(
     engine: Annotated[
         str,
         Option(
-            "--engine", metavar="ENGINE", help="native, or python: the slow reference interpreter."
+            "--engine",
+            metavar="ENGINE",
+            help="native, python (the slow reference interpreter), or auto.",
         ),
-    ] = "native",
+    ] = "auto",
     witness: options.Witness = None,
     crosscheck: Annotated[
         bool,
@@ -126,6 +131,10 @@ def command(
             disk=disk != "none" and (disk or True),
             ray=ray,
             progress=progress,
+            config=config,
+            library=library or (),
+            allow_writes=allow_writes,
+            on_print=options.make_printer(aside=json or brief or str(html) == "-"),
         ),
         json,
         html,

@@ -9,24 +9,21 @@ import sys
 import webbrowser
 from collections.abc import Sequence
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, Any
 
 from typer import Option
 
 from spectrace.base.errors import UsageError
 from spectrace.checking.api import check
 from spectrace.commands import options
-from spectrace.engines.results import Trace
+from spectrace.engines.results import Result, Trace
 from spectrace.language.settings import parse_definitions
 from spectrace.report.output import print_json, print_lines
 from spectrace.tools.explorer.api import explorer
 
 
-def _find_counterexample(
-    spec: str, instance: str | None, define: list[str] | None, faults: str | None
-) -> Trace:
-    """The counterexample that `check` finds. Raises UsageError if there is none."""
-    result = check(spec, instance, parse_definitions(define or ()), faults=faults or "")
+def _get_counterexample(result: Result) -> Trace:
+    """Raises UsageError if the check found none."""
     if result.trace is None:
         text = f"there is no counterexample: {result.message or result.verdict}"
         raise UsageError(text, "omit --counterexample to start in an initial state")
@@ -69,10 +66,12 @@ def _format_command_line(spec: str, flags: Sequence[tuple[str, str | list[str] |
 
 
 def command(
-    spec: options.Spec,
+    spec: options.SpecOrModule,
     instance: options.Instance = None,
     define: options.Defines = None,
     faults: options.Faults = None,
+    config: options.Config = None,
+    library: options.Library = None,
     start: Annotated[
         str | None,
         Option(
@@ -130,17 +129,11 @@ def command(
     if start and not Path(start).exists() and (parts := re.fullmatch(r"(.+):(\d{1,15})", start)):
         file = parts[1]
         step = int(parts[2])
+    sizes = parse_definitions(define or ())
+    selection: dict[str, Any] = {"faults": faults or "", "config": config, "library": library or ()}
     if counterexample:
-        file = _find_counterexample(spec, instance, define, faults)
-    run = explorer(
-        spec,
-        instance,
-        parse_definitions(define or ()),
-        start=file,
-        step=step,
-        binding=binding,
-        faults=faults or "",
-    )
+        file = _get_counterexample(check(spec, instance, sizes, **selection))
+    run = explorer(spec, instance, sizes, start=file, step=step, binding=binding, **selection)
     if at:
         run.go(_parse_choices(at))
     if json:
@@ -157,6 +150,8 @@ def command(
         ("-i", instance),
         ("-D", define),
         ("--faults", faults),
+        ("--config", config),
+        ("--library", library),
         ("--from", start),
         ("--binding", binding),
     ]

@@ -23,6 +23,19 @@ from spectrace.report.text import ProgressLine
 Spec = Annotated[
     str, Argument(metavar="SPEC", help="A path, `-`, or the name of a shipped protocol.")
 ]
+SpecOrModule = Annotated[
+    str,
+    Argument(metavar="SPEC", help="A .spec or .tla file, `-`, or a shipped protocol's name."),
+]
+Config = Annotated[
+    str | None,
+    Option("--config", metavar="FILE", help="TLA+: the configuration (default: SPEC's .cfg)."),
+]
+Library = Annotated[
+    list[str] | None,
+    Option("--library", metavar="FOLDER", help="TLA+: also look for modules here."),
+]
+AllowWrites = Annotated[bool, Option("--allow-writes", help="TLA+: let the spec write files.")]
 Instance = Annotated[
     str | None,
     Option("--instance", "-i", metavar="NAME", help="The instance to use (default: the first)."),
@@ -123,6 +136,11 @@ def parse_limits(max_memory: str | None, time_limit: str | None) -> tuple[int | 
     max_bytes = parse_memory(max_memory) if max_memory else None
     seconds = parse_duration(time_limit) if time_limit else None
     return max_bytes, seconds
+
+
+def make_printer(aside: bool) -> Callable[[str], None]:
+    """A function that prints a line of a spec's own output; with `aside`, on stderr."""
+    return lambda line: print_lines([line], aside)
 
 
 def run_and_print(

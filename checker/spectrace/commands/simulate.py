@@ -7,17 +7,21 @@ from typing import Annotated
 
 from typer import Option
 
-from spectrace.checking.simulation import parse_weights, simulate
+from spectrace.checking.simulation import simulate
+from spectrace.checking.weights import parse_weights
 from spectrace.commands import options
 from spectrace.language.settings import parse_definitions
 from spectrace.report.output import is_stdout
 
 
 def command(
-    spec: options.Spec,
+    spec: options.SpecOrModule,
     instance: options.Instance = None,
     define: options.Defines = None,
     faults: options.Faults = None,
+    config: options.Config = None,
+    library: options.Library = None,
+    allow_writes: options.AllowWrites = False,
     traces: Annotated[int, Option("--traces", metavar="N", help="Number of walks.", min=1)] = 100,
     depth: Annotated[
         int, Option("--depth", metavar="D", help="Maximum length of a walk.", min=0)
@@ -64,6 +68,10 @@ def command(
         time_limit=seconds,
         faults=faults or "",
         weights=parse_weights(weight or ()),
+        config=config,
+        library=library or (),
+        allow_writes=allow_writes,
+        on_print=options.make_printer(aside or json or brief),
     )
     if output:
         files = result.save(output)

@@ -235,6 +235,10 @@ class Result(LazilyReported):
     """What the audit of `holds` covered; None without one."""
     error_kind: ErrorKind | None = field(default=None, repr=False)
     """The kind of evaluation error, if the verdict is `spec_fault`."""
+    generated_states: int | None = None
+    """For TLA+, what TLC calls "states generated": the transitions and the initial states."""
+    printed: list[str] = field(default_factory=list, repr=False)
+    """For TLA+, the first lines of output from `Print` and `PrintT`."""
 
     def __str__(self) -> str:
         return super().__str__() if self.reporter else repr(self)

@@ -2,17 +2,16 @@
 
 from __future__ import annotations
 
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import AuditSummary
 from spectrace.report.units import format_count
 
 
-def format_audit(instance: Instance, audit: AuditSummary) -> str:
+def format_audit(audit: AuditSummary, has_liveness: bool) -> str:
     """What the reference interpreter has confirmed, or why it has checked nothing."""
     limit = f"; stopped by the {audit.stopped_by} limit" if audit.stopped_by else ""
     if not audit.states:
         return f"not audited: no state fits into the budget, which --audit raises{limit}"
-    coverage = _format_coverage(audit) + _format_liveness(instance, audit)
+    coverage = _format_coverage(audit) + _format_liveness(audit, has_liveness)
     return f"audited: the reference interpreter agrees on {coverage}{limit}"
 
 
@@ -27,9 +26,9 @@ def _format_coverage(audit: AuditSummary) -> str:
     return f"{format_count(audit.states, 'state')} ({', '.join(sources)})"
 
 
-def _format_liveness(instance: Instance, audit: AuditSummary) -> str:
+def _format_liveness(audit: AuditSummary, has_liveness: bool) -> str:
     if audit.liveness:
         return ", and on liveness"
-    if instance.temporal or instance.refines_fairly:
+    if has_liveness:
         return "; liveness was not compared"
     return ""

@@ -139,15 +139,15 @@ class CheckReport(CommandResult):
     def lines(self) -> list[str]:
         self.explain()
         lines = self._summary()
-        lines += _paragraph(self.behaviour())
+        lines += paragraph(self.behaviour())
         lines += self.why()
         for name in self.witnesses:
-            lines += _paragraph(self._format_witness(name))
+            lines += paragraph(self._format_witness(name))
         if hint := suggest_next_step(self.instance, self.result):
-            lines += _paragraph([Text(f"hint: {hint}")])
+            lines += paragraph([Text(f"hint: {hint}")])
         for other in self._other_reports():
-            lines += _paragraph([text.format_headline(other.instance, other.result, self._scope)])
-            lines += _paragraph(other.behaviour())
+            lines += paragraph([text.format_headline(other.instance, other.result, self._scope)])
+            lines += paragraph(other.behaviour())
             lines += other.why()
         return to_lines(lines)
 
@@ -157,7 +157,8 @@ class CheckReport(CommandResult):
         result = self.result
         lines = text.format_verdict(instance, result, self._scope)
         if result.audit:
-            lines.append(Text("  " + format_audit(instance, result.audit)))
+            has_liveness = bool(instance.temporal or instance.refines_fairly)
+            lines.append(Text("  " + format_audit(result.audit, has_liveness)))
         lines += text.format_witnesses(result)
         if result.verdict is not Verdict.UNKNOWN:
             lines += text.format_expectation(instance.expect, self.problems, result)
@@ -177,7 +178,23 @@ class CheckReport(CommandResult):
 
     def why(self) -> text.Lines:
         """The explanation after an empty line, or nothing if there is none."""
-        return _paragraph(self._format_explanation())
+        return paragraph(self.explain()._format_explanation())
+
+    # ── for random walks ──
+
+    def title(self) -> Text:
+        return text.format_title(self.instance)
+
+    def format_sizes(self) -> str:
+        return text.format_sizes(self.instance)
+
+    def describe_walks(self) -> list[str]:
+        return text.describe_walks(self.instance, self.result)
+
+    def itf(self, trace: Trace, description: str) -> dict[str, Any]:
+        from spectrace.report.trace import to_itf  # slow to import
+
+        return to_itf(self.instance, trace, description)
 
     def _format_explanation(self) -> text.Lines:
         instance = self.instance
@@ -257,7 +274,6 @@ class CheckReport(CommandResult):
         instance = self.instance
         result = self.result
         encoder = JsonEncoder(instance)
-        exploring = result.seconds.get("explore", 0.0)
         witness = result.witness_traces.get(self.witnesses[0]) if self.witnesses else None
         is_comparable = instance.expect is not None and result.verdict is not Verdict.UNKNOWN
         return {
@@ -288,18 +304,10 @@ class CheckReport(CommandResult):
             "hint": suggest_next_step(instance, result),
             "deadlock_checked": self.deadlock,
             "stopped_by": None if result.stopped_by == "event" else result.stopped_by,
-            "limits": _limits_data(self.limits),
+            "limits": limits_data(self.limits),
             "engine": result.engine,
             "threads": self.threads,
-            "seconds": {
-                "compile": result.seconds.get("compile", 0.0),
-                "explore": exploring,
-                "total": self.total,
-            },
-            "cpu_seconds": result.cpu_seconds,
-            "states_per_second": result.distinct_states / exploring if exploring else None,
-            "peak_memory_bytes": result.peak_memory_bytes,
-            "bytes_per_state": result.bytes_per_state,
+            **cost_data(result, self.total),
             "fired": result.fired,
             "warnings": self._warnings(),
             "switched_off": result.switched_off,
@@ -320,13 +328,11 @@ class CheckReport(CommandResult):
     def reason_data(self) -> dict[str, Any] | None:
         """The explanation as JSON."""
         if self.reason:
-            return {"property": self.reason.text, **_reason_data(self.reason)}
+            return {"property": self.reason.text, **reason_data(self.reason)}
         if self.impossible:
             return _mismatch_data(self.instance, self.impossible)
         if self.stuck:
-            return {
-                "blocked": [{"who": b.who, "action": b.action, "why": b.why} for b in self.stuck]
-            }
+            return {"blocked": blocked_data(self.stuck)}
         if self.fault:
             return {
                 "where": self.fault.where,
@@ -336,7 +342,7 @@ class CheckReport(CommandResult):
         return None
 
 
-def _paragraph(lines: text.Lines) -> text.Lines:
+def paragraph(lines: text.Lines) -> text.Lines:
     """Puts an empty line before some lines, unless there are none."""
     return [Text(""), *lines] if lines else []
 
@@ -345,12 +351,30 @@ def _witness_heading(name: str, trace: Trace) -> str:
     return f"{name} is reached after {text.format_count(len(trace), 'step')}:"
 
 
-def _reason_data(reason: Reason) -> dict[str, Any]:
+def cost_data(result: Result, total: float) -> dict[str, Any]:
+    """The time and the memory of a search. `total`: the seconds of the whole request."""
+    compiling = result.seconds.get("compile", 0.0)
+    exploring = result.seconds.get("explore", 0.0)
     return {
+        "seconds": {"compile": compiling, "explore": exploring, "total": total},
+        "cpu_seconds": result.cpu_seconds,
+        "states_per_second": result.distinct_states / exploring if exploring else None,
+        "peak_memory_bytes": result.peak_memory_bytes,
+        "bytes_per_state": result.bytes_per_state,
+    }
+
+
+def blocked_data(actions: list[BlockedAction]) -> list[dict[str, Any]]:
+    return [{"who": b.who, "action": b.action, "why": b.why} for b in actions]
+
+
+def reason_data(reason: Reason) -> dict[str, Any]:
+    return {
+        **({"file": reason.file} if reason.file else {}),
         "line": reason.line and reason.line % LINES_PER_MODULE,
         "bindings": [list(binding) for binding in reason.bindings],
         "parts": [
-            {"text": p.text, "value": p.truth, "values": dict(p.values), **_reason_data(p)}
+            {"text": p.text, "value": p.truth, "values": dict(p.values), **reason_data(p)}
             for p in reason.parts
         ],
     }
@@ -368,7 +392,7 @@ def _mismatch_data(instance: Instance, mismatch: RefinementMismatch) -> dict[str
     }
 
 
-def _limits_data(limits: Limits) -> dict[str, Any]:
+def limits_data(limits: Limits) -> dict[str, Any]:
     values = {
         "max_states": limits.max_states,
         "max_depth": limits.max_depth,

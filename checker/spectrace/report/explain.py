@@ -45,6 +45,8 @@ class Reason:
     """The values of the quantified variables for which the `parts` hold."""
     parts: list[Reason] = field(default_factory=list)
     """The subconditions that decide it."""
+    file: str | None = None
+    """For TLA+, the file of `line` if it is not that of the root module."""
 
     @property
     def claim(self) -> str:

@@ -43,7 +43,8 @@ def _format_reason(reason: Reason, indent: str, outer_line: int | None) -> Itera
     """Yields `phase[a] == holding is true, as phase[a] = holding`, and below it its parts."""
     line = Text.assemble(indent, (reason.text, "" if indent else BOLD))
     if reason.line and reason.line != outer_line:
-        line.append(f" (line {line_name(reason.line)})", DIM)
+        file = f" of {reason.file}" if reason.file else ""
+        line.append(f" (line {line_name(reason.line)}{file})", DIM)
     line.append(" is ", DIM)
     if reason.truth:
         line.append("true", GOOD)
@@ -77,7 +78,7 @@ def format_refinement_mismatch(
         heading = Text(f"{mismatch.name} has no such initial state ({file}):", BOLD)
         return [heading, *format_state(display, mismatch.after)]
     lines = [Text(f"{mismatch.name} has no step like step {step_number} ({file}):", BOLD)]
-    lines += format_changes(display, mismatch.before, mismatch.after, INDENT)
+    lines += format_changes(display.changes(mismatch.before, mismatch.after), INDENT)
     for name, value in display.state(mismatch.after):
         if mismatch.before[name] == mismatch.after[name]:
             lines.append(Text.assemble(INDENT, name, (": ", DIM), value, (" as before", DIM)))

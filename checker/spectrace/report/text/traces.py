@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from rich.text import Text
 
 from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import State, Step, Trace
-from spectrace.report.display import LOOP_HEADING, REMOVED, STUTTERING, Display
+from spectrace.report.display import LOOP_HEADING, REMOVED, STUTTERING, Display, StateChange
 from spectrace.report.named_values import strip_names
 from spectrace.report.text.styles import BOLD, DIM, NEW_VALUE, WATCHED, Lines
 
@@ -44,58 +44,78 @@ def format_trace(
     """
     display = Display(instance)
     trace = strip_names(trace)
-
-    def as_details(lines: Lines) -> Lines:
-        return lines if head else [DetailText().append_text(line) for line in lines]
-
     first = [Text.assemble((head or "initially", BOLD)), *format_state(display, trace.initial)]
     if watched:
-        for text, value in watched.values(trace.initial):
-            first.append(Text.assemble(f"{INDENT}{text}: ", (value, WATCHED)))
+        first += format_watched_values(watched.values(trace.initial))
     if head:
         for name, value in display.hidden(trace.initial):
             first.append(Text(f"{INDENT}{name}: {value}"))
-    lines = as_details(first)
+    steps = [
+        (display.label(step, before), list(_format_effects(display, before, step, watched)))
+        for step, before in zip(trace.steps, trace.states, strict=False)
+    ]
+    return lay_out_trace(first, steps, trace.loop, has_details=not head)
 
-    digits = len(str(len(trace)))
-    indent = " " * digits + INDENT
-    before = trace.initial
-    for number, step in enumerate(trace.steps, 1):
-        if trace.loop == number - 1:
+
+def lay_out_trace(
+    first: Lines, steps: Sequence[tuple[str, Lines]], loop: int | None, has_details: bool = True
+) -> Lines:
+    """Numbers the steps, each given by its label and its effects, and marks the cycle of a lasso.
+
+    has_details: whether `--brief` may omit the first state and the effects.
+    """
+
+    def as_details(lines: Lines) -> Lines:
+        return [DetailText().append_text(line) for line in lines] if has_details else lines
+
+    lines = as_details(first)
+    digits = len(str(len(steps)))
+    indent = Text(" " * digits + INDENT)
+    for number, (label, effects) in enumerate(steps, 1):
+        if loop == number - 1:
             lines.append(Text(LOOP_HEADING, BOLD))
-        lines.append(_format_heading(number, digits, display.label(step, before)))
-        lines += as_details(list(_format_effects(display, before, step, watched, indent)))
-        before = step.state
-    if trace.loop == len(trace):
+        lines.append(_format_heading(number, digits, label))
+        lines += as_details([indent + line for line in effects])
+    if loop == len(steps):
         lines.append(Text(STUTTERING, BOLD))
     return lines
 
 
 def _format_effects(
-    display: Display, before: State, step: Step, watched: WatchedExpressions | None, indent: str
+    display: Display, before: State, step: Step, watched: WatchedExpressions | None
 ) -> Iterator[Text]:
     only_sends = step.kind == "byzantine" and display.instance.network == "set"
     if not only_sends and step.kind not in ("loss", "duplication"):  # else the label says it all
         for messages in display.all_sent(step.sent):
-            yield Text.assemble(indent, ("sends ", DIM), messages)
-        yield from format_changes(display, before, step.state, indent)
+            yield Text.assemble(("sends ", DIM), messages)
+        yield from format_changes(display.changes(before, step.state))
     if watched:
-        for change in watched.changes(before, step.state):
-            yield _format_change(indent, change.path, change.old, change.new, WATCHED)
+        yield from format_watched_changes(watched.changes(before, step.state))
+
+
+def format_watched_values(values: Iterable[tuple[str, str]]) -> Lines:
+    return [Text.assemble(f"{INDENT}{text}: ", (value, WATCHED)) for text, value in values]
+
+
+def format_watched_changes(changes: Iterable[StateChange]) -> Lines:
+    return [_format_change("", change.path, change.old, change.new, WATCHED) for change in changes]
 
 
 def format_state(display: Display, state: State) -> Lines:
     """A line for each variable."""
-    lines = [
-        Text.assemble(INDENT, name, (": ", DIM), value) for name, value in display.state(state)
-    ]
+    return format_values(display.state(state))
+
+
+def format_values(values: Iterable[tuple[str, str]]) -> Lines:
+    """A line for each name with its value."""
+    lines = [Text.assemble(INDENT, name, (": ", DIM), value) for name, value in values]
     return lines or [Text(f"{INDENT}(no variables)", DIM)]
 
 
-def format_changes(display: Display, old: State, new: State, indent: str) -> Lines:
+def format_changes(changes: Iterable[StateChange], indent: str = "") -> Lines:
     """A line for each location that differs between two states."""
     lines = []
-    for change in display.changes(old, new):
+    for change in changes:
         if change.short:
             lines.append(_format_change(indent, change.path, None, change.short))
         else:

@@ -37,6 +37,7 @@ STOPS = {  # by `Result.stopped_by`
     "time": "the time limit",
     "interrupt": "Ctrl-C",
     "disk": "a full disk or another storage error",
+    "exit": 'TLCSet("exit", TRUE)',
     "size": "a size that seems to be unbounded",
     "view": "the view, which may hide a witness",
     "bound": "the bound, beyond which infinite behaviours may continue",
@@ -55,7 +56,7 @@ class VerdictScope:
 
 def format_verdict(instance: Instance, result: Result, scope: VerdictScope) -> Lines:
     """The title, the verdict, its scope and its cost."""
-    details = [*format_scope(instance, result, scope), _format_cost(result, scope)]
+    details = [*format_scope(instance, result, scope), format_cost(result, scope.total)]
     return [
         format_title(instance),
         format_headline(instance, result, scope),
@@ -68,8 +69,13 @@ def format_verdict(instance: Instance, result: Result, scope: VerdictScope) -> L
 
 def format_headline(instance: Instance, result: Result, scope: VerdictScope) -> Text:
     """`violated: Consistent (shortest counterexample: 3 steps)`"""
+    return with_verdict(result, format_claim(instance, result, scope))
+
+
+def with_verdict(result: Result, claim: str) -> Text:
+    """Puts the verdict in front of a claim."""
     word = (f"{_verdict_word(result)}:", COLOURS.get(result.verdict, BAD))
-    return Text.assemble(word, " ", format_claim(instance, result, scope))
+    return Text.assemble(word, " ", claim)
 
 
 def _verdict_word(result: Result) -> str:
@@ -87,19 +93,23 @@ def format_claim(instance: Instance, result: Result, scope: VerdictScope) -> str
             message = result.message or "no reachable state is a witness"
             return f"{result.property} — {message}: {_format_coverage(instance, result)}"
         case Verdict.VIOLATED | Verdict.DEADLOCK | Verdict.SPEC_FAULT:
-            return f"{_name_failure(result)} ({_summarise_counterexample(instance, result)})"
+            return f"{name_failure(result)} ({_summarise_counterexample(instance, result)})"
     return format_unknown(instance, result)
 
 
 def format_unknown(instance: Instance, result: Result) -> str:
     """Why there is no verdict."""
+    return describe_stop(result, _format_states(instance, result))
+
+
+def describe_stop(result: Result, states: str) -> str:
+    """Why a search ended without a verdict. `states` says what it explored."""
     if result.stopped_by is None:
         return f"nothing was explored: {result.message}"
     cause = STOPS.get(result.stopped_by, result.stopped_by)
     if result.message:
         cause += f" ({result.message})"
-    explored = f"{_format_states(instance, result)} to depth {result.depth}"
-    return f"stopped by {cause}; no violation in {explored}, not exhaustive"
+    return f"stopped by {cause}; no violation in {states} to depth {result.depth}, not exhaustive"
 
 
 def format_properties(instance: Instance, scope: VerdictScope) -> str:
@@ -119,7 +129,7 @@ def format_properties(instance: Instance, scope: VerdictScope) -> str:
     return "; ".join(parts) or "no property to check"
 
 
-def _name_failure(result: Result) -> str:
+def name_failure(result: Result) -> str:
     """The violated property, the deadlock, or the evaluation error with its location."""
     if result.verdict is Verdict.DEADLOCK:
         return DEADLOCK
@@ -229,10 +239,11 @@ def _format_view_caveats(instance: Instance, result: Result) -> Iterator[str]:
         yield f"not checked: {', '.join(skipped)} (that needs an instance without a view)"
 
 
-def _format_cost(result: Result, scope: VerdictScope) -> str:
+def format_cost(result: Result, total: float) -> str:
+    """The time and the memory of a search. `total`: the seconds of the whole request."""
     compiling = result.seconds.get("compile", 0.0)
     exploring = result.seconds.get("explore", 0.0)
-    text = f"{format_seconds(scope.total)}: compiled in {format_seconds(compiling)}"
+    text = f"{format_seconds(total)}: compiled in {format_seconds(compiling)}"
     text += f", explored in {format_seconds(exploring)}"
     if exploring > 0.05 and result.distinct_states > 10_000:  # else the rate would be noise
         text += f" ({format_large_number(result.distinct_states / exploring)} states/s)"
@@ -293,16 +304,13 @@ def format_disabled_actions(instance: Instance, result: Result) -> Lines:
 def format_walk_failure(result: Result, summary: str) -> Lines:
     """The failure that a random walk found. `summary` gives the number and length of the walks."""
     steps = format_count(len(result.trace or ()), "step")
-    claim = f" {_name_failure(result)} (counterexample from a random walk: {steps})"
+    claim = f" {name_failure(result)} (counterexample from a random walk: {steps})"
     return [Text.assemble((f"{_verdict_word(result)}:", BAD), claim), Text(f"  {summary}")]
 
 
-def format_walk_success(summary: str, result: Result, instance: Instance) -> Lines:
-    """The report of random walks that found no failure."""
+def describe_walks(instance: Instance, result: Result) -> list[str]:
+    """What random walks without a failure have covered."""
     details = []
-    if result.stopped_by:
-        cause = STOPS.get(result.stopped_by, result.stopped_by)
-        details.append(f"stopped by {cause} before all walks were done")
     if conditions := format_conditions(instance):
         details.append(conditions)
     for name, depth in result.witnesses.items():
@@ -311,7 +319,14 @@ def format_walk_success(summary: str, result: Result, instance: Instance) -> Lin
         details.append(f"never taken: {', '.join(unused)}")
     if unreached := unreached_properties(instance, result):
         details.append(f"not reached: {', '.join(unreached)}")
-    details += skipped_lines(instance)
+    return [*details, *skipped_lines(instance)]
+
+
+def format_walks(summary: str, result: Result, details: list[str]) -> Lines:
+    """The headline of random walks that found no failure, above some details."""
+    if result.stopped_by:
+        cause = STOPS.get(result.stopped_by, result.stopped_by)
+        details = [f"stopped by {cause} before all walks were done", *details]
     claim = f" on {summary}; other behaviours were not checked"
     headline = Text.assemble(("nothing wrong seen", DOUBT), claim)
     return [headline, *(Text(f"  {line}") for line in details)]

@@ -15,6 +15,7 @@ from spectrace.engines.results import Limits, Trace
 from spectrace.language.settings import Size
 from spectrace.loading.api import bind_within
 from spectrace.loading.instances import locating_errors
+from spectrace.loading.tla_options import TlaOptions, find_tla_options
 from spectrace.report.named_values import strip_names
 from spectrace.report.trace import read_itf
 from spectrace.tools.explorer.session import Explorer
@@ -33,6 +34,8 @@ def explorer(
     step: int | None = None,
     binding: str | Path | Binding | None = None,
     faults: str | Sequence[str] = "",
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
 ) -> Explorer:
     """Starts a trace of an instance whose steps you choose.
 
@@ -49,30 +52,53 @@ def explorer(
         step: Resume after this step of `start`, or this line of a log. The default is the last.
         binding: How the lines of a log map to steps of the spec.
         faults: Faults to add to the instance.
+        config: For TLA+, the configuration; by default the `.cfg` with the name of the module.
+        library: For TLA+, folders with further modules.
 
     Raises what `bind` does, and UsageError.
     """
+    tla = find_tla_options(locals())
     if step is not None and (start is None or step < 0):
         raise UsageError(f"step={step!r}: it must be the number of a step or line of `start`")
+    if tla:
+        return _explore_module(tla, start, step)
     bound, _ = bind_within(spec, instance, sizes, Limits(), faults)
     if start is None:
         return Explorer(bound)
     if isinstance(start, Trace):
-        run = Explorer(bound)
-        start = strip_names(start)
-        run._begin(start.initial)
-        for taken in start.steps[:step]:
-            run._follow(taken.state, None)
-        return run
+        return _follow_trace(Explorer(bound), strip_names(start), step)
     from spectrace.conformance.logs.lines import Log
     from spectrace.conformance.validation.itf import is_itf
 
     if binding is None and is_itf(Log(str(start))):
-        data = read_itf(load_bytes(Path(start)), str(start))
-        if step is not None:
-            data["states"] = data["states"][: step + 1]
-        return Explorer(bound).replay(data)
+        return _follow_file(Explorer(bound), start, step)
     from spectrace.tools.explorer.logs import explore_from_log
 
     with locating_errors(bound.model, given=True):
         return explore_from_log(bound.model, str(start), step, binding, instance)
+
+
+def _explore_module(
+    tla: TlaOptions, start: Trace | str | Path | None, step: int | None
+) -> Explorer:
+    from spectrace.loading.tla import OpenModel
+    from spectrace.tools.explorer.tla import TlaExplorer
+
+    run = TlaExplorer(OpenModel(tla))
+    if isinstance(start, Trace):
+        return _follow_trace(run, start, step)
+    return run if start is None else _follow_file(run, start, step)
+
+
+def _follow_trace(run: Explorer, trace: Trace, step: int | None) -> Explorer:
+    run._begin(trace.initial)
+    for taken in trace.steps[:step]:
+        run._follow(taken.state, None)
+    return run
+
+
+def _follow_file(run: Explorer, file: str | Path, step: int | None) -> Explorer:
+    data = read_itf(load_bytes(Path(file)), str(file))
+    if step is not None:
+        data["states"] = data["states"][: step + 1]
+    return run.replay(data)

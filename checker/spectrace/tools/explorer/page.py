@@ -9,13 +9,11 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from spectrace.report.diagrams.diagram import diagram_from_trace
 from spectrace.report.diagrams.document import html_document, render_header
 from spectrace.report.diagrams.layout import SCREEN_WIDTH, DiagramLayout
 from spectrace.report.diagrams.notation import format_change
 from spectrace.report.diagrams.page import render_table, script_data
 from spectrace.report.diagrams.text import escape_invisible, truncate
-from spectrace.report.text import format_sizes
 from spectrace.tools.explorer.session import EnabledStep, Explorer, PropertyValue
 
 STEP_LIST_WIDTH = 370  # pixels
@@ -52,14 +50,14 @@ def render_page(explorer: Explorer, token: str, command: str) -> str:
         token: The secret that the script must send with each request.
         command: The command line that opens the same spec again.
     """
-    instance = explorer.instance
-    title = f"{instance.model.name} · {instance.name}"
-    sizes = format_sizes(instance)
+    spec, instance = explorer.names
+    title = f"{spec} · {instance}"
+    sizes = explorer.sizes_text()
     body = [*render_header(title, [sizes] if sizes else []), BODY]
     data = {
         "token": token,
         "call": escape_invisible(command),
-        "name": f"{instance.model.name}.itf.json",
+        "name": f"{spec}.itf.json",
     }
     style = read_asset("explore.css")
     return html_document(title, style, body, data, read_asset("explore.js"), has_server=True)
@@ -67,10 +65,10 @@ def render_page(explorer: Explorer, token: str, command: str) -> str:
 
 def render_view(explorer: Explorer) -> dict[str, Any]:
     """What the page shows: the trace so far, the state, and the steps that are enabled in it."""
-    diagram = diagram_from_trace(explorer.instance, explorer._trace, title="", begin=explorer.begin)
+    diagram = explorer.diagram(title="", begin=explorer.begin)
     layout = DiagramLayout(diagram, SCREEN_WIDTH - STEP_LIST_WIDTH)
     trace = script_data(layout)
-    hidden = explorer.display.hidden(explorer._state)
+    hidden = explorer.network()
     blocked = [(", ".join(row.who), row.action, row.why) for row in explorer.blocked]
     return {
         "choices": explorer.choices,

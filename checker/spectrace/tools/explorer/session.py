@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from itertools import islice
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import msgspec
 
@@ -42,9 +42,12 @@ from spectrace.report.display import Display, StateChange
 from spectrace.report.explain import Explainer
 from spectrace.report.names import TraceNamer
 from spectrace.report.stuck import BlockedAction, StuckStateExplainer
-from spectrace.report.text import format_count, format_reason, format_title
+from spectrace.report.text import format_count, format_reason, format_sizes
 from spectrace.report.trace import JsonEncoder, states_from_itf, to_itf
 from spectrace.sizing.widening import with_unlimited_capacities
+
+if TYPE_CHECKING:
+    from spectrace.report.diagrams.diagram import Diagram
 
 MAX_LISTED = 2_000  # initial states, or steps from one state
 MAX_CACHED_STATES = 500  # whose enabled steps are kept
@@ -102,11 +105,13 @@ class Explorer:
     ) -> None:
         self.instance = with_unlimited_capacities(instance)
         self.display = Display(self.instance)
-        self.begin = begin
         if starts is None:
-            self.starts = list(islice(initial_states(self.instance), MAX_LISTED))
-        else:
-            self.starts = list(starts)
+            starts = list(islice(initial_states(self.instance), MAX_LISTED))
+        self._open(starts, begin)
+
+    def _open(self, starts: Sequence[State], begin: str) -> None:
+        self.begin = begin
+        self.starts = list(starts)
         if not self.starts:
             raise UsageError(f"{self._title} has no initial state")
         self.choices: list[int] = [0]
@@ -143,8 +148,13 @@ class Explorer:
         return Trace(self._states[0], tuple(self._steps))
 
     @property
+    def names(self) -> tuple[str, str]:
+        """The names of the spec and of the instance."""
+        return self.instance.model.name, self.instance.name
+
+    @property
     def _title(self) -> str:
-        return f"{self.instance.model.name} · {self.instance.name}"
+        return " · ".join(self.names)
 
     @cached_property
     def _namer(self) -> TraceNamer:
@@ -172,14 +182,18 @@ class Explorer:
         if key not in self._enabled_cache:
             if len(self._enabled_cache) >= MAX_CACHED_STATES:
                 self._enabled_cache.clear()
-            steps = []
+            steps: list[EnabledStep] = []
             complete = False
-            with _stop_at_limits():
-                for action, outcome in islice(outcomes(self.instance, self._state), MAX_LISTED):
-                    steps.append(self._describe_step(action, outcome))
+            with stop_at_limits():
+                self._find_steps(steps)
                 complete = len(steps) < MAX_LISTED
             self._enabled_cache[key] = (steps, complete)
         return self._enabled_cache[key]
+
+    def _find_steps(self, steps: list[EnabledStep]) -> None:
+        """Appends to a list, which is of use even if a limit interrupts this."""
+        for action, outcome in islice(outcomes(self.instance, self._state), MAX_LISTED):
+            steps.append(self._describe_step(action, outcome))
 
     def _describe_step(self, action: Transition, outcome: ActionOutcome) -> EnabledStep:
         before = self._state
@@ -202,7 +216,7 @@ class Explorer:
     @property
     def blocked(self) -> list[BlockedAction]:
         """For each disabled action, the first guard that is false."""
-        with _stop_at_limits():
+        with stop_at_limits():
             return StuckStateExplainer(self.instance).blocked(self._state)
         return []
 
@@ -214,7 +228,7 @@ class Explorer:
         """
         properties = [p for p in self.instance.properties if p.kind != "step" or self._steps]
         values = []
-        with _stop_at_limits():
+        with stop_at_limits():
             for prop in properties:
                 values.append(self._evaluate_property(prop))
         for prop in properties[len(values) :]:
@@ -337,13 +351,16 @@ class Explorer:
     def replay(self, data: dict[str, Any]) -> Explorer:
         """Takes the steps of an ITF object. Raises UsageError if the instance has no such trace."""
         arguments.convert_argument('data["states"]', data.get("states"), list[dict[str, Any]])
-        states = states_from_itf(self.instance, data)
+        states = self._read_states(data)
         self._begin(states[0] if states else {})
         for state, encoded in zip(states[1:], data["states"][1:], strict=True):
             meta = encoded.get("#meta")
             label = meta.get("label") if isinstance(meta, dict) else None
             self._follow(state, label if isinstance(label, str) else None)
         return self
+
+    def _read_states(self, data: dict[str, Any]) -> list[State]:
+        return states_from_itf(self.instance, data)
 
     def _follow(self, values: State, label: str | None) -> None:
         """Takes a step to a state with these values, preferably one with this label."""
@@ -359,7 +376,7 @@ class Explorer:
         for name in values:
             if name not in self.starts[0]:
                 raise UsageError(
-                    f"the trace has a variable `{name}` that {self.instance.model.name} lacks",
+                    f"the trace has a variable `{name}` that {self.names[0]} lacks",
                     "is it from another spec or instance?",
                 )
         if len(self.starts) == MAX_LISTED and not any(_has_values(s, values) for s in self.starts):
@@ -367,8 +384,7 @@ class Explorer:
                 suppress(TimeLimitExceeded),
                 enforce_deadline(time.perf_counter() + EVALUATION_SECONDS),
             ):
-                matches = (s for s in initial_states(self.instance) if _has_values(s, values))
-                self.starts.extend(islice(matches, 1))
+                self._find_unlisted_start(values)
         for index, start in enumerate(self.starts):
             if _has_values(start, values):
                 self.go([index])
@@ -376,7 +392,35 @@ class Explorer:
         hint = "is it from another instance? -i selects one"
         raise UsageError("the trace does not begin in an initial state", hint)
 
+    def _find_unlisted_start(self, wanted: State) -> None:
+        """Adds the first initial state with these values to `starts`."""
+        matches = (s for s in initial_states(self.instance) if _has_values(s, wanted))
+        self.starts.extend(islice(matches, 1))
+
     # ── output ──
+
+    def sizes_text(self) -> str:
+        """`RM = 3, max_ballot = 2`"""
+        return format_sizes(self.instance)
+
+    def diagram(self, **fields: Any) -> Diagram:
+        """The diagram of the trace so far. `fields` are further fields of the `Diagram`."""
+        from spectrace.report.diagrams.diagram import diagram_from_trace
+
+        return diagram_from_trace(self.instance, self._trace, **fields)
+
+    def network(self) -> list[tuple[str, str]]:
+        """The messages in transit and the budgets of faults, as text."""
+        return list(self.display.hidden(self._state))
+
+    def _format_state(self) -> list[tuple[str, str]]:
+        return list(self.display.state(self._state))
+
+    def _state_data(self) -> dict[str, Any]:
+        return JsonEncoder(self.instance).state(self._state)
+
+    def _itf_data(self) -> dict[str, Any]:
+        return to_itf(self.instance, self._trace)
 
     @arguments.validate_arguments
     def save(self, file: str | Path) -> None:
@@ -387,17 +431,18 @@ class Explorer:
 
     def itf(self) -> str:
         """The trace as the text of an ITF file."""
-        encoded = msgspec.json.encode(to_itf(self.instance, self._trace))
+        encoded = msgspec.json.encode(self._itf_data())
         return msgspec.json.format(encoded, indent=1).decode() + "\n"
 
     def data(self) -> dict[str, Any]:
         """The current state and the next steps, as `spectrace explore --json` prints them."""
+        spec, instance = self.names
         return {
-            "spec": self.instance.model.name,
-            "instance": self.instance.name,
+            "spec": spec,
+            "instance": instance,
             "choices": self.choices,
             "steps": self.labels,
-            "state": JsonEncoder(self.instance).state(self._state),
+            "state": self._state_data(),
             "next": [
                 {
                     "step": index,
@@ -418,9 +463,10 @@ class Explorer:
 
     def lines(self) -> list[str]:
         """The state, its violations, the enabled steps, and why the other actions are disabled."""
-        lines = [format_title(self.instance).plain]
+        sizes = self.sizes_text()
+        lines = [f"{self._title} ({sizes})" if sizes else self._title]
         lines.append(f"after {format_count(len(self), 'step')}" if self._steps else self.begin)
-        for name, value in (*self.display.state(self._state), *self.display.hidden(self._state)):
+        for name, value in (*self._format_state(), *self.network()):
             lines.append(f"    {name}: {value}")
 
         violated = [p for p in self.properties if p.kind != "reachable" and not p.holds]
@@ -442,10 +488,9 @@ class Explorer:
 
     def html(self) -> str:
         """A page that shows the trace so far."""
-        from spectrace.report.diagrams.diagram import diagram_from_trace
         from spectrace.report.diagrams.page import render_html
 
-        return render_html(diagram_from_trace(self.instance, self._trace, title=self._title))
+        return render_html(self.diagram(title=self._title))
 
     def __str__(self) -> str:
         return "\n".join(self.lines())
@@ -462,7 +507,7 @@ deepen_methods(Explorer)
 
 
 @contextmanager
-def _stop_at_limits() -> Iterator[None]:
+def stop_at_limits() -> Iterator[None]:
     """Abandons a block, without an error, when it takes too much time or memory."""
     deadline = time.perf_counter() + EVALUATION_SECONDS
     with (
@@ -473,7 +518,7 @@ def _stop_at_limits() -> Iterator[None]:
 
 
 def _has_values(state: State, values: State) -> bool:
-    return all(state[name] == value for name, value in values.items())
+    return values.items() <= state.items()
 
 
 def _summarise_effect(move: EnabledStep) -> str:

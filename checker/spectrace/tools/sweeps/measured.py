@@ -224,7 +224,8 @@ MESSAGE_FIGURES = ("messages", "most_messages", "delays")
 
 
 def _measure_simulate(model: Model, run: SweepRun) -> Row:
-    from spectrace.checking.simulation import parse_weights, simulate
+    from spectrace.checking.simulation import simulate
+    from spectrace.checking.weights import parse_weights
 
     settings = {
         **run.settings,
@@ -256,7 +257,7 @@ def _measure_simulate(model: Model, run: SweepRun) -> Row:
 
 def _read_weights(value: Any) -> str:
     """Validates a comma-separated list of --weight values."""
-    from spectrace.checking.simulation import parse_weights
+    from spectrace.checking.weights import parse_weights
 
     parse_weights(split_commas(read_text(value)))
     return str(value)

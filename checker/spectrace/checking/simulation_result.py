@@ -1,0 +1,188 @@
+"""The result of `spectrace simulate`."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, overload
+
+import msgspec
+from rich.text import Text
+
+from spectrace.base import arguments
+from spectrace.base.command_result import CommandResult, to_lines
+from spectrace.base.spec_files import write
+from spectrace.engines.results import Result, Trace, Verdict
+from spectrace.report import text as report
+from spectrace.report.check import CheckReport
+
+if TYPE_CHECKING:
+    from spectrace.report.untyped.check import UntypedReport
+
+# The JSON keys that are the same as for `check`.
+SHARED_KEYS = (
+    "spec",
+    "file",
+    "instance",
+    "sizes",
+    "property",
+    "message",
+    "place",
+    "fired",
+    "witnesses",
+    "bound",
+    "faults",
+    "trace",
+    "reason",
+    "stopped_by",
+)
+
+
+class Walks(Sequence[Trace]):
+    """A lazy sequence of traces: each is built on access."""
+
+    def __init__(self, number: int, build: Callable[[int], Trace]) -> None:
+        self._number = number
+        self._build = build
+
+    def __len__(self) -> int:
+        return self._number
+
+    @overload
+    def __getitem__(self, at: int) -> Trace: ...
+    @overload
+    def __getitem__(self, at: slice) -> list[Trace]: ...
+    def __getitem__(self, at: int | slice) -> Trace | list[Trace]:
+        chosen = range(self._number)[at]
+        return self._build(chosen) if isinstance(chosen, int) else [self._build(n) for n in chosen]
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, Sequence) and list(self) == list(other)
+
+    __hash__ = None  # type: ignore[assignment]
+
+    def __add__(self, other: Sequence[Trace]) -> list[Trace]:
+        return [*self, *other]
+
+    def __radd__(self, other: Sequence[Trace]) -> list[Trace]:
+        return [*other, *self]
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        """Copies and pickles as a plain list."""
+        return list, (list(self),)
+
+
+@dataclass
+class Simulation(CommandResult):
+    """The result of random walks.
+
+    result: has the trace of the failing walk, or else the verdict "unknown". Its text, data and
+        exit code are those of the simulation.
+    traces: all walks, up to the failing one. Each is built on access.
+    """
+
+    seed: int
+    result: Result
+    traces: Sequence[Trace] = field(repr=False)
+    report: CheckReport | UntypedReport = field(kw_only=True, repr=False)
+    files: list[str] = field(default_factory=list)
+
+    @property
+    def trace(self) -> Trace | None:
+        """The failing walk, if there is one."""
+        return self.result.trace
+
+    @property
+    def steps(self) -> int:
+        """The steps of all walks."""
+        return self.result.transitions
+
+    @property
+    def verdict(self) -> str:  # type: ignore[override]
+        """The verdict of the failing walk, or "nothing_found"."""
+        return self.result.verdict.value if self.wrong else "nothing_found"
+
+    @property
+    def wrong(self) -> bool:
+        return self.result.verdict is not Verdict.UNKNOWN
+
+    @property
+    def exit(self) -> int:
+        if self.wrong or self.result.stopped_by or self.result.message:
+            return self.report.exit
+        return 0
+
+    def lines(self) -> list[str]:
+        result = self.result
+        files = self.files
+        summary = (
+            f"{report.format_count(len(self.traces), 'random walk')}, "
+            f"{report.format_count(self.steps, 'step')}, seed {self.seed}"
+        )
+        lines = [self.report.title()]
+        if self.wrong:
+            lines += report.format_walk_failure(result, summary)
+        else:
+            lines += report.format_walks(summary, result, self.report.describe_walks())
+            if result.message:
+                lines.append(Text(f"  {result.message}"))
+        if files:
+            last = f" … {files[-1]}" if len(files) > 1 else ""
+            lines.append(Text(f"  wrote {files[0]}{last}"))
+        if result.trace is not None:
+            lines += [Text(""), *self.report.behaviour()]
+        return to_lines(lines + self.report.why())
+
+    def data(self) -> dict[str, Any]:
+        common = self.report.data()
+        return {
+            "verdict": self.verdict,
+            **{k: common[k] for k in SHARED_KEYS},
+            "seed": self.seed,
+            "traces": len(self.traces),
+            "steps": self.steps,
+            "depth": self.result.depth,
+            "files": self.files,
+            "seconds": self.total,
+        }
+
+    def draw(self, form: str = "html") -> str:
+        from spectrace.report.diagrams.formats import render_diagram
+
+        # The report's headline is that of an exhaustive search, which a walk is not.
+        diagram = self.report.picture()
+        diagram.claim = str(self.lines()[1])
+        diagram.facts = [self.report.format_sizes()]
+        return render_diagram(diagram, form)
+
+    def pictured(self) -> bool:
+        return self.report.pictured()
+
+    @arguments.validate_arguments
+    def save(self, output: str | Path) -> list[str]:
+        """Writes the walk with a violation, or else all walks, as ITF files.
+
+        Returns their names.
+        """
+        output = Path(output)
+        trace = self.result.trace
+        selected = [trace] if trace is not None else self.traces
+        is_single = len(selected) == 1 or str(output) == "-"
+        files = [
+            output if is_single else _add_number(output, n) for n in range(1, len(selected) + 1)
+        ]
+        for file, trace in zip(files, selected, strict=True):
+            write(file, self._format_itf(trace))
+        return [str(f) for f in files]
+
+    def _format_itf(self, trace: Trace) -> str:
+        data = self.report.itf(trace, f"a random walk, seed {self.seed}")
+        return msgspec.json.format(msgspec.json.encode(data), indent=1).decode() + "\n"
+
+
+def _add_number(path: Path, n: int) -> Path:
+    """`walk.itf.json` → `walk-3.itf.json`"""
+    stem, dot, end = path.name.partition(".")
+    # `write` reports that this is a folder
+    return path.with_name(f"{stem}-{n}{dot}{end}") if path.name else path

@@ -1,0 +1,1 @@
+"""`check` and `simulate` for TLA+ modules with their configurations."""

@@ -1,0 +1,160 @@
+"""Searches a TLA+ model: chooses the engine, and then checks what needs the whole search."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator
+from contextlib import AbstractContextManager, nullcontext
+from dataclasses import replace
+from typing import cast
+
+from spectrace.checking.options import SearchOptions
+from spectrace.checking.tla.conclusion import Conclusion
+from spectrace.checking.tla.liveness import check_liveness
+from spectrace.core.semantics.meter import Meter
+from spectrace.core.untyped.errors import EvaluationError
+from spectrace.core.untyped.terms import walk
+from spectrace.engines.python import untyped as reference
+from spectrace.engines.results import Result, Verdict
+from spectrace.engines.untyped_replay import Behaviour, Failure, FailureKind, Inspector
+from spectrace.loading.tla import OpenModel
+
+# The reference search may do about as much work as compiling would cost. Work is counted and not
+# timed, so the same engine gives the answer in every run.
+TRIAL_UNITS = 300_000
+TRIAL_UNITS_PER_TERM = 100
+
+
+class ModelSearch:
+    """One check of a model whose assumptions hold. `end` is its deadline."""
+
+    def __init__(self, opened: OpenModel, options: SearchOptions, end: float | None) -> None:
+        self.opened = opened
+        self.model = opened.model
+        self.evaluator = opened.evaluator
+        self.inspector = Inspector(self.model, self.evaluator)
+        self.options = options
+        self.end = end
+
+    def run(self) -> Conclusion:
+        """Raises UsageError, AuditError."""
+        if self.model.init is None:
+            return Conclusion(Result(Verdict.HOLDS, generated_states=0, engine="python"))
+        conclusion = self._search()
+        result = conclusion.result
+        is_whole = result.stopped_by is None
+        result.symmetry = self.model.symmetry is not None
+        result.viewed = self.model.view is not None
+        result.exhaustive = is_whole and not (result.cut or result.excluded or result.viewed)
+        if conclusion.failure is None and result.stopped_by in (None, "exit"):
+            with self._within_limits(conclusion):
+                self._check_postconditions(conclusion)
+        if is_whole:
+            result.warnings += self._warn(result)
+        return conclusion
+
+    def _search(self) -> Conclusion:
+        return self._search_with_reference()
+
+    def _describe(self) -> dict[str, object]:
+        """The settings that must be the same to resume a search."""
+        return {
+            "spec": self.model.name,
+            **self.opened.options.constants,
+            "symmetry": self.options.symmetry,
+            "deadlocks": self.options.deadlock,
+        }
+
+    # ── the reference search ──
+
+    def _may_try_reference(self) -> bool:
+        options = self.options
+        is_saved = options.save is not None or options.resume is not None
+        assert self.model.next
+        # A search that is abandoned must leave nothing behind.
+        may_write = self.opened.options.allow_writes and self.model.next.has_effects
+        return options.engine == "auto" and not is_saved and not may_write
+
+    def _try_reference(self) -> Conclusion | None:
+        """The conclusion of the reference search, unless that takes longer than compiling."""
+        model = self.model
+        formulas = (*model.invariants, *model.action_properties, *model.temporal_properties)
+        roots = [model.init, model.next, *(formula.term for formula in formulas)]
+        size = sum(1 for _ in walk(filter(None, roots)))
+        meter = Meter(TRIAL_UNITS + TRIAL_UNITS_PER_TERM * size)
+        context = self.evaluator.context
+        settings = context.options
+        registers = dict(context.registers)
+        lines: list[str] = []
+        context.options = replace(settings, print=lines.append)
+        try:
+            conclusion = self._search_with_reference(meter)
+        finally:
+            context.options = settings
+        if conclusion.result.stopped_by == "work":
+            context.registers = registers
+            return None
+        for line in lines:
+            self.opened.print_line(line)
+        return conclusion
+
+    def _search_with_reference(self, meter: Meter | None = None) -> Conclusion:
+        limits = self.options.limits
+        settings = reference.UntypedSearchOptions(
+            max_states=limits.max_states,
+            max_depth=limits.max_depth,
+            progress=self.options.progress,
+            keep_graph=bool(self.model.temporal_properties),
+        )
+        conclusion = Conclusion(Result(Verdict.UNKNOWN, generated_states=0, engine="python"))
+        started = time.perf_counter()
+        cpu_started = time.process_time()
+        with self._within_limits(conclusion), meter.running() if meter else nullcontext():
+            found = reference.search(self.evaluator, settings)
+            self._record(conclusion, found)
+        if conclusion.holds:
+            check_liveness(self.evaluator, found, conclusion, self.options, self.end)
+        conclusion.result.seconds = {"explore": time.perf_counter() - started}
+        conclusion.result.cpu_seconds = time.process_time() - cpu_started
+        return conclusion
+
+    def _record(self, conclusion: Conclusion, found: reference.UntypedSearchResult) -> None:
+        conclusion.result = conclusion.result.with_(
+            verdict=Verdict.HOLDS if found.outcome == "complete" else Verdict.UNKNOWN,
+            distinct_states=found.distinct,
+            generated_states=found.generated,
+            transitions=found.generated - found.initial_generated,
+            depth=found.depth,
+            cut=found.cut,
+            stopped_by=found.stopped_by,
+            fired={action.name: found.fired[action.name] for action in self.model.actions},
+            levels=found.levels[:-1] if found.stopped_by else found.levels,
+        )
+        if found.outcome in ("complete", "limit"):
+            return
+        trace = found.trace
+        behaviour = Behaviour(trace[0].state, tuple(trace[1:])) if trace else None
+        kind = cast(FailureKind, found.outcome)
+        conclusion.failure = Failure(kind, behaviour, found.violated, found.error)
+        conclusion.result.stopped_by = "event"
+
+    # ── after the search ──
+
+    def _within_limits(self, conclusion: Conclusion) -> AbstractContextManager[None]:
+        return conclusion.within_limits(self.end, self.options.limits.max_memory)
+
+    def _check_postconditions(self, conclusion: Conclusion) -> None:
+        for formula in self.model.postconditions:
+            try:
+                if not self.evaluator.holds(formula.term):
+                    conclusion.failure = Failure("postcondition", formula=formula)
+                    return
+            except EvaluationError as error:
+                conclusion.failure = Failure("postcondition", formula=formula, error=error)
+                return
+
+    def _warn(self, result: Result) -> Iterator[str]:
+        if not result.distinct_states:
+            yield "there is no initial state within the constraints, so nothing was explored"
+        elif unused := [name for name, times in result.fired.items() if not times]:
+            yield f"never enabled: {', '.join(unused)}"

@@ -1,0 +1,229 @@
+"""Checks single states and steps of a TLA+ model with the reference evaluator.
+
+Replay, the audit, random walks and the explorer all judge by these rules, which are TLC's. A
+`level` is what `TLCGet("level")` gives: 1 for an initial state.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from itertools import pairwise
+from typing import Literal
+
+from spectrace.core.untyped.errors import EvaluationError
+from spectrace.core.untyped.evaluator import Evaluator, Step
+from spectrace.core.untyped.model import Formula, Model
+from spectrace.core.untyped.values import State
+
+FailureKind = Literal[
+    "invariant",
+    "initial_property",
+    "action_property",
+    "temporal_property",
+    "postcondition",
+    "deadlock",
+    "error",
+]
+
+
+@dataclass(frozen=True)
+class Behaviour:
+    """An initial state and steps from it."""
+
+    initial: State
+    steps: tuple[Step, ...] = ()
+    loop: int | None = None
+    """For a lasso, the number of steps before the cycle; all of them if it ends by stuttering."""
+
+    @property
+    def states(self) -> list[State]:
+        return [self.initial, *(step.state for step in self.steps)]
+
+    @property
+    def last(self) -> State:
+        return self.steps[-1].state if self.steps else self.initial
+
+    @property
+    def level(self) -> int:
+        """The level of the last state."""
+        return len(self.steps) + 1
+
+    def then(self, step: Step) -> Behaviour:
+        return Behaviour(self.initial, (*self.steps, step))
+
+
+@dataclass(frozen=True)
+class Failure:
+    """What is wrong at the end of a behaviour."""
+
+    kind: FailureKind
+    behaviour: Behaviour | None = None
+    """None for a postcondition, and for an error in the initial predicate."""
+    formula: Formula | None = None
+    """What is false, or could not be evaluated."""
+    error: EvaluationError | None = None
+
+
+@dataclass(frozen=True)
+class Expansion:
+    """The steps from one state."""
+
+    steps: Sequence[Step] = ()
+    """Those that the constraints allow, with duplicates."""
+    cut: Sequence[Step] = ()
+    """The others."""
+    failure: Failure | None = None
+
+
+class ReplayError(Exception):
+    """The reference evaluator does not confirm what an engine found."""
+
+
+@contextmanager
+def rehearse(evaluator: Evaluator) -> Iterator[None]:
+    """Evaluates in a block without output, and then restores the registers of `TLCSet`."""
+    context = evaluator.context
+    options = context.options
+    registers = dict(context.registers)
+    context.options = replace(options, quiet=True)
+    try:
+        with evaluator.session():
+            yield
+    finally:
+        context.options = options
+        context.registers = registers
+
+
+def silence(evaluator: Evaluator) -> Evaluator:
+    """Ends the output of an evaluator, which from now on only repeats what it has evaluated."""
+    evaluator.context.options = replace(evaluator.context.options, quiet=True)
+    return evaluator
+
+
+class Inspector:
+    """Evaluates the properties and constraints of a model along behaviours."""
+
+    def __init__(self, model: Model, evaluator: Evaluator) -> None:
+        self.model = model
+        self.evaluator = evaluator
+
+    def list_initial(self) -> list[State]:
+        """All initial states, also those outside the constraints. Raises EvaluationError."""
+        return list(dict.fromkeys(self.evaluator.initial_states()))
+
+    def list_steps(self, state: State, level: int) -> list[Step]:
+        """All steps, also those that a constraint cuts. Raises EvaluationError."""
+        self.evaluator.level = level
+        return self.evaluator.successors(state)
+
+    def allows_state(self, state: State, level: int) -> bool:
+        """Does a state satisfy the constraints? Raises EvaluationError."""
+        self.evaluator.level = level
+        return all(self.evaluator.holds(each.term, state) for each in self.model.constraints)
+
+    def allows_step(self, before: State, after: State, level: int) -> bool:
+        """Does a step from this level satisfy all constraints? Raises EvaluationError."""
+        if not self.allows_state(after, level + 1):
+            return False
+        self.evaluator.level = level
+        constraints = self.model.action_constraints
+        return all(self.evaluator.holds(each.term, before, after) for each in constraints)
+
+    def check_state(self, behaviour: Behaviour, level: int | None = None) -> Failure | None:
+        """Checks the last state. `level` is its level, if the behaviour is not a whole one."""
+        level = level or behaviour.level
+        self.evaluator.level = level
+        failure = self._check("invariant", self.model.invariants, behaviour.last)
+        if failure is None and level == 1:
+            failure = self._check("initial_property", self.model.initial_properties, behaviour.last)
+        return failure and replace(failure, behaviour=behaviour)
+
+    def expand(self, behaviour: Behaviour, level: int | None = None) -> Expansion:
+        """Checks the steps from the last state, and the invariants in states that are cut."""
+        level = level or behaviour.level
+        state = behaviour.last
+        allowed: list[Step] = []
+        cut: list[Step] = []
+        try:
+            for step in self.list_steps(state, level):
+                is_allowed = self.allows_step(state, step.state, level)
+                (allowed if is_allowed else cut).append(step)
+                if failure := self._check_step(state, step.state, level, is_allowed):
+                    return Expansion(failure=replace(failure, behaviour=behaviour.then(step)))
+        except EvaluationError as error:
+            return Expansion(failure=Failure("error", behaviour, error=error))
+        if self.model.check_deadlock and not allowed and not cut:
+            return Expansion(failure=Failure("deadlock", behaviour))
+        return Expansion(allowed, cut)
+
+    def _check_step(
+        self, before: State, after: State, level: int, is_allowed: bool
+    ) -> Failure | None:
+        if not is_allowed:
+            self.evaluator.level = level + 1
+            if failure := self._check("invariant", self.model.invariants, after):
+                return failure
+        self.evaluator.level = level
+        return self._check("action_property", self.model.action_properties, before, after)
+
+    def _check(
+        self, kind: FailureKind, formulas: Iterable[Formula], *states: State
+    ) -> Failure | None:
+        for formula in formulas:
+            try:
+                if not self.evaluator.holds(formula.term, *states):
+                    return Failure(kind, formula=formula)
+            except EvaluationError as error:
+                return Failure("error", formula=formula, error=error)
+        return None
+
+    # ── replay ──
+
+    def replay(self, states: Sequence[State]) -> Behaviour:
+        """The behaviour with these states. Raises ReplayError and EvaluationError."""
+        if states[0] not in self.list_initial():
+            raise ReplayError("its first state is not initial")
+        steps: list[Step] = []
+        for level, (before, after) in enumerate(pairwise(states), 1):
+            matches = [step for step in self.list_steps(before, level) if step.state == after]
+            if matches:
+                steps.append(matches[0])
+            elif before != after:
+                raise ReplayError(f"no action takes its step {level}")
+        return Behaviour(states[0], tuple(steps))
+
+    def replay_lasso(self, states: Sequence[State], loop: int) -> Behaviour:
+        """The behaviour in which `states[loop]` follows the last state. Raises as `replay` does."""
+        stem = self.replay(states[: loop + 1])
+        if all(state == stem.last for state in states[loop:]):
+            return replace(stem, loop=len(stem.steps))
+        return replace(self.replay([*states, states[loop]]), loop=len(stem.steps))
+
+    def find_failure(self, states: Sequence[State]) -> Failure:
+        """What is wrong at the end of these states; without any, in the initial predicate.
+
+        Raises ReplayError if nothing is.
+        """
+        try:
+            failure = self._check_end(states) if states else self._check_start()
+        except EvaluationError as error:
+            raise ReplayError(f"one of its steps fails: {error.text}") from None
+        if failure is None:
+            raise ReplayError("nothing is wrong at its end")
+        return failure
+
+    def _check_end(self, states: Sequence[State]) -> Failure | None:
+        behaviour = self.replay(states)
+        return self.check_state(behaviour) or self.expand(behaviour).failure
+
+    def _check_start(self) -> Failure | None:
+        try:
+            for state in self.list_initial():
+                self.allows_state(state, 1)
+                if failure := self.check_state(Behaviour(state)):
+                    return failure
+        except EvaluationError as error:
+            return Failure("error", error=error)
+        return None

@@ -1,0 +1,90 @@
+"""Loads a TLA+ model, and checks its assumptions."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from spectrace.base.errors import AssumptionFails, BindError
+from spectrace.core.untyped.errors import EvaluationError, UnsupportedOperator
+from spectrace.core.untyped.evaluator import Evaluator, EvaluatorOptions
+from spectrace.core.untyped.model import Formula, Model
+from spectrace.core.untyped.terms import Location, Term
+from spectrace.engines.untyped_replay import silence
+from spectrace.language.tla.load import load
+from spectrace.loading.tla_options import TlaOptions
+from spectrace.report.explain import format_pairs
+from spectrace.report.untyped.errors import locate_error
+from spectrace.report.untyped.explain import Scope, UntypedExplainer
+
+MAX_PRINTED = 1_000  # lines of output that a result keeps
+
+
+class OpenModel:
+    """A model with its evaluator. Creating it raises UsageError and SpecErrors.
+
+    symmetry, deadlock: False overrides the configuration.
+    """
+
+    def __init__(
+        self, options: TlaOptions, *, symmetry: bool = True, deadlock: bool = True, seed: int = 0
+    ) -> None:
+        self.options = options
+        self._module = load(
+            options.module, options.config, options.library, constants=options.constants
+        )
+        model = self._module.model
+        self.model = replace(
+            model,
+            symmetry=model.symmetry if symmetry else None,
+            check_deadlock=model.check_deadlock and deadlock,
+        )
+        self.printed: list[str] = []  # the first lines of output
+        settings = EvaluatorOptions(self.print_line, options.allow_writes, seed)
+        self.evaluator = Evaluator(self.model, settings)
+
+    def print_line(self, line: str) -> None:
+        if len(self.printed) < MAX_PRINTED:
+            self.printed.append(line)
+        if self.options.on_print:
+            self.options.on_print(line)
+
+    def parse(self, expression: str) -> Term:
+        """An expression in the scope of the root module. Raises SpecErrors."""
+        return self._module.expression(expression)
+
+    def check_assumptions(self) -> None:
+        """Raises AssumptionFails."""
+        for assumption in self.model.assumptions:
+            _check_assumption(self.model, self.evaluator, assumption)
+
+
+def _check_assumption(model: Model, evaluator: Evaluator, assumption: Formula) -> None:
+    name = f"the assumption {assumption.name}" if assumption.name else "an assumption"
+    try:
+        if evaluator.holds(assumption.term):
+            return
+    except EvaluationError as error:
+        reject_unsupported(error)
+        failure = AssumptionFails(f"{name} cannot be evaluated: {error.text}", hint=error.hint)
+        raise _locate(failure, [*locate_error(error), assumption.location][0]) from None
+    explainer = UntypedExplainer(model, silence(evaluator))
+    reason = explainer.explain(replace(assumption, name=""), Scope())
+    *_, leaf = reason.leaves()
+    hint = leaf.claim
+    if values := reason.leaf_values():
+        hint += f", as {format_pairs(values)}"
+    raise _locate(AssumptionFails(f"{name} is false", hint=hint), assumption.location)
+
+
+def reject_unsupported(error: EvaluationError) -> None:
+    """Raises BindError if an error is no fault of the spec, but something that is not supported."""
+    if isinstance(error, UnsupportedOperator):
+        failure = BindError(error.text, hint=error.hint)
+        locations = locate_error(error)
+        raise _locate(failure, locations[0]) if locations else failure from None
+
+
+def _locate(error: BindError, location: Location) -> BindError:
+    error.source = location.source
+    error.span = location.span
+    return error

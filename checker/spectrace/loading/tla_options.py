@@ -1,0 +1,98 @@
+"""Which TLA+ model is meant, and what it may do. This module imports no part of the TLA+ input."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+from spectrace.base.errors import UsageError
+from spectrace.base.spec_files import find_configured_module, is_tla
+
+LIBRARY_VARIABLE = "TLA_PATH"
+NOT_FOR_TLA = {  # a keyword of the library: its flag, and what to do instead
+    "instance": ("--instance", "--config selects a configuration"),
+    "faults": ("--faults", "write the faults as actions of the module"),
+    "reduce": ("--reduce", "SYMMETRY and VIEW in the configuration merge states"),
+    "witnesses": ("--witness", "check the negation of the condition as an INVARIANT"),
+    "crosscheck": ("--crosscheck", "--audit compares the search with the reference evaluator"),
+    "ray": ("--ray", "--threads uses several cores of one machine"),
+    "binding": ("--binding", "check a log with a trace spec that reads it"),
+}
+ONLY_FOR_TLA = {"config": "--config", "library": "--library", "allow_writes": "--allow-writes"}
+
+
+@dataclass(frozen=True)
+class TlaOptions:
+    """A module, and how it is loaded and evaluated."""
+
+    module: Path
+    config: Path | None = None
+    """By default the `.cfg` with the name of the module."""
+    library: tuple[Path, ...] = ()
+    """Folders with further modules."""
+    constants: Mapping[str, str] = field(default_factory=dict)
+    """Values that replace those of the configuration, in its syntax."""
+    allow_writes: bool = False
+    on_print: Callable[[str], None] | None = None
+    """Gets each line of `Print` and `PrintT`."""
+
+    def flags(self) -> list[str]:
+        """The words of a command line that select this model."""
+        words = [str(self.module)]
+        if self.config:
+            words += ["--config", str(self.config)]
+        for folder in self.library:
+            words += ["--library", str(folder)]
+        for name, value in self.constants.items():
+            words += ["-D", f"{name}={value}"]
+        return words
+
+
+def find_tla_options(arguments: Mapping[str, Any]) -> TlaOptions | None:
+    """The options among the arguments of a library function; None if the spec is not TLA+.
+
+    Raises UsageError for an argument that does not apply to the language of the spec.
+    """
+    spec = arguments["spec"]
+    if not is_tla(spec):
+        for name, flag in ONLY_FOR_TLA.items():
+            if arguments.get(name):
+                raise UsageError(f"{flag} is only for TLA+ modules, which end in .tla")
+        return None
+    for name, (flag, hint) in NOT_FOR_TLA.items():
+        if arguments.get(name):
+            raise UsageError(f"{flag} does not work for TLA+", hint)
+    module = Path(spec)
+    config = arguments.get("config")
+    if module.suffix.lower() == ".cfg":
+        if config:
+            raise UsageError(f"{spec} is a configuration", "name the module, which ends in .tla")
+        config = module
+        module = find_configured_module(module) or module.with_suffix(".tla")
+    sizes = arguments.get("sizes") or {}
+    return TlaOptions(
+        module=module,
+        config=Path(config) if config else None,
+        library=_list_library(arguments.get("library") or ()),
+        constants={name: _format_constant(value) for name, value in sizes.items()},
+        allow_writes=bool(arguments.get("allow_writes")),
+        on_print=arguments.get("on_print"),
+    )
+
+
+def _list_library(given: str | Path | list[str | Path]) -> tuple[Path, ...]:
+    entries = [given] if isinstance(given, str | Path) else given
+    folders = [part for entry in entries for part in str(entry).split(os.pathsep) if part]
+    for folder in folders:
+        if not os.path.isdir(folder):
+            hint = "unpack the modules of a jar into a folder" if folder.endswith(".jar") else None
+            raise UsageError(f"--library {folder}: it is not a folder", hint)
+    folders += filter(os.path.isdir, os.environ.get(LIBRARY_VARIABLE, "").split(os.pathsep))
+    return tuple(map(Path, folders))
+
+
+def _format_constant(value: int | bool | str) -> str:
+    return str(value).upper() if isinstance(value, bool) else str(value)
