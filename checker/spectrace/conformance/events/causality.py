@@ -78,6 +78,22 @@ class CausalOrder:
         if self.skipped_counts or self.skipped_ids:
             self.misordered |= self._was_skipped(event)
 
+    def take_at_once(self, event: LogEvent) -> bool:
+        """Lets an event with a clock happen if it waits for nothing. No event may be queued.
+
+        That is `add` and `take` without the queues, for logs that are in order.
+        """
+        if not event.clock or self.skipped_counts:
+            return False
+        own = str(event.node)
+        for node, count in event.clock.items():
+            if self.last.get(node, 0) < count and node != own:
+                return False
+        self.read += 1
+        event.finished = True
+        self._advance_clock(event)
+        return True
+
     def note_skipped_causes(self, event: LogEvent) -> None:
         """Remembers what an event waits for, as it is taken although more events are to come."""
         if self.by == "pairs" and self.received:
@@ -136,44 +152,48 @@ class CausalOrder:
     def _advance_clock(self, event: LogEvent) -> None:
         """Checks and records an event's clock, and wakes the events that wait for it."""
         node = str(event.node)
-        count = event.clock[str(event.node)]
-        _top(self.own[node])
-        if node in self.last and count <= self.last[node]:
+        clock = event.clock
+        count = clock[node]
+        if queued := self.own.get(node):
+            _top(queued)
+        before = self.last.get(node)
+        if before is not None and count <= before:
             event.clock_error = (
-                f"the vector clock of {node} does not advance: it is {count}, "
-                f"after {self.last[node]}"
+                f"the vector clock of {node} does not advance: it is {count}, after {before}"
             )
-        elif (before := self.last.get(node)) is not None and count > before + 1:
+        elif before is not None and count > before + 1:
             self.gaps.append(
                 f"{event.place}: the vector clock of {node} is {count}, "
                 f"but was {before} in its previous line"
             )
-        if not self.forgets:
-            event.clock_error = event.clock_error or _clock_behind(
-                event.clock, self.clocks.get(node, {}), "as in the previous event of its node"
-            )
+        if before is not None and not self.forgets and not event.clock_error:
+            reason = "as in the previous event of its node"
+            event.clock_error = _clock_behind(clock, self.clocks[node], reason)
         self.last[node] = count
-        self.clocks[node] = event.clock
+        self.clocks[node] = clock
         if self.sent and self.received:
-            self._check_message_clock(event, self.received(event.data))
-            event.sent_ids = tuple(self.sent(event.data))
-            for (
-                message_id
-            ) in event.sent_ids:  # of several sends of one id, a receipt need only know the first
-                if message_id not in self.ids:
-                    self.ids.add(message_id)
-                    self.message_clocks[message_id] = event.clock
+            if (received_id := self.received(event.data)) is not MISSING:
+                self._check_message_clock(event, received_id)
+            if sent_ids := self.sent(event.data):
+                self._note_sends(event, sent_ids)
         waiting = self.for_count.get(node)
         while waiting and waiting[0][0] <= count:
             self._register(heappop(waiting)[2])
 
     def _check_message_clock(self, event: LogEvent, message_id: Any) -> None:
-        sent_at = self.message_clocks.pop(message_id, {})
-        event.clock_error = event.clock_error or _clock_behind(
-            event.clock, sent_at, "as in the event that sent the message"
-        )
-        if message_id is not MISSING and message_id not in self.ids:
+        sent_at = self.message_clocks.pop(message_id, None)
+        if sent_at and not event.clock_error:
+            reason = "as in the event that sent the message"
+            event.clock_error = _clock_behind(event.clock, sent_at, reason)
+        if message_id not in self.ids:
             event.unsent_id = message_id
+
+    def _note_sends(self, event: LogEvent, message_ids: list[Any]) -> None:
+        event.sent_ids = tuple(message_ids)
+        for message_id in message_ids:
+            if message_id not in self.ids:  # of several sends, a receipt need only know the first
+                self.ids.add(message_id)
+                self.message_clocks[message_id] = event.clock
 
     def first(self) -> LogEvent | None:
         """The next event that is ready: the earliest by time, then the first that was read."""

@@ -110,4 +110,4 @@ def _event(group: _OpenGroup) -> LogEvent:
 def make_hashable(x: Any) -> Any:
     if x is MISSING:
         return None
-    return str(x) if isinstance(x, list | dict) else x
+    return str(x) if isinstance(x, (list, dict)) else x

@@ -21,6 +21,7 @@ from spectrace.conformance.events.compiler import (
     NAMED,
     FieldDefinitions,
     Formula,
+    keys_of,
     parse_expression,
 )
 from spectrace.conformance.events.functions import MISSING, ExpressionBudget
@@ -57,12 +58,12 @@ def get(base: Any, key: Any) -> Any:
 
     The common cases avoid exceptions, which are slow.
     """
+    if type(base) is dict and type(key) is str:
+        return base.get(key, MISSING)
     if base is MISSING:
         return MISSING
     if type(base) is list and type(key) is int:
         return base[key] if -len(base) <= key < len(base) else MISSING
-    if type(base) is dict and type(key) is str:
-        return base.get(key, MISSING)
     try:
         return base[key]
     except (KeyError, IndexError, TypeError):
@@ -73,7 +74,7 @@ def key_of(x: Any) -> Any:
     """A value as a dict key: null counts as missing, lists and objects become strings."""
     if x is None:
         return MISSING
-    return str(x) if isinstance(x, list | dict) else x
+    return str(x) if isinstance(x, (list, dict)) else x
 
 
 class FieldCompiler:
@@ -138,6 +139,8 @@ class FieldCompiler:
         if not isinstance(text, str):
             return lambda _: text
         code, is_costly = self.codes.get(text) or self._code(self._parse(text, near), text, near)
+        if shortcut := self._shortcut(text):
+            return shortcut
         value = self._guard(code)
         if not is_costly:
             return value
@@ -153,6 +156,25 @@ class FieldCompiler:
                 raise ExpressionTooCostly(error.text) from None
 
         return evaluate_within_budget
+
+    def _shortcut(self, text: str) -> Getter | None:
+        """A faster function for the commonest forms: `a`, `a.b`, `a == 'text'` and `has(a)`."""
+        tree = _parse_cached(text)
+        match keys_of(tree, self.names, {}):
+            case (str(key),):
+                return lambda fields: fields.get(key, MISSING)
+            case (str(key), str(part)):
+                return lambda fields: get(fields.get(key, MISSING), part)
+        match tree:
+            case ast.Compare(left, [ast.Eq()], [ast.Constant(str(wanted))]):
+                match keys_of(left, self.names, {}):
+                    case (str(key),):
+                        return lambda fields: fields.get(key) == wanted
+            case ast.Call(ast.Name("has"), [argument], []):
+                match keys_of(argument, self.names, {}):
+                    case (str(key),):
+                        return lambda fields: fields.get(key, MISSING) is not MISSING
+        return None
 
     def _locate_error(self, why: UsageError, near: Any) -> UsageError:
         return self.file.error(why.text, near, why.hint) if self.file else why
@@ -183,6 +205,9 @@ class FieldCompiler:
                 return MISSING
 
         return value
+
+
+_parse_cached = lru_cache(maxsize=1024)(parse_expression)
 
 
 @lru_cache(maxsize=16)

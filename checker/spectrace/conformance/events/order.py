@@ -21,6 +21,7 @@ from spectrace.conformance.logs.lines import Log, LogLine
 from spectrace.conformance.logs.times import TimeReader
 
 DECIMAL = re.compile(r"-?\d+(\.\d+)?", re.ASCII)
+INTEGERS = frozenset([int, bool])
 MAX_READ_AHEAD = 20_000  # events read ahead to find the next one
 
 
@@ -83,7 +84,8 @@ class Ordering:
         statements: Statements = {}
         for n, e in enumerate(ordered):
             e.seq = n
-            e.conflict = self.agreement.conflict(e, statements)
+            if self.agreement.rules:
+                e.conflict = self.agreement.conflict(e, statements)
             if self.only_ties:
                 e.deadline = e.time
             yield e
@@ -138,7 +140,7 @@ class Ordering:
         clock = self.clock(event.lines[-1].data)
         if clock is MISSING or event.node is None:
             return {}
-        if not isinstance(clock, dict) or not all(isinstance(n, int) for n in clock.values()):
+        if not isinstance(clock, dict) or not INTEGERS.issuperset(map(type, clock.values())):
             raise UsageError(
                 f"{event.place}: `{self.binding.order.clock}` is not a vector clock: "
                 "an object with a number for each node"
@@ -185,6 +187,13 @@ class Ordering:
         live = list(enumerate(streams))
         by_node = self.kind == "pairs" or self.binding.order.shuffled
         while True:
+            if len(live) == 1 and not causal.waiting and not self.by_time:
+                n, stream = live[0]
+                for first in stream:
+                    if not causal.take_at_once(first):
+                        causal.add(first, first.node if by_node else n)
+                        break
+                    yield first
             if self.by_time:  # the next event of each file is needed to compare times
                 for n, s in live:
                     if not causal.waits(n) and (head := next(s, None)) is not None:
@@ -281,7 +290,7 @@ def message_ids(
 
     def sent_ids(data: Fields) -> list[Any]:
         items = get_items(data)
-        if not isinstance(items, list):
+        if not items or not isinstance(items, list):
             return []
         ids = [key_of(get_sent_id({**data, item_name: item})) for item in items]
         return [x for x in ids if x is not MISSING]

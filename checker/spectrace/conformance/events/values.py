@@ -21,6 +21,9 @@ from spectrace.core.typed.values import REST, Bag, Id, Map, Rec, Sparse, Value
 
 NUMBER = re.compile(r"-?\d{1,400}", re.ASCII)  # some programs write numbers as strings
 DECIMAL = re.compile(r"-?\d{1,400}(\.\d{1,400})?([eE][+-]?\d\d?)?", re.ASCII)
+MAX_CACHED = 1000  # values for each field
+
+FieldReader = Callable[[Any, Any], Value]
 
 
 class UnreadableValue(Exception):
@@ -82,6 +85,27 @@ class Decoder:
             raise kind(f"{event.place}: `{text}`: {why}", why.hint) from None
         self.readable_fields.add(text)
         return value
+
+    def field_reader(self, t: types.Type, text: str) -> FieldReader:
+        """`field` for one field, as a faster function of the event and the JSON value."""
+        cache: dict[Any, Value] = {}
+        is_number = isinstance(t, types.Int) and t.name not in self.written
+        readable_fields = self.readable_fields
+
+        def read_field(event: Any, encoded: Any) -> Value:
+            kind = type(encoded)
+            if kind is str or kind is bool or encoded is None:  # numbers would collide: True == 1
+                if encoded in cache:
+                    return cache[encoded]
+                value = self.field(event, t, encoded, text)
+                if len(cache) < MAX_CACHED:
+                    cache[encoded] = value
+                return value
+            if kind is int and is_number and text in readable_fields:
+                return encoded
+            return self.field(event, t, encoded, text)
+
+        return read_field
 
     def _reader(self, t: types.Type) -> Callable[[Any], Value]:
         """A reader for one type, with fast paths for the common cases."""

@@ -14,7 +14,7 @@ from functools import lru_cache
 from math import prod
 
 from spectrace.base.errors import UsageError
-from spectrace.base.fast_dataclass import Same
+from spectrace.base.fast_dataclass import Same, dataclass
 from spectrace.base.source import line_name
 from spectrace.conformance.monitor.layered import MIN_LAYERED_KEYS, layer_large_maps
 from spectrace.core.semantics.interpreter import ActionOutcome, Env, EvaluationError, State
@@ -23,7 +23,7 @@ from spectrace.core.typed.instance import Instance, MessageType, Transition
 from spectrace.core.typed.ir import Expr, Fit, Require, base_name
 from spectrace.core.typed.subtyping import is_subtype
 from spectrace.core.typed.traversal import free_names
-from spectrace.core.typed.types import card, values
+from spectrace.core.typed.types import MapOf, card, values
 from spectrace.core.typed.values import Rec, Value
 from spectrace.engines.python.compiled import CompiledInstance
 from spectrace.engines.python.module import INDENT, DomainTooLarge, GeneratedModule
@@ -32,6 +32,14 @@ from spectrace.engines.python.source import StatementWriter
 MAX_VALUES = 4096  # the most values to try for parameters that an event does not give
 
 Valuation = Callable[[State, State | None, Env], Value]
+
+
+@dataclass(frozen=True)
+class StepOutcome(ActionOutcome):
+    """An outcome with the branches that led to it."""
+
+    branches: int = 0
+    """As in engines/python/branches.py."""
 
 
 class TooManyOpenValues(Exception):
@@ -106,7 +114,9 @@ class Valuations:
 @lru_cache(maxsize=16)
 def _compile_actions(instance: Same[Instance], network_outside: bool) -> CompiledInstance:
     """The compiled actions, for all searches in an instance."""
-    return CompiledInstance(replace(instance.value, properties=(), bound=None), log=network_outside)
+    return CompiledInstance(
+        replace(instance.value, properties=(), bound=None), log=network_outside, branches=True
+    )
 
 
 class StepRunner(Valuations):
@@ -145,14 +155,18 @@ class StepRunner(Valuations):
         # the network variables from which messages are discarded
         self.discarding = () if network_outside else tuple(nets)
         self.has_large_maps = any(
-            n >= MIN_LAYERED_KEYS for n in instance.sizes.values() if isinstance(n, int)
+            isinstance(var.type, MapOf) and card(var.type.key) >= MIN_LAYERED_KEYS
+            for var in instance.vars.values()
         )
+        # In the coverage of a run, the bits of the actions follow those of the branches.
+        first_bit = 2 * len(self.compiled.module.branch_bits or ())
+        self.action_bits = {id(a): 1 << i for i, a in enumerate(instance.actions, first_bit)}
         # `require` or `choose` → how often it refused a step
         self.refusals: Counter[int] = Counter()
 
     def outcomes(
         self, action: Transition, given: Env, message: Rec | None, state: State
-    ) -> Iterator[ActionOutcome]:
+    ) -> Iterator[StepOutcome]:
         """All outcomes of an action in a state. An outcome that faults has no state.
 
         `given`: parameters and choices, by their names in the spec.
@@ -161,14 +175,14 @@ class StepRunner(Valuations):
         step = self.steps[id(action)]
         for choices, _, result in self.compiled.run_all(step, state, given, message):
             if isinstance(result, EvaluationError):
-                yield ActionOutcome(None, choices, message, (), result)
+                yield StepOutcome(None, choices, message, (), result)
             elif isinstance(result, int):
                 self.refusals[result] += 1
             else:
-                successor, sent = result
+                successor, sent, branches = result
                 if self.has_large_maps:
                     successor = layer_large_maps(successor)
-                yield ActionOutcome(successor, choices, message, tuple(sent))
+                yield StepOutcome(successor, choices, message, tuple(sent), None, branches)
 
     def deliverable(self, state: State, m: MessageType, receiver: Value) -> Iterable[Rec]:
         """The messages of a kind that a receiver (None: any) can take now, in any order."""

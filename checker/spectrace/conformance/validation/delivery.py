@@ -361,7 +361,7 @@ class Delivery:
             return frozenset()
         return old.to if isinstance(old, AddressedMessage) else None
 
-    def _update(self, messages: MessagesInFlight, add: MessagesById, gone: Any) -> MessagesInFlight:
+    def update(self, messages: MessagesInFlight, add: MessagesById, gone: Any) -> MessagesInFlight:
         """The messages in flight after some were sent and one was received."""
         if self.inferred and gone is not MISSING and (received := messages.get(gone)) is not None:
             messages = messages.changed({Delivered("id", gone): received})
@@ -378,17 +378,19 @@ class Delivery:
             return messages
         return messages.changed(add, gone if leaves else None)
 
+    def gone(self, decoded: DecodedEvent, taken: bool) -> Any:
+        """The id that leaves the network with an event; MISSING if none does."""
+        if decoded.received and taken and not self.set_network and not self.duplicates:
+            return decoded.received.id
+        return MISSING
+
     def after(
         self, config: Config, decoded: DecodedEvent, progress: EventProgress
     ) -> Iterator[MessagesInFlight]:
         """The messages in flight after an event, for each assignment of ids to those sent."""
-        gone = (
-            decoded.received.id
-            if decoded.received and progress.taken and not self.set_network and not self.duplicates
-            else MISSING
-        )
+        gone = self.gone(decoded, progress.taken)
         if decoded.sent is None:
-            yield self._update(config.in_flight, {}, gone)
+            yield self.update(config.in_flight, {}, gone)
             return
         any_way = False
         for add in find_matchings(
@@ -409,7 +411,7 @@ class Delivery:
                 MISSING,
             )
             if twice is MISSING:
-                yield self._update(config.in_flight, add, gone)
+                yield self.update(config.in_flight, add, gone)
             else:
                 self.note(
                     RejectionNote(

@@ -17,13 +17,13 @@ from spectrace.base.arguments import suggest_name
 from spectrace.conformance.events.binding import Binding
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
-from spectrace.conformance.events.values import Decoder, UnreadableValue
+from spectrace.conformance.events.values import Decoder, FieldReader, UnreadableValue
 from spectrace.core.typed.instance import Instance, MessageType
 from spectrace.core.typed.types import Type
 from spectrace.core.typed.values import Rec, Value
 
 
-@dataclass
+@dataclass(slots=True)
 class MessagePattern:
     """What is known of a message: its kind, and some values by position in the full record."""
 
@@ -31,7 +31,12 @@ class MessagePattern:
     known: dict[int, Value]
 
     def fits(self, m: Rec) -> bool:
-        return m.name == self.message.name and all(m.values[i] == v for i, v in self.known.items())
+        if m.name != self.message.name:
+            return False
+        for i, value in self.known.items():  # noqa: SIM110  # `all` takes twice as long
+            if m.values[i] != value:
+                return False
+        return True
 
     def whole(self) -> Rec | None:
         """The message itself, if all its values are known."""
@@ -63,7 +68,7 @@ class AddressedMessage(Rec):
         return addressed
 
 
-@dataclass
+@dataclass(slots=True)
 class ReceivedLine:
     """What an event says about the message it received.
 
@@ -78,7 +83,7 @@ class ReceivedLine:
     sender: Identities = None
 
 
-@dataclass
+@dataclass(slots=True)
 class SentLine:
     """What an event says about a message it sent.
 
@@ -122,6 +127,14 @@ class MessageReader:
         self.message = self.reader.read(r.message)
         self.id = self._optional(r.id)
         self.sender = self._optional(r.sender)
+        self._receiver_readers = {
+            name: decoder.field_reader(m.to, str(s.to))
+            for name, m in instance.messages.items()
+            if m.to
+        }
+        self._cached_identities: dict[Any, Identities] = {}
+        # if only the id tells which message is received: the sender → what `_read_origin` returns
+        self._origins: dict[Any, tuple[list[MessagePattern], Identities]] = {}
         self.sends = s.each != "[]"  # lines report what they send
         # ids link each receipt to its send
         self.paired = self.sends and s.id is not None and r.id is not None
@@ -137,7 +150,7 @@ class MessageReader:
 
     def _kind(
         self, name: str, m: MessageType
-    ) -> tuple[Getter, list[tuple[int, Type, Getter, str]]]:
+    ) -> tuple[Getter, list[tuple[int, Getter, FieldReader]]]:
         given = dict(self.binding.message.get(name, {}))
         when = given.pop("when", f'"{name}" in [type, message, name, kind]')
         names = [n for n, _ in m.payload.fields]
@@ -149,15 +162,11 @@ class MessageReader:
                 unknown[0],
                 suggest_name(unknown[0], names) or have,
             )
-        fields = [
-            (
-                i,
-                t,
-                self.reader.read(given[n]) if n in given else self.reader.field(n),
-                str(given.get(n, n)),
-            )
-            for i, (n, t) in enumerate(m.payload.fields)
-        ]
+        fields = []
+        for i, (field, t) in enumerate(m.payload.fields):
+            getter = self.reader.read(given[field]) if field in given else self.reader.field(field)
+            text = f"{given.get(field, field)} of {name}"
+            fields.append((i, getter, self.decoder.field_reader(t, text)))
         return self.reader.read(when), fields
 
     # ── reading ──
@@ -168,24 +177,34 @@ class MessageReader:
         """
         if not self.when(e.data):
             return None
-        patterns = self._patterns(e, self.message(e.data), self.binding.receive.message)
-        if self.sender is not None:
-            for p in patterns:
-                self._add_address(
-                    e,
-                    p,
-                    p.message.sender,
-                    -1,
-                    self.sender(e.data),
-                    str(self.binding.receive.sender),
-                )
-        mid = key_of(self.id(e.data)) if self.id else MISSING
-        sender = (
-            self._identities(self.process_types, self.sender(e.data))
-            if self.sender and not any(p.message.sender for p in patterns)
-            else None
+        raw_sender = self.sender(e.data) if self.sender else MISSING
+        is_by_id = self.binding.receive.message == "missing" and (
+            raw_sender is MISSING or type(raw_sender) is str
         )
-        return ReceivedLine(patterns, mid, self.binding.receive.open, sender) if patterns else None
+        origin = self._origins.get(raw_sender) if is_by_id else None
+        if origin is None:
+            origin = self._read_origin(e, raw_sender)
+            if is_by_id:
+                self._origins[raw_sender] = origin
+        patterns, sender = origin
+        if not patterns:
+            return None
+        message_id = key_of(self.id(e.data)) if self.id else MISSING
+        return ReceivedLine(patterns, message_id, self.binding.receive.open, sender)
+
+    def _read_origin(self, e: LogEvent, raw_sender: Any) -> tuple[list[MessagePattern], Identities]:
+        """The patterns of a received message, and its sender if these have none."""
+        patterns = self._patterns(e, self.message(e.data), self.binding.receive.message)
+        if raw_sender is MISSING:
+            return patterns, None
+        has_sender = False
+        for pattern in patterns:
+            if t := pattern.message.sender:
+                text = str(self.binding.receive.sender)
+                last = len(pattern.message.full.fields) - 1
+                pattern.known[last] = self.decoder.field(e, t, raw_sender, text)
+                has_sender = True
+        return patterns, None if has_sender else self._identities(None, raw_sender)
 
     def sent(self, e: LogEvent) -> list[SentLine] | None:
         """What an event says about the messages it sent; None if it says nothing."""
@@ -194,27 +213,29 @@ class MessageReader:
         items = self.each(e.data)
         if not isinstance(items, list):
             return None
-        out = []
+        lines = []
         for item in items:
             data = {**e.data, self.binding.send.as_: item}
             patterns = self._patterns(e, self.sent_message(data), self.binding.send.message)
             if not patterns:
                 continue
-            to: Identities = None
-            if self.sent_to is not None:
-                for p in patterns:
-                    at = len(p.message.payload.fields)
-                    self._add_address(
-                        e, p, p.message.to, at, self.sent_to(data), str(self.binding.send.to)
-                    )
-                if self.paired and not any(p.message.to for p in patterns):
-                    to = self._identities(
-                        set().union(*(self.receiver_types[p.message.name] for p in patterns)),
-                        self.sent_to(data),
-                    )
-            mid = key_of(self.sent_id(data)) if self.sent_id else MISSING
-            out.append(SentLine(patterns, mid, bool(self.lost(data)), to))
-        return out
+            to = self._read_receiver(e, patterns, self.sent_to(data)) if self.sent_to else None
+            message_id = key_of(self.sent_id(data)) if self.sent_id else MISSING
+            lines.append(SentLine(patterns, message_id, bool(self.lost(data)), to))
+        return lines
+
+    def _read_receiver(self, e: LogEvent, patterns: list[MessagePattern], raw: Any) -> Identities:
+        """Adds the receiver to the patterns that have one. If none has, it is returned."""
+        if raw is MISSING:
+            return None
+        has_receiver = False
+        for pattern in patterns:
+            if read := self._receiver_readers.get(pattern.message.name):
+                pattern.known[len(pattern.message.payload.fields)] = read(e, raw)
+                has_receiver = True
+        if has_receiver or not self.paired:
+            return None
+        return self._identities(tuple([pattern.message.name for pattern in patterns]), raw)
 
     def _receiver_types(self, message: str | None) -> set[Type]:
         """The types of the processes that receive a message (None: of all processes)."""
@@ -225,40 +246,37 @@ class MessageReader:
             if message is None or (a.receive and a.receive.message == message)
         }
 
-    def _identities(self, types: set[Type], raw: Any) -> Identities:
-        """The identities that a field may name, if any."""
-        identities = set()
-        for t in types if raw is not MISSING else ():
-            with suppress(UnreadableValue):
-                identities.add(self.decoder.read(t, raw))
-        return frozenset(identities) or None
+    def _identities(self, messages: tuple[str, ...] | None, raw: Any) -> Identities:
+        """The receivers of these messages (None: the processes) that a field may name, if any."""
+        key = (messages, repr(raw))
+        if key not in self._cached_identities:
+            types = self.process_types
+            if messages is not None:
+                types = set().union(*(self.receiver_types[name] for name in messages))
+            identities = set()
+            for t in types:
+                with suppress(UnreadableValue):
+                    identities.add(self.decoder.read(t, raw))
+            self._cached_identities[key] = frozenset(identities) or None
+        return self._cached_identities[key]
 
     def _patterns(self, e: LogEvent, data: Any, text: str) -> list[MessagePattern]:
         if text == "missing":  # only the id identifies the message
             return [MessagePattern(m, {}) for m in self.instance.messages.values()]
         if not isinstance(data, dict):
             return []
-        kinds = [n for n, (when, _) in self.kinds.items() if when(data)]
-        if not kinds:
+        patterns = []
+        for name, (when, fields) in self.kinds.items():
+            if when(data):
+                known = {}
+                for i, getter, read in fields:
+                    raw = getter(data)
+                    if raw is not MISSING:
+                        known[i] = read(e, raw)
+                patterns.append(MessagePattern(self.instance.messages[name], known))
+        if not patterns:
             self.unknown[_title(data)] += 1
-        return [MessagePattern(self.instance.messages[n], self._known(e, n, data)) for n in kinds]
-
-    def _known(self, e: LogEvent, name: str, data: Fields) -> dict[int, Value]:
-        known = {}
-        for i, t, getter, text in self.kinds[name][1]:
-            raw = getter(data)
-            if raw is not MISSING:
-                known[i] = self._read(e, t, raw, f"{text} of {name}")
-        return known
-
-    def _add_address(
-        self, e: LogEvent, p: MessagePattern, t: Type | None, at: int, raw: Any, text: str
-    ) -> None:
-        if t is not None and raw is not MISSING:
-            p.known[at % len(p.message.full.fields)] = self._read(e, t, raw, text)
-
-    def _read(self, e: LogEvent, t: Type, raw: Any, text: str) -> Value:
-        return self.decoder.field(e, t, raw, text)
+        return patterns
 
 
 def _title(data: Fields) -> str:

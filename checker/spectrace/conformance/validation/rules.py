@@ -23,6 +23,7 @@ from spectrace.conformance.events.binding import (
 )
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Fields, Getter, Round
+from spectrace.conformance.events.values import FieldReader
 from spectrace.conformance.validation.messages import MessageReader, ReceivedLine, SentLine
 from spectrace.conformance.validation.plans import ActionCall, PlanItem, PlanParser
 from spectrace.conformance.validation.state_expressions import StateExpressionReader, StatePath
@@ -47,6 +48,7 @@ class StateComparison:
     field: str = ""
     want: Getter | None = None  # reads the field from an event
     as_before: bool = False  # a missing field means that the value did not change
+    read: FieldReader | None = None  # converts the field to a value of the spec
     seen: int = 0  # how often it was compared
 
 
@@ -107,7 +109,7 @@ class UnloggedRule:
         return has_counts or any(call.args.keys() - {"self"} for call in calls_in(self.plans))
 
 
-@dataclass
+@dataclass(slots=True)
 class DecodedEvent:
     """A decoded event: the values of its [names] (`env`), the values to compare before and after
     it, its messages, and the parts of the initial state that it sets.
@@ -236,9 +238,9 @@ class BindingRules:
                 raise self.binding.error(f"`{lhs}` is a field, or {{ update = FIELD }}", lhs)
             text = rhs["update"] if as_before else rhs
             e, names = self.phrase_reader.expr(lhs)
-            out.append(
-                StateComparison(lhs, e, e.type, names, str(text), self.reader.read(text), as_before)
-            )
+            want = self.reader.read(text)
+            read = self.decoder.field_reader(e.type, str(text))
+            out.append(StateComparison(lhs, e, e.type, names, str(text), want, as_before, read))
         return out
 
     def _conditions(self, texts: Iterable[str]) -> list[StateComparison]:
@@ -270,12 +272,15 @@ class BindingRules:
         env = self.phrase_reader.env(e)
         received = self.messages.received(e)
         sent = self.messages.sent(e) if kind.rule.sends else None
-        sets = [(s, self.read(e, s.path.type, s.want(e.data), s.field)) for s in kind.sets]
+        sets = []
+        for setting in kind.sets:
+            raw = setting.want(e.data)
+            sets.append((setting, self.read(e, setting.path.type, raw, setting.field)))
         return DecodedEvent(
             e,
             kind,
             env,
-            self._wanted_values(e, kind.before, env),
+            self._wanted_values(e, kind.before, env) if kind.before else [],
             self._wanted_values(e, kind.after, env),
             received,
             sent,
@@ -287,14 +292,14 @@ class BindingRules:
     ) -> list[tuple[StateComparison, Value]]:
         out: list[tuple[StateComparison, Value]] = []
         for comparison in comparisons:
-            if not comparison.names <= env.keys():
+            if comparison.names and not comparison.names <= env.keys():
                 continue
-            if comparison.want is None:
+            if comparison.want is None or comparison.read is None:
                 out.append((comparison, True))
                 continue
             raw = comparison.want(e.data)
             if raw is not MISSING:
-                out.append((comparison, self.read(e, comparison.type, raw, comparison.field)))
+                out.append((comparison, comparison.read(e, raw)))
             elif comparison.as_before:
                 out.append((comparison, MISSING))
         return out

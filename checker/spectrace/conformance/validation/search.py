@@ -33,6 +33,7 @@ from spectrace.conformance.validation.configs import (
     SearchStatistics,
 )
 from spectrace.conformance.validation.delivery import Delivery
+from spectrace.conformance.validation.direct import DirectSteps
 from spectrace.conformance.validation.failures import EventFailures
 from spectrace.conformance.validation.footprints import depends_on
 from spectrace.conformance.validation.lookahead import Lookahead
@@ -93,6 +94,7 @@ class LogSearch:
         self.start_violates = False
         self.frontier: list[Config] = []  # the configurations where the search ended
         self.delivery = Delivery(rules, machine, self._note)
+        self.direct = DirectSteps(self.delivery, properties, self.statistics)
         self.reorders = order.reorders
         self.position = -1  # of the event that was read last
         self.replay_end = -1  # a diagnosis replays the events up to here, in other orders
@@ -149,11 +151,24 @@ class LogSearch:
         self.refuted = decoded is None
         if decoded is None:
             return []
+        if len(frontier) == 1 and (after := self._take_directly(frontier[0], decoded)):
+            return after
         if not self.reorders:
             return self.happen(frontier, decoded)
         if self.all_orders is None or self.is_past_lookahead():
             return self.greedy_order.advance(frontier, decoded)
         return self.all_orders.advance(frontier, decoded)
+
+    def _take_directly(self, config: Config, decoded: DecodedEvent) -> list[Config] | None:
+        """The configuration after an ordinary event; None if the general search has to decide."""
+        if self.thorough or self.start_violates or self.notes is not None or config.waiting:
+            return None
+        after = self.direct.take(config, decoded)
+        if after is None:
+            return None
+        if self.reorders:
+            self.failures.note_success((), self.position)
+        return [after]
 
     def decode(self, frontier: list[Config], e: LogEvent, kind: EventRule) -> DecodedEvent | None:
         """Reads the next event. None if it contradicts other lines or the types of the spec."""
@@ -306,6 +321,7 @@ class LogSearch:
                             state=progress.state,
                             in_flight=in_flight,
                             used=_plus_one(config.used, i),
+                            covered=config.covered | progress.covered,
                         ),
                         _plus_one(runs, i),
                     )
@@ -325,8 +341,15 @@ class LogSearch:
                 else:
                     sent = self._with_all_ids(progress.sent) if self.expects_unsent_ids else ()
                     killed = with_bare_last_step(config, restart, sent)
+                covered = config.covered | progress.covered
                 yield Config(
-                    progress.state, in_flight, config.used, config.waiting, killed, consumed
+                    progress.state,
+                    in_flight,
+                    config.used,
+                    config.waiting,
+                    killed,
+                    consumed,
+                    covered,
                 )
 
     def _keeps_last_states(self) -> bool:
@@ -444,6 +467,7 @@ class LogSearch:
                         config.waiting,
                         config.killed,
                         config.consumed,
+                        config.covered | progress.covered,
                     )
 
     def _set_initial(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
@@ -707,6 +731,7 @@ class LogSearch:
                         (*progress.actions, call.action.name),
                         discarded,
                         received,
+                        progress.covered | self.machine.action_bits[id(call.action)] | out.branches,
                     )
         except TooManyOpenValues as error:
             raise TooManyInstances(

@@ -6,6 +6,7 @@ stand for fields of the log.
 
 from __future__ import annotations
 
+from functools import cached_property
 from typing import Any
 
 from spectrace.base.arguments import suggest_name
@@ -14,7 +15,7 @@ from spectrace.base.fast_dataclass import dataclass
 from spectrace.conformance.events.binding import Binding
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Getter
-from spectrace.conformance.events.values import Decoder, ForeignValue
+from spectrace.conformance.events.values import Decoder, FieldReader, ForeignValue
 from spectrace.core.instantiate.binder import Binder
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.ir import Apply, Expr, Fit, Read
@@ -154,15 +155,24 @@ class StateExpressionReader:
 
     def env(self, e: LogEvent) -> dict[str, Value]:
         """The values of the names for one event, without those whose field is missing."""
-        out = {}
-        for name, n in self.names.items():
-            raw = n.want(e.data)
-            if raw is MISSING or (raw is None and not isinstance(n.type, Option)):
+        env = {}
+        for name, bound, read in self._name_readers:
+            raw = bound.want(e.data)
+            if raw is MISSING or (raw is None and not isinstance(bound.type, Option)):
                 continue
-            v = out[name] = self.decoder.field(e, n.type, raw, n.text)
-            if n.needs_range_check and not is_member(v, n.type):
-                raise ForeignValue(f"{e.place}: `{n.text}`: {v} is not of type {show(n.type)}")
-        return out
+            value = env[name] = read(e, raw)
+            if bound.needs_range_check and not is_member(value, bound.type):
+                raise ForeignValue(
+                    f"{e.place}: `{bound.text}`: {value} is not of type {show(bound.type)}"
+                )
+        return env
+
+    @cached_property
+    def _name_readers(self) -> list[tuple[str, BoundName, FieldReader]]:
+        return [
+            (name, bound, self.decoder.field_reader(bound.type, bound.text))
+            for name, bound in self.names.items()
+        ]
 
 
 def overlap(a: Type, b: Type) -> bool:

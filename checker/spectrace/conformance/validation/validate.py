@@ -7,7 +7,7 @@ complete search reads the log again. The verdict is reject only if that search r
 from __future__ import annotations
 
 import time
-from collections import deque
+from collections import defaultdict, deque
 from collections.abc import Iterator
 from copy import copy
 from dataclasses import dataclass, field, replace
@@ -46,7 +46,7 @@ DIAGNOSIS_EVENTS = 48  # events kept for a diagnosis
 READ_AHEAD = 24  # events read ahead for a diagnosis
 
 
-@dataclass
+@dataclass(slots=True)
 class PastEvent:
     """An event that was explained, and the configurations before it."""
 
@@ -345,12 +345,14 @@ class Validation:
 
     def events(self, search: LogSearch, result: LogResult) -> Iterator[tuple[LogEvent, EventRule]]:
         """The events that are not ignored."""
+        nested: dict[str, set[str]] = defaultdict(set)
         for e in search.order.events(self.logs):
             result.lines += len(e.lines)
             kind = search.rules.kind(e)
             if kind is not None:
                 result.events += 1
-                result.fields.update(p for line in e.lines for p in _paths(line.data))
+                for line in e.lines:
+                    _collect_fields(line.data, result.fields, nested)
                 yield e, kind
         if not result.lines:
             raise UsageError(
@@ -367,12 +369,13 @@ def _is_final(search: LogSearch) -> bool:
     return not (search.rules.silent_rules or search.reorders or search.rules.unlogged)
 
 
-def _paths(data: dict[str, Any]) -> Iterator[str]:
-    """The fields of a line, and those of objects in it."""
+def _collect_fields(data: dict[str, Any], paths: set[str], nested: dict[str, set[str]]) -> None:
+    """Adds the fields of a line and its objects to `paths`. `nested` has those of the objects."""
+    paths.update(data)
     for key, value in data.items():
-        yield key
-        if type(value) is dict:
-            yield from (f"{key}.{k}" for k in value)
+        if type(value) is dict and not nested[key].issuperset(value):
+            nested[key].update(value)
+            paths.update(f"{key}.{part}" for part in value)
 
 
 def _readable(events: Iterator[tuple[LogEvent, EventRule]]) -> Iterator[tuple[LogEvent, EventRule]]:
