@@ -11,7 +11,7 @@ from typer import Argument, Option
 from spectrace.base.errors import UsageError
 from spectrace.commands import linearizable, options
 from spectrace.conformance.api.validate import validate
-from spectrace.report.output import is_stdout
+from spectrace.report.output import is_stdout, write_output
 
 
 def command(
@@ -27,6 +27,10 @@ def command(
     coverage: Annotated[
         bool, Option("--coverage", help="Also report what was exercised and compared.")
     ] = False,
+    coverage_html: Annotated[
+        Path | None,
+        Option(metavar="FILE", help="Write the spec as a page, with what never ran marked."),
+    ] = None,
     history: Annotated[
         bool,
         Option("--history", help="Check that the history TRACE is linearizable against SPEC."),
@@ -46,8 +50,10 @@ def command(
     accepted.
     """
     is_stdout(html, json)  # rejects `--html -` with --json before the work starts
+    if coverage_html and is_stdout(coverage_html):
+        raise UsageError("--coverage-html needs a file")
     if history:
-        if binding or follow or coverage or max_memory:
+        if binding or follow or coverage or coverage_html or max_memory:
             raise UsageError(
                 "--history takes neither --binding, --follow, --coverage nor --max-memory"
             )
@@ -67,4 +73,6 @@ def command(
     answer = validate(
         spec, traces, binding, instance, follow=follow, max_memory=max_bytes, time_limit=seconds
     )
+    if coverage_html and answer.spec_coverage:
+        write_output(coverage_html, answer.coverage_html())
     return options.print_result(answer, json, lines=answer.lines(coverage), html=html, brief=brief)

@@ -8,6 +8,7 @@ from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 
 from spectrace.base.command_result import CommandResult
+from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.conformance.api.text import all_of, count_of, indent, section, truncate
 from spectrace.conformance.logs.lines import Log
@@ -17,6 +18,7 @@ from spectrace.conformance.validation.diagnose import Diagnosis
 from spectrace.conformance.validation.validate import LogResult
 
 if TYPE_CHECKING:
+    from spectrace.report.coverage import SpecCoverage
     from spectrace.report.diagrams.diagram import Diagram
 
 
@@ -35,6 +37,25 @@ class Validated(CommandResult):
     def place(self) -> str | None:
         """file:line of the first line that the spec does not allow."""
         return None
+
+    @property
+    def spec_coverage(self) -> SpecCoverage | None:
+        """Which actions, handlers and branches the log exercised; None if that is not known."""
+        return None
+
+    @property
+    def never_taken(self) -> list[str]:
+        """The actions, handlers and branches that the log did not exercise."""
+        return self._require_coverage().never_taken
+
+    def coverage_html(self) -> str:
+        """A page with the source of the spec, in which these are marked."""
+        return self._require_coverage().draw()
+
+    def _require_coverage(self) -> SpecCoverage:
+        if self.spec_coverage is None:
+            raise UsageError("there is no coverage, as the validation did not finish")
+        return self.spec_coverage
 
     def lines(self, coverage: bool = False) -> list[str]:
         """The text that the command prints, with `--coverage` or without."""
@@ -69,6 +90,10 @@ class LogReport(Validated):
         self.result = result
         self.diagnosis = diagnosis
         self.coverage = Coverage(result)
+
+    @property
+    def spec_coverage(self) -> SpecCoverage:
+        return self.coverage.of_spec
 
     @property
     def verdict(self) -> str:  # type: ignore[override]
@@ -248,6 +273,10 @@ class RecordAnswer(Validated):
         self.verdict = result.verdict
         self.logs = logs
 
+    @property
+    def spec_coverage(self) -> SpecCoverage | None:
+        return self.found.coverage
+
     def pictured(self) -> bool:
         return True
 
@@ -290,7 +319,10 @@ class RecordAnswer(Validated):
             "events": recorded.counts.total() + bool(rejection),
             "explained": recorded.counts.total(),
             "seconds": round(self.seconds, 3),
-            "coverage": {"actions": dict(sorted(recorded.actions.items()))},
+            "coverage": {
+                "actions": dict(sorted(recorded.actions.items())),
+                "spec": self._require_coverage().data(),
+            },
             "unchecked": recorded.unchecked,
             "clients": {
                 "requests": recorded.counts["invoke"],
@@ -349,11 +381,7 @@ class RecordAnswer(Validated):
             out.append(f"  not checked, as the record does not begin with the run: {names}")
         if coverage:
             out += [f"  {n:,} × {action}" for action, n in sorted(recorded.actions.items())]
-            never = sorted(
-                {action.name for action in recorded.instance.actions} - recorded.actions.keys()
-            )
-            if never:
-                out.append(f"  never: {', '.join(never)}")
+            out += self._require_coverage().lines()
         return [truncate(x) for x in out]
 
 

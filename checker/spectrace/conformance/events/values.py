@@ -59,7 +59,8 @@ class Decoder:
     def __init__(self, instance: Instance, written: dict[str, dict[str, str]]) -> None:
         self.written = written
         self.readers: dict[int, tuple[types.Type, Callable[[Any], Value]]] = {}
-        self.readable_fields: set[str] = set()  # fields that were readable at least once
+        # the fields that were readable at least once, each with the name of the type
+        self.readable_fields: set[tuple[str, str | None]] = set()
         self.identities = {
             s: {name: Id(s, i) for i, name in enumerate(_names(instance, s))}
             for s in instance.model.sorts
@@ -78,19 +79,20 @@ class Decoder:
         `text`: the field as the binding writes it. If the value is not of type t, raises
         ForeignValue, or UsageError if the field was never readable.
         """
+        key = (text, _type_name(t))
         try:
             value = self.read(t, encoded)
         except UnreadableValue as why:
-            kind = ForeignValue if text in self.readable_fields else UsageError
+            kind = ForeignValue if key in self.readable_fields else UsageError
             raise kind(f"{event.place}: `{text}`: {why}", why.hint) from None
-        self.readable_fields.add(text)
+        self.readable_fields.add(key)
         return value
 
     def field_reader(self, t: types.Type, text: str) -> FieldReader:
         """`field` for one field, as a faster function of the event and the JSON value."""
         cache: dict[Any, Value] = {}
         is_number = isinstance(t, types.Int) and t.name not in self.written
-        readable_fields = self.readable_fields
+        key = (text, _type_name(t))
 
         def read_field(event: Any, encoded: Any) -> Value:
             kind = type(encoded)
@@ -101,7 +103,7 @@ class Decoder:
                 if len(cache) < MAX_CACHED:
                     cache[encoded] = value
                 return value
-            if kind is int and is_number and text in readable_fields:
+            if kind is int and is_number and key in self.readable_fields:
                 return encoded
             return self.field(event, t, encoded, text)
 
@@ -146,7 +148,7 @@ class Decoder:
         return lambda encoded: self._read(t, encoded)
 
     def _read(self, t: types.Type, encoded: Any) -> Value:
-        name = getattr(t.elem if isinstance(t, types.Option) else t, "name", None)
+        name = _type_name(t)
         if name in self.written and not isinstance(encoded, list | dict):
             other = self.written[name].get(text_of(encoded))
             if other is not None:
@@ -249,6 +251,10 @@ class Decoder:
                     f"{_abbreviate(encoded)} should have each {types.show(k)} as a key"
                 )
         raise UnreadableValue(f"{_abbreviate(encoded)} is not of type {types.show(t)}")
+
+
+def _type_name(t: types.Type) -> str | None:
+    return getattr(t.elem if isinstance(t, types.Option) else t, "name", None)
 
 
 def _is_whole_number(text: str) -> bool:

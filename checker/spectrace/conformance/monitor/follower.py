@@ -184,6 +184,8 @@ class Follower:
         self.owned: dict[str, list[tuple[str, bool]]] = {}
         # `reachable` property → the step at which it was found true
         self.witnesses: dict[str, int] = {}
+        self.branches = 0  # that were taken, as in engines/python/branches.py
+        self.step_counts: Counter[int] = Counter()  # by the id of the action
         self.taken = 0  # steps so far, including starts of processes
 
     def keep_messages(self) -> None:
@@ -202,6 +204,7 @@ class Follower:
         other.started = set(self.started)
         other.unreached = list(self.unreached)
         other.witnesses = dict(self.witnesses)
+        other.step_counts = self.step_counts.copy()
         other.discarded = self.discarded.copy()
         other.previous_log = self.previous_log.copy()
         return other
@@ -252,7 +255,9 @@ class Follower:
             result = stop.site
         if isinstance(result, int):
             raise NotEnabled(self.compiled.place(result))
-        state, sent = result
+        state, sent, branches = result
+        self.branches |= branches
+        self.step_counts[id(step.action)] += 1
         self.state = self._share_sequences(state, step.writes & self.sequences)
         for message, n in self.changes:
             self.previous_log.add(message, n)
@@ -415,7 +420,7 @@ def _compile(of: Same[Instance]) -> tuple[CompiledInstance, Valuations, frozense
     messages, or have a clause that is not cheap.
     """
     instance = of.value
-    compiled = CompiledInstance(instance, log=True)
+    compiled = CompiledInstance(instance, log=True, branches=True)
     values = Valuations(instance)
     by_name = {prop.property.name: prop for prop in compiled.predicates}
     cheap = {

@@ -20,6 +20,7 @@ from spectrace.conformance.records.replay import Replay, is_header
 from spectrace.conformance.records.versions import is_shipped
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Model
+from spectrace.report.coverage import SpecCoverage
 
 
 def is_record(log: Log) -> bool:
@@ -56,6 +57,7 @@ class RecordResult:
     unchecked: list[str] = field(default_factory=list)  # properties that could not be evaluated
     # properties that depend on what happened before the record
     unknown: list[str] = field(default_factory=list)
+    coverage: SpecCoverage | None = None
     served: bool = False  # the record says how clients are served, so their answers were checked
 
 
@@ -107,6 +109,10 @@ def validate_record(model: Model, logs: list[Log]) -> RecordResult:
         result.place = last.place
         result.line = last.data
     result.steps = replay.follower.taken
+    result.coverage = SpecCoverage(replay.follower.instance)
+    for action in replay.follower.instance.actions:
+        steps = replay.follower.step_counts[id(action)]
+        result.coverage.add(action, replay.follower.branches, steps)
     result.counts = replay.counts
     result.served = replay.clients.process is not None
     result.unknown = replay.unknown

@@ -5,11 +5,13 @@ never were.
 from __future__ import annotations
 
 import re
+from functools import cached_property
 from typing import Any
 
 from spectrace.conformance.validation.rules import ActionCall, StateComparison
 from spectrace.conformance.validation.validate import LogResult
 from spectrace.core.typed.ir import Require, base_name
+from spectrace.report.coverage import SpecCoverage
 
 
 class Coverage:
@@ -23,6 +25,19 @@ class Coverage:
             for x in (*k.before, *k.after):
                 comparisons.setdefault(f"{x.text} = {x.field}" if x.field else x.text, x)
         self.comparisons = comparisons
+
+    @cached_property
+    def of_spec(self) -> SpecCoverage:
+        """The actions and branches in the runs of the spec that match the log."""
+        search = self.result.search
+        covered = 0
+        for config in search.frontier:
+            covered |= config.covered
+        coverage = SpecCoverage(search.instance)
+        for action in search.instance.actions:
+            if covered & search.machine.action_bits[id(action)]:
+                coverage.add(action, covered, search.statistics.actions.get(action.name, 1))
+        return coverage
 
     def actions(self) -> dict[str, int]:
         """How often each action was taken. The handlers of one message count together."""
@@ -75,6 +90,7 @@ class Coverage:
     def data(self) -> dict[str, Any]:
         return {
             "actions": self.actions(),
+            "spec": self.of_spec.data(),
             "rules": self._events_by_rule(),
             "compared": {text: x.seen for text, x in self.comparisons.items()},
             "guards": {
@@ -137,7 +153,7 @@ class Coverage:
 
     def lines(self) -> list[str]:
         d = self.data()
-        out = [""]
+        out = ["", *self.of_spec.lines()]
         for title, rows in (
             ("actions taken", d["actions"]),
             ("rules used", d["rules"]),
