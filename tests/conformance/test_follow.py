@@ -115,10 +115,7 @@ def test_a_log_that_is_replaced_or_cut_is_no_longer_followed(
 
     monkeypatch.setattr(time, "sleep", other)
     assert run([*COMMAND, str(log)]) == 1
-    assert (
-        "log.ndjson: after line 4: it was replaced or truncated"
-        in capsys.readouterr().out
-    )
+    assert "log.ndjson: after line 4: it was replaced or truncated" in capsys.readouterr().out
 
 
 def test_ctrl_c_gives_the_verdict_so_far(

@@ -52,7 +52,7 @@ class DirectSteps:
         self.statistics = statistics
         self.rules = delivery.rules
         self.machine = delivery.machine
-        # rule → the name of the received message, or None → the step
+        # for each rule of the binding: the name of the received message, or None → the step
         self.calls = {id(rule): self._find_calls(rule) for rule in self.rules.kinds}
 
     def _find_calls(self, rule: EventRule) -> dict[str | None, DirectCall]:
@@ -88,7 +88,8 @@ class DirectSteps:
             message = self._find_message(config, decoded)
             if message is None:
                 return None
-        direct = self.calls[id(decoded.kind)].get(message.name if message else None)
+        calls = self.calls.get(id(decoded.kind))
+        direct = calls.get(message.name if message else None) if calls else None
         if direct is None:
             return None
         try:

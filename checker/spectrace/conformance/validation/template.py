@@ -8,200 +8,39 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from dataclasses import dataclass
+from collections.abc import Collection
 from difflib import get_close_matches
-from itertools import islice
 from typing import Any
 
-import msgspec
-
-from spectrace.base.errors import UsageError
 from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.validation.field_statistics import (
+    CLOCKS,
+    HEADER,
+    KINDS,
+    MAX_LISTED,
+    MESSAGES,
+    RECEIVE_EVENT,
+    SENDERS,
+    FieldStatistics,
+    best_named,
+    json_text,
+    named_step,
+    normalize,
+    similar_field,
+    value_at,
+)
 from spectrace.core.typed import types
 from spectrace.core.typed.ir import base_name
 from spectrace.core.typed.model import Model
 
-KINDS = ("ev", "event", "type", "kind", "name", "action", "msg")
-NODES = ("node", "nid", "server", "process", "host", "replica", "instance", "pid", "id")
-CLOCKS = ("vc", "clock", "vclock", "vector_clock")
-SENDERS = ("from", "src", "sender", "source")
-MESSAGES = ("msg", "message", "header", "meta")
-RECEIVERS = ("to", "dst", "dest", "receiver", "target")
-IDS = ("mid", "msg_id", "message_id", "msgId", "id")
-RECEIVE_EVENT = re.compile(r"recv|receive[sd]?|deliver(?:s|ed)?|handle[sd]?|receiv", re.I)
 RESTART_EVENT = re.compile(r"restart|recover|reboot", re.I)
 DEFAULT_NUMBER = 100  # a value for parameters that the log does not give
-MAX_LINES = 200_000  # lines that are read
-MAX_LISTED = 12  # values listed per field
-MAX_REMEMBERED = 48  # values kept per field
 
 
-@dataclass
-class SentFields:
-    """How lines report sent messages."""
-
-    path: str  # the field with the list of messages
-    rows: list[dict[str, Any]]  # the items of all these lists
-    to: str  # the field of an item with the receiver
-    message: str | None  # the field with the content
-    id: str | None  # the field with the id
-
-
-HEADER = "meta"  # the kind of the first line that `spectrace extract` writes
-
-
-class FieldStatistics:
-    """Statistics of the fields in a log: how often each path occurs, its kinds of values, and its
-    values if they are few.
-    """
-
-    def __init__(self, log: Log) -> None:
-        self.n = 0
-        self.count = Counter[str]()
-        self.kinds = dict[str, Counter[str]]()
-        self.values: dict[str, Counter[str]] = {}
-        self.rows: list[dict[str, Any]] = []
-        self.header = False  # the log starts with the header of `spectrace extract`
-        for line in islice(log, MAX_LINES):
-            if (
-                not self.n
-                and line.data.get("ev") == HEADER
-                and isinstance(line.data.get("nodes"), list)
-            ):
-                self.header = True
-                continue
-            self.n += 1
-            self.rows.append(line.data)
-            self._add("", line.data)
-        if not self.n:
-            raise UsageError(f"{log.name}: there are no lines to read")
-        often = [
-            p
-            for p in self.count
-            if 2 * self.count[p] >= self.n and all(x.isidentifier() for x in p.split("."))
-        ]
-        self.node = _best_named([p for p in often if 0 < len(self.values[p]) <= MAX_LISTED], NODES)
-        texts = [p for p in often if p != self.node and self.kinds[p]["text"]]
-        kinds = sorted(
-            (p for p in texts if 1 < len(self.values[p]) <= MAX_REMEMBERED),
-            key=lambda p: -self.count[p],
-        )
-        kinds = [p for p in kinds if 10 * self.count[p] >= 9 * self.n] or kinds
-        self.event = (
-            _best_named(kinds, KINDS) or next(iter(kinds), None) or _best_named(texts, KINDS)
-        )
-        self.clock = next((k for k in CLOCKS if k in self.kinds and self.kinds[k]["object"]), None)
-        self.sent = self._sends()
-        self.receiving = self._receiving()
-
-    def _sends(self) -> SentFields | None:
-        """The list of sent messages, if there is one."""
-        for p in self.count:
-            rows = [x for r in self.rows if isinstance(xs := _at(r, p), list) for x in xs]
-            if rows and all(isinstance(x, dict) for x in rows):
-                have = set.intersection(*(set(x) for x in rows))
-                to, what, mid = (
-                    next((n for n in names if n in have), None)
-                    for names in (RECEIVERS, MESSAGES, IDS)
-                )
-                if to:
-                    return SentFields(p, rows, to, what, mid if mid in self.count else None)
-        return None
-
-    def _receiving(self) -> set[str]:
-        """The kinds of events that receive a message."""
-        got = {ev for ev in self.events() if RECEIVE_EVENT.fullmatch(ev.strip('"'))}
-        if self.sent and self.sent.id and self.event:
-            rows = [(_text(_at(r, self.event)), self.sent.id in r) for r in self.rows]
-            with_id = {ev for ev, has in rows if has}
-            without = {ev for ev, has in rows if not has}
-            return with_id - without
-        return got
-
-    def _add(self, path: str, x: dict[str, Any]) -> None:
-        for key, value in x.items():
-            p = f"{path}.{key}" if path else key
-            self.count[p] += 1
-            self.kinds.setdefault(p, Counter())[_json_kind(value)] += 1
-            seen = self.values.setdefault(p, Counter())
-            if not isinstance(value, dict | list) and (
-                len(seen) <= MAX_REMEMBERED or _text(value) in seen
-            ):
-                seen[_text(value)] += 1
-            if isinstance(value, dict) and p.count(".") < 2 and key not in CLOCKS:
-                self._add(p, value)
-
-    def events(self) -> Counter[str]:
-        """The number of events of each kind."""
-        return (
-            Counter(_text(x) for r in self.rows if (x := _at(r, self.event)) is not None)
-            if self.event
-            else Counter()
-        )
-
-    def words(self, path: str) -> list[str]:
-        """The distinct strings in a field."""
-        return (
-            [x for v in self.values[path] if isinstance(x := msgspec.json.decode(v), str)]
-            if self.kinds[path]["text"]
-            else []
-        )
-
-
-def _best_named(paths: list[str], names: tuple[str, ...]) -> str | None:
-    """The least nested of the fields with one of these names."""
-    known = [p for p in paths if _subject(p) in names]
-    return min(
-        known,
-        key=lambda p: (_subject(p) in ("pid", "id"), p.count("."), names.index(_subject(p))),
-        default=None,
-    )
-
-
-def _snake_case(name: str) -> str:
-    """Converts to snake case: `currentTerm` and `CurrentTerm` become `current_term`."""
-    return re.sub(r"(?<=[a-z0-9])(?=[A-Z])", "_", name).lower()
-
-
-def _subject(path: str) -> str:
-    """What a field is about, by its name: `x.nodeId`, `x.node_name` and `node.id` all give
-    "node".
-    """
-    parent, _, last = path.rpartition(".")
-    word = _snake_case(last)
-    if word in ("id", "name") and parent and _subject(parent) in NODES:
-        return _subject(parent)
-    for end, names in (("_id|_name|_node|_server", NODES + SENDERS), ("_name|_type|_kind", KINDS)):
-        if (of := re.sub(f"({end})$", "", word)) in names:
-            return of
-    return word
-
-
-def _at(row: Any, path: str) -> Any:
-    for key in path.split("."):
-        row = row.get(key) if isinstance(row, dict) else None
-    return row
-
-
-def _json_kind(x: Any) -> str:
-    names = {
-        bool: "bool",
-        int: "number",
-        float: "number",
-        str: "text",
-        list: "list",
-        dict: "object",
-    }
-    return "null" if x is None else names[type(x)]
-
-
-def _text(x: Any) -> str:
-    return msgspec.json.encode(x).decode()
-
-
-def make_template(file: str, model: Model | None) -> str:
+def make_template(file: str, model: Model | None, log: Log | None = None) -> str:
     """The text of a binding for a log. Raises UsageError."""
-    stats = FieldStatistics(Log(file))
+    actions = [a.name for a in model.actions if not a.receive] if model else []
+    stats = FieldStatistics(log or Log(file), actions)
     parts = [
         _head(stats, file, model),
         _fields(stats),
@@ -227,15 +66,10 @@ def _head(stats: FieldStatistics, file: str, model: Model | None) -> list[str]:
 
 def _crashing(stats: FieldStatistics, model: Model) -> list[str]:
     """The processes of nodes that restart in the log."""
-    known = {_normalize(n): n for n, p in model.processes.items() if p.ident is None}
+    singles = _single_processes(stats, model)
     other = [n for n, p in model.processes.items() if p.ident is not None]
-    rows = [
-        r
-        for r in stats.rows
-        if stats.event and isinstance(ev := _at(r, stats.event), str) and RESTART_EVENT.match(ev)
-    ]
-    nodes = {_normalize(str(_at(r, stats.node))) for r in rows} if stats.node else set()
-    return sorted({p for n in nodes for p in ([known[n]] if n in known else other)})
+    nodes = {node for node, event in stats.node_events if RESTART_EVENT.match(event)}
+    return sorted({p for n in nodes for p in ([singles[n]] if n in singles else other)})
 
 
 def _fields(stats: FieldStatistics) -> list[str]:
@@ -252,20 +86,10 @@ def _fields(stats: FieldStatistics) -> list[str]:
 def _sizes(stats: FieldStatistics, model: Model | None) -> list[str]:
     out = ["[sizes]"]
     singles = _single_processes(stats, model)
-    for name in model.sorts if model else []:
-        close = _similar_field(name, stats)
-        source = stats.node if name in model.processes and stats.node else close  # type: ignore[union-attr]
-        if source and source == stats.node and singles:
-            others = [n for n in stats.words(source) if n not in singles]
-            out.append(f"{name} = {_text(others)}  # ?")
-        else:
-            out.append(
-                f'{name} = {{ from = "{source}" }}  # ?'
-                if source
-                else f"{name} = 1  # ? how many; or their names"
-            )
+    if model:
+        out += [_sort_size(name, stats, model) for name in model.sorts]
     for name, param in model.params.items() if model else ():
-        close = _similar_field(name.removeprefix("max_"), stats, MESSAGES) or _similar_field(
+        close = similar_field(name.removeprefix("max_"), stats, MESSAGES) or similar_field(
             name.removeprefix("max_"), stats
         )
         most = f"len({close})" if close and stats.kinds[close]["list"] else close
@@ -275,7 +99,7 @@ def _sizes(stats: FieldStatistics, model: Model | None) -> list[str]:
             needed = f"{name} = {_some_value(param.type)}  # ? the log does not say it"
             out.append(needed if param.default is None else f"# {name} = …")
     process = _self_process(model)
-    node = stats.node or (_similar_field(process, stats) if process else None)
+    node = stats.node or (similar_field(process, stats) if process else None)
     which = f"{node} if {node} not in {_format_list(singles)} else null" if singles else node
     names = []
     if process and node:
@@ -286,20 +110,50 @@ def _sizes(stats: FieldStatistics, model: Model | None) -> list[str]:
     return [*out, *(["", "[names]", *names] if names else []), ""]
 
 
-def _parameters(stats: FieldStatistics, model: Model) -> list[str]:
-    """The parameters of global actions, with fields of similar names.
+def _sort_size(sort: str, stats: FieldStatistics, model: Model) -> str:
+    """The line for a sort: its identities are the nodes, or the values of parameters."""
+    singles = _single_processes(stats, model)
+    fields = [f for t, f in _parameter_fields(stats, model).values() if f and _is_sort(t, sort)]
+    if sort in model.processes and stats.node and singles:
+        names = [word for field in (stats.node, *fields) for word in stats.words(field)]
+        return f"{sort} = {json_text([n for n in dict.fromkeys(names) if n not in singles])}  # ?"
+    if sort in model.processes and stats.node:
+        fields.insert(0, stats.node)
+    elif not fields and (similar := similar_field(sort, stats)):
+        fields.append(similar)
+    fields = list(dict.fromkeys(fields))
+    if not fields:
+        return f"{sort} = 1  # ? how many; or their names"
+    return f"{sort} = {{ from = {json_text(fields if len(fields) > 1 else fields[0])} }}  # ?"
 
-    An argument without a field is tried with all values.
-    """
-    out: dict[str, str] = {}
-    for a in model.actions:
-        for name, t in [] if a.process or a.receive else [(base_name(n), t) for n, t in a.params]:
-            source = _field_of(name, t, stats)
-            kind = (t.name or "int") if isinstance(t, types.Int) else types.show(t)
-            out.setdefault(
-                name, f'{name} = "{kind} = {source}"  # ?' if source else f'# {name} = "{kind} = …"'
-            )
-    return list(out.values())
+
+def _is_sort(t: types.Type, sort: str) -> bool:
+    t = t.elem if isinstance(t, types.Option) else t
+    return isinstance(t, types.Sort) and t.name == sort
+
+
+def _parameter_fields(
+    stats: FieldStatistics, model: Model
+) -> dict[str, tuple[types.Type, str | None]]:
+    """The parameters of actions, each with its type and the field that seems to give it."""
+    fields: dict[str, tuple[types.Type, str | None]] = {}
+    for action in model.actions:
+        for unique_name, t in () if action.receive else action.params:
+            name = base_name(unique_name)
+            field = _field_of(name, t, stats)
+            # In a process, a similar name is more often that of a variable.
+            if not action.process or (field == name != "self"):
+                fields.setdefault(name, (t, field))
+    return fields
+
+
+def _parameters(stats: FieldStatistics, model: Model) -> list[str]:
+    """The lines of [names]. A parameter without a field is tried with all values."""
+    lines = []
+    for name, (t, field) in _parameter_fields(stats, model).items():
+        kind = (t.name or "int") if isinstance(t, types.Int) else types.show(t)
+        lines.append(f'{name} = "{kind} = {field}"  # ?' if field else f'# {name} = "{kind} = …"')
+    return lines
 
 
 def _field_of(name: str, t: types.Type, stats: FieldStatistics) -> str | None:
@@ -309,20 +163,17 @@ def _field_of(name: str, t: types.Type, stats: FieldStatistics) -> str | None:
     like = [
         p
         for p in stats.count
-        if p not in ("i", "at", "ts") and p.isidentifier() and _fits(stats.kinds[p], t)
+        if p not in ("i", "at", "ts", stats.event) and p.isidentifier() and _fits(stats.kinds[p], t)
     ]
     kind = types.show(t)
-    same = (
-        [p for p in like if _normalize(p) == _normalize(kind)]
-        if not isinstance(t, types.Sort)
-        else []
-    )
+    spellings = [normalize(kind) + ending for ending in ("", "id", "name", "key")]
+    same = [p for p in like if normalize(p) in spellings]
     first = sorted(p for p in like if len(name) == 1 and p[0] == name)
     if name in like:
         return name
     if same or first:
         return [*same, *first][0]
-    return _similar_field(name, stats) if len(name) > 1 else None
+    return similar_field(name, stats) if len(name) > 1 else None
 
 
 def _some_value(t: types.Type) -> str:
@@ -330,7 +181,7 @@ def _some_value(t: types.Type) -> str:
     if isinstance(t, types.Bool):
         return "false"
     if isinstance(t, types.Enum):
-        return _text(t.members[0])
+        return json_text(t.members[0])
     return str(DEFAULT_NUMBER)
 
 
@@ -339,18 +190,34 @@ def _self_process(model: Model | None) -> str | None:
     return next((p for p in model.processes if p in model.sorts), None) if model else None
 
 
-def _single_processes(stats: FieldStatistics, model: Model | None) -> list[str]:
-    """Nodes that are named like singleton processes.
+def _single_processes(stats: FieldStatistics, model: Model | None) -> dict[str, str]:
+    """The nodes that are single processes, judging by their names or their actions.
 
     These have no identity, so `self` does not apply to them.
     """
-    single = {
-        _normalize(n) for n, p in (model.processes if model else {}).items() if p.ident is None
+    if model is None or stats.node is None:
+        return {}
+    singles = [name for name, process in model.processes.items() if process.ident is None]
+    takers: dict[str, set[str | None]] = {}  # action → the processes that have one of that name
+    for action in model.actions:
+        takers.setdefault(action.name, set()).add(action.process)
+    events = {
+        (json_text(value_at(row, stats.node)), json_text(value_at(row, stats.event or "")))
+        for row in stats.rows
     }
-    return [n for n in (stats.words(stats.node) if stats.node else ()) if _normalize(n) in single]
+    nodes = {}
+    for node in stats.words(stats.node):
+        steps = [named_step(event, takers) for who, event in stats.node_events if who == node]
+        by_actions = {process for step in steps if step for process in takers[step]}
+        for process in singles:
+            is_abbreviation = len(node) > 1 and normalize(process).startswith(normalize(node))
+            is_named = normalize(node) == normalize(process)
+            if is_named or by_actions == {process} or (is_abbreviation and not by_actions):
+                nodes[node] = process
+    return nodes
 
 
-def _format_list(words: list[str]) -> str:
+def _format_list(words: Collection[str]) -> str:
     return "[" + ", ".join(f"'{w}'" for w in words) + "]"
 
 
@@ -372,46 +239,56 @@ def _after_section(stats: FieldStatistics, model: Model | None) -> list[str]:
         if v.ghost:
             continue
         left = f"{name}[self]" if v.process and v.process in model.sorts else name  # type: ignore[union-attr]
-        close = _similar_field(name, stats, MESSAGES)
+        if model and not v.process and (key := _key_name(v.type, stats, model)):
+            field = similar_field(name, stats, MESSAGES)
+            if not (field and stats.kinds[field]["object"] and not _holds_objects(v.type)):
+                left = f"{name}[{key}]"
+        close = similar_field(name, stats, MESSAGES)
         t = v.type.val if isinstance(v.type, types.MapOf) else v.type
         # `self` does not stand for its process
-        other = left != name and v.process != _self_process(model)
+        other = v.process and left != name and v.process != _self_process(model)
         if close and (other or not _fits(stats.kinds[close], t if left != name else v.type)):
             close = None
         if isinstance(t, types.Enum):
-            close = close or _field_with_members(stats, t.members)
-            same = {_normalize(m): m for m in t.members}
+            is_cell = left != name or t is v.type
+            if is_cell and not close:
+                close = _field_with_members(stats, t.members)
+            same = {normalize(m): m for m in t.members}
             others = {
-                w: same[_normalize(w)]
+                w: same[normalize(w)]
                 for w in (stats.words(close) if close else [])
-                if _normalize(w) in same and w not in t.members
+                if normalize(w) in same and w not in t.members
             }
             written.setdefault(t.name, {}).update(others)
-        whose = next(
-            (n for n in singles if v.process and _normalize(n) == _normalize(v.process)), None
-        )
-        if (
-            close
-            and whose
-            and stats.kinds[close].total()
-            > sum(
-                _at(r, stats.node or "") == whose for r in stats.rows if _at(r, close) is not None
-            )
-        ):
+        whose = next((node for node, process in singles.items() if process == v.process), None)
+        if close and whose and _others_have(stats, close, whose):
             close = f"{close} if {stats.node} == '{whose}' else missing"
         out.append(f'"{left}" = "{close}"  # ?' if close else f'# "{left}" = "…"')
-    single = {
-        _normalize(n): n for n, p in (model.processes if model else {}).items() if p.ident is None
-    }
-    written |= {
-        single[_normalize(w)]: {w: single[_normalize(w)]}
-        for w in _single_processes(stats, model)
-        if w != single[_normalize(w)]
-    }
+    for node, process in singles.items():
+        if node != process:
+            written.setdefault(process, {})[node] = process
     for t_name, others in written.items():
-        rows = [f'{_text(w)} = "{m}"' for w, m in others.items()]
+        rows = [f'{json_text(w)} = "{m}"' for w, m in others.items()]
         out += ["", f"[values.{t_name}]", *rows] if rows else []
     return [*out, ""]
+
+
+def _others_have(stats: FieldStatistics, field: str, node: str) -> bool:
+    """Is the field also in lines of other nodes?"""
+    others = (row for row in stats.rows if value_at(row, stats.node or "") != node)
+    return any(value_at(row, field) is not None for row in others)
+
+
+def _key_name(t: types.Type, stats: FieldStatistics, model: Model) -> str | None:
+    """For a map, the name of [names] that selects the entry which a line is about."""
+    if not (isinstance(t, types.MapOf) and isinstance(t.key, types.Sort)):
+        return None
+    parameters = _parameter_fields(stats, model).items()
+    return next((n for n, (u, field) in parameters if field and _is_sort(u, t.key.name)), None)
+
+
+def _holds_objects(t: types.Type) -> bool:
+    return isinstance(t, types.MapOf) and isinstance(t.val, types.Record | types.MapOf)
 
 
 def _fits(kinds: Counter[str], t: types.Type) -> bool:
@@ -434,9 +311,9 @@ def _fits(kinds: Counter[str], t: types.Type) -> bool:
 
 def _field_with_members(stats: FieldStatistics, members: tuple[str, ...]) -> str | None:
     """The field whose values are mostly members of an enumeration."""
-    known = {_normalize(m) for m in members}
+    known = {normalize(m) for m in members}
     hits = {
-        p: [_normalize(w) in known for w in stats.words(p)]
+        p: [normalize(w) in known for w in stats.words(p)]
         for p in stats.count
         if p not in (stats.node, stats.event)
     }
@@ -463,11 +340,12 @@ def _sent_and_received(stats: FieldStatistics, model: Model) -> list[str]:
         for p in stats.count
         if stats.kinds[p]["object"] and "." not in p and p not in (stats.clock, *CLOCKS)
     ]
-    inside = max(
-        with_message,
-        key=lambda p: len(_message_kinds([_at(r, p) for r in stats.rows if _at(r, p)], model)[1]),
-        default=None,
-    )
+
+    def count_kinds(path: str) -> int:
+        objects = [x for row in stats.rows if (x := value_at(row, path))]
+        return len(_message_kinds(objects, model)[1])
+
+    inside = max(with_message, key=count_kinds, default=None)
     received = [x for r in stats.rows if inside and isinstance(x := r.get(inside), dict)]
     kind, hits = _message_kinds(bodies + received, model)
     payload = inside if inside and _message_kinds(received, model)[1] else None
@@ -489,7 +367,7 @@ def _sent_and_received(stats: FieldStatistics, model: Model) -> list[str]:
         else 'message = "missing"  # nothing but the id says which'
     ]
     out += [f'id = "{s.id}"'] if s.id else []
-    source = _best_named([p for p in stats.count if "." not in p], SENDERS)
+    source = best_named([p for p in stats.count if "." not in p], SENDERS)
     out += [f'from = "{source}"'] if source else []
     return [*out, *_message_sections(bodies + received, kind, hits, model), ""]
 
@@ -498,12 +376,12 @@ def _message_kinds(messages: list[Any], model: Model) -> tuple[str | None, dict[
     """The field that names the kind of a message, and which of its values is which message of the
     spec.
     """
-    called = {_normalize(n): n for n in model.messages}
+    called = {normalize(n): n for n in model.messages}
     by_field: dict[str, dict[str, str]] = {}
     for m in messages:
         for field, value in m.items():
-            if isinstance(value, str) and _normalize(value) in called:
-                by_field.setdefault(field, {})[value] = called[_normalize(value)]
+            if isinstance(value, str) and normalize(value) in called:
+                by_field.setdefault(field, {})[value] = called[normalize(value)]
     best = max(by_field, key=lambda field: (len(by_field[field]), field in KINDS), default=None)
     return best, by_field[best] if best else {}
 
@@ -514,10 +392,10 @@ def _message_sections(
     """A section for each kind of message, with fields of similar names."""
     out = []
     for word, name in hits.items():
-        out += ["", f"[message.{name}]", f"when = {_quote(f'{kind} == {_text(word)}')}"]
+        out += ["", f"[message.{name}]", f"when = {_quote(f'{kind} == {json_text(word)}')}"]
         have = dict.fromkeys(k for m in messages if m.get(str(kind)) == word for k in m)
         for n, _ in model.messages[name].payload.fields:
-            close = next((k for k in have if _normalize(k) == _normalize(n)), None)
+            close = next((k for k in have if normalize(k) == normalize(n)), None)
             if n not in have:
                 out.append(_field_guess(n, close))
     return out
@@ -530,16 +408,16 @@ def _field_guess(name: str, field: str | None) -> str:
 def _quote(text: str) -> str:
     if '"' not in text:
         return f'"{text}"'
-    return f"'{text}'" if "'" not in text else _text(text)
+    return f"'{text}'" if "'" not in text else json_text(text)
 
 
 def _receive_section(stats: FieldStatistics, model: Model) -> list[str]:
     """[receive] for lines with an object whose field names a message of the spec."""
-    called = {_normalize(n): n for n in model.messages}
+    called = {normalize(n): n for n in model.messages}
     candidates = [
         (p, hits)
         for p in stats.count
-        if "." in p and (hits := [w for w in stats.words(p) if _normalize(w) in called])
+        if "." in p and (hits := [w for w in stats.words(p) if normalize(w) in called])
     ]
     if not candidates:
         return []
@@ -556,10 +434,10 @@ def _receive_section(stats: FieldStatistics, model: Model) -> list[str]:
         *_sender(stats, where, inside),
     ]
     for w in hits:
-        out += ["", f"[message.{called[_normalize(w)]}]", f"when = \"{kind} == '{w}'\""]
-        for n, _ in model.messages[called[_normalize(w)]].payload.fields:
+        out += ["", f"[message.{called[normalize(w)]}]", f"when = \"{kind} == '{w}'\""]
+        for n, _ in model.messages[called[normalize(w)]].payload.fields:
             close = next(
-                (p for p in inside if _normalize(p.rsplit(".", 1)[-1]) == _normalize(n)), None
+                (p for p in inside if normalize(p.rsplit(".", 1)[-1]) == normalize(n)), None
             )
             if n not in inside:
                 out.append(_field_guess(n, close))
@@ -568,10 +446,10 @@ def _receive_section(stats: FieldStatistics, model: Model) -> list[str]:
 
 def _sender(stats: FieldStatistics, where: str, inside: list[str]) -> list[str]:
     """The field that may name the sender: in the message, or else in the line."""
-    own = _best_named(inside, SENDERS)
+    own = best_named(inside, SENDERS)
     if own:
         return [f"# from = '{where}" + "".join(f'["{x}"]' for x in own.split(".")) + "'"]
-    other = _best_named(
+    other = best_named(
         [p for p in stats.count if not p.startswith(where + ".") and not stats.kinds[p]["object"]],
         SENDERS,
     )
@@ -585,20 +463,20 @@ def _events(stats: FieldStatistics, model: Model | None) -> list[str]:
     arrivals = bool(stats.receiving)
     received = "receive" if not model or model.messages else ""
     for a in model.actions if model else []:
-        steps[_normalize(a.receive.message if a.receive else a.name)] = (
+        steps[normalize(a.receive.message if a.receive else a.name)] = (
             "receive" if a.receive else a.name
         )
     for ev, n in stats.events().most_common():
         when = f"{stats.event} == {ev}".replace('"', "'")
         # further guesses would multiply the states that explain a log
-        named = steps.get(_normalize(ev), "receive") != "receive"
-        close = [_normalize(ev)] if named else get_close_matches(_normalize(ev), steps, 3, 0.5)
+        named = named_step(ev, [step for step in steps.values() if step != "receive"])
+        close = [normalize(named)] if named else get_close_matches(normalize(ev), steps, 3, 0.5)
         do = " | ".join(dict.fromkeys(steps[c] for c in close))
         if ev in stats.receiving:
             do = received
         elif arrivals:
             do = " | ".join(x for x in do.split(" | ") if x != "receive")
-        if model and _normalize(ev) not in steps and RESTART_EVENT.match(ev.strip('"')):
+        if model and normalize(ev) not in steps and RESTART_EVENT.match(ev.strip('"')):
             do = " | ".join(f"crash {p}" for p in _crashing(stats, model))
         out += [
             "[[event]]",
@@ -613,28 +491,3 @@ def _events(stats: FieldStatistics, model: Model | None) -> list[str]:
         every = sorted({a.name for a in model.actions})
         out.append(f"# The steps of {model.name}: {', '.join(every)}")
     return out
-
-
-def _similar_field(name: str, stats: FieldStatistics, excluded: tuple[str, ...] = ()) -> str | None:
-    """The field with the most similar name, ignoring fields nested in one of `excluded`."""
-    ends: dict[str, str] = {}
-    for p in sorted(stats.count, key=lambda p: p.count("."), reverse=True):
-        if all(part.isidentifier() for part in p.split(".")) and not set(p.split(".")[:-1]) & {
-            *excluded
-        }:
-            ends[_normalize(p.rsplit(".", 1)[-1])] = p
-    matches = get_close_matches(_normalize(name), ends, 1, 0.75)
-    if matches:
-        return ends[matches[0]]
-    return next(
-        (
-            p
-            for p in ends.values()
-            if _snake_case(p.rsplit(".", 1)[-1]).endswith("_" + _snake_case(name))
-        ),
-        None,
-    )
-
-
-def _normalize(name: str) -> str:
-    return "".join(c for c in name.lower() if c.isalnum())

@@ -1,0 +1,98 @@
+"""`new --binding` tries its guess on the log, and says what is left to edit."""
+
+import json
+
+import pytest
+
+import spectrace
+from spectrace.conformance.api.new_binding import guess_binding
+
+TICKETS = """\
+protocol tickets
+sort Ticket
+enum Stage = fresh, open, closed
+var stage: map Ticket -> Stage = {t: fresh for t in Ticket}
+action Open(t: Ticket)
+    require stage[t] == fresh
+    stage[t] := open
+action Close(t: Ticket)
+    require stage[t] == open
+    stage[t] := closed
+"""
+LEASES = """\
+protocol leases
+sort Client
+message Granted(n: 0..9)
+message Returned(c: Client)
+single process Manager
+    var count: 0..9 = 0
+    action Grant(c: Client)
+        count += 1
+        send Granted(count) to c
+    on Returned(c)
+        count -= 1
+process Client
+    var held: bool = false
+    on Granted(n)
+        held := true
+    action Leave
+        require held
+        held := false
+        send Returned(self)
+"""
+
+
+def guess(tmp_path, spec, rows):
+    (tmp_path / "my.spec").write_text(spec)
+    (tmp_path / "log.ndjson").write_text("".join(json.dumps(row) + "\n" for row in rows))
+    return guess_binding(
+        str(tmp_path / "log.ndjson"), spectrace.load(tmp_path / "my.spec"), "b.toml"
+    )
+
+
+@pytest.mark.parametrize("key", ["t", "ticket", "ticket_id", "ticketId"])
+@pytest.mark.parametrize(
+    "events", [["Open", "Open"], ["ticket.open", "ticket.open"], ["TicketOpen", "ticket_open"]]
+)
+def test_ids_and_their_entries_are_found(key, events, tmp_path):
+    rows = [{"what": event, key: f"id{i}", "stage": "open"} for i, event in enumerate(events)]
+    binding = guess(tmp_path, TICKETS, rows)
+    assert (binding.verdict, binding.to_edit) == ("accept", [])
+    assert '"stage[t]" = "stage"' in binding.text
+
+
+@pytest.mark.parametrize("manager", ["Manager", "man", "boss"])
+def test_a_single_process_is_known_by_its_name_or_its_actions(manager, tmp_path):
+    granted = {"to": "c1", "mid": 1, "msg": {"type": "Granted", "n": 1}}
+    returned = {"to": manager, "mid": 2, "msg": {"type": "Returned", "c": "c1"}}
+    rows = [
+        {"node": manager, "ev": "Grant", "c": "c1", "sent": [granted], "count": 1},
+        {"node": "c1", "ev": "recv", "mid": 1, "held": True},
+        {"node": "c1", "ev": "Leave", "sent": [returned], "held": False},
+        {"node": manager, "ev": "recv", "mid": 2, "count": 0},
+    ]
+    binding = guess(tmp_path, LEASES, rows)
+    assert (binding.verdict, binding.to_edit) == ("accept", [])
+    assert 'Client = ["c1"]' in binding.text
+
+
+def test_a_rejection_is_reported_with_its_line(tmp_path):
+    binding = guess(tmp_path, TICKETS, [{"ev": "Open", "t": "a"}, {"ev": "Close", "t": "b"}])
+    assert binding.verdict == "reject"
+    assert "log.ndjson:2: " in binding.to_edit[0]
+
+
+def test_an_event_without_a_step_is_left_to_edit(tmp_path):
+    binding = guess(
+        tmp_path, TICKETS, [{"ev": "Open", "t": "a", "stage": "open"}, {"ev": "xyzzy", "t": "a"}]
+    )
+    (item,) = binding.to_edit
+    place, _, text = item.partition(": ")
+    assert text == "lines with ev == 'xyzzy' take no step yet"
+    assert binding.text.split("\n")[int(place.removeprefix("b.toml:")) - 1].startswith("# do = ")
+
+
+def test_a_field_that_cannot_be_read_is_left_to_edit(tmp_path):
+    binding = guess(tmp_path, TICKETS, [{"ev": "Open", "t": "a", "stage": "begun"}])
+    assert binding.verdict == "error"
+    assert '"begun" is not of type Stage' in binding.to_edit[0]
