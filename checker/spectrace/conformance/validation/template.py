@@ -171,6 +171,8 @@ def _field_of(name: str, t: types.Type, stats: FieldStatistics) -> str | None:
     first = sorted(p for p in like if len(name) == 1 and p[0] == name)
     if name in like:
         return name
+    if first and isinstance(t, types.Sort) and name != kind[0].lower():  # `c: Node`, a candidate
+        return first[0]
     if same or first:
         return [*same, *first][0]
     return similar_field(name, stats) if len(name) > 1 else None
@@ -201,10 +203,6 @@ def _single_processes(stats: FieldStatistics, model: Model | None) -> dict[str, 
     takers: dict[str, set[str | None]] = {}  # action → the processes that have one of that name
     for action in model.actions:
         takers.setdefault(action.name, set()).add(action.process)
-    events = {
-        (json_text(value_at(row, stats.node)), json_text(value_at(row, stats.event or "")))
-        for row in stats.rows
-    }
     nodes = {}
     for node in stats.words(stats.node):
         steps = [named_step(event, takers) for who, event in stats.node_events if who == node]
