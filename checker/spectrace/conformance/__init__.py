@@ -9,6 +9,7 @@ objects     histories of clients against a sequential object: linearizability
 validation  logs against a spec, by a binding
 records     records of `spectrace run` against a spec, without a binding
 mutation    small changes of a log: how many are rejected
+watching    steps of running code, and logs, in one small instance for each key
 api         the library functions and their results
 """
 

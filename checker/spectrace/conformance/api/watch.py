@@ -1,0 +1,105 @@
+"""`watch`: checks the steps of running code against a spec, as they happen."""
+
+from __future__ import annotations
+
+import inspect
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+from spectrace.base import arguments
+from spectrace.base.arguments import InvalidArgumentError, suggest_name
+from spectrace.conformance.events.values import UnreadableValue
+from spectrace.conformance.validation.instance import without_capacity
+from spectrace.conformance.watching import independence, key_types, options
+from spectrace.conformance.watching.watcher import Watcher
+from spectrace.core.instantiate.sizes import find_declaration
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.model import Model
+from spectrace.language.settings import validate_instance_name
+from spectrace.loading.api import bind, model_of
+
+
+@arguments.validate_arguments
+def watch(
+    spec: str | Path | Model,
+    instance: str | None = None,
+    sizes: Mapping[str, int | bool | str] | None = None,
+    *,
+    per: str | None = None,
+    on_reject: Callable[..., Any] | None = None,
+    silent: Sequence[str] = (),
+    skip: Sequence[str] = (),
+    max_keys: int = options.MAX_KEYS,
+    max_finished: int = options.MAX_FINISHED,
+    max_states: int = options.MAX_STATES,
+    history: int = options.HISTORY,
+) -> Watcher:
+    """Makes a watcher, to which running code reports its steps.
+
+        commit = spectrace.watch("two_phase_commit")
+        commit.did("Prepare", "db1", rm_state="prepared")  # a wrong step would raise
+        print(commit.never_taken)
+
+    Args:
+        spec: a file, the name of a shipped spec, or a loaded model.
+        instance: gives the sizes (default: the first). Only a named one also gives its faults.
+        sizes: other sizes and parameters.
+        per: a sort. Each of its identities, a key, is checked in a small instance of its own.
+        on_reject: gets each `Rejection`, which is then not raised.
+        silent: steps that the code takes without reporting them.
+        skip: properties that are not checked.
+        max_keys: the most keys that are remembered.
+        max_finished: the most of these that are at their start or their end.
+        max_states: the most candidate states of one key.
+        history: the number of steps of each key that a rejection shows.
+
+    Raises UsageError if the keys share state, and whatever `bind` raises.
+    """
+    limits = {"max_keys": max_keys, "max_states": max_states}
+    limits_from_zero = {"max_finished": max_finished, "history": history}
+    for least, given in ((1, limits), (0, limits_from_zero)):
+        for name, value in given.items():
+            if value < least:
+                raise InvalidArgumentError(f"{name}={value}: it must be at least {least}")
+    if inspect.iscoroutinefunction(on_reject):
+        raise InvalidArgumentError(
+            "`on_reject` is called where the step is reported, so it cannot be `async`",
+            "pass a plain function that starts a task",
+        )
+    settings = options.WatchOptions(
+        per, on_reject, tuple(silent), tuple(skip), max_keys, max_finished, max_states, history
+    )
+    bound = _bind(model_of(spec), instance, dict(sizes or {}), settings)
+    try:
+        return Watcher(bound, settings)
+    except UnreadableValue as error:
+        raise InvalidArgumentError(f"`silent`: {error}", error.hint) from None
+
+
+def _bind(
+    model: Model,
+    name: str | None,
+    sizes: dict[str, int | bool | str],
+    settings: options.WatchOptions,
+) -> Instance:
+    """The instance without capacities and bounds, and with one key."""
+    properties = [prop.name for prop in model.properties]
+    for skipped in set(settings.skip) - set(properties):
+        text = f"`skip`: {model.name} has no property `{skipped}`"
+        raise InvalidArgumentError(text, suggest_name(skipped, properties))
+    declared = find_declaration(model, validate_instance_name(model, name))
+    model = model.carried(declared)
+    faults = declared.faults if name else ()
+    declared = replace(declared, faults=faults, bound=None, steps=None, view=(), hidden=())
+    if sort := settings.per:
+        independence.check_independence(model, sort, settings.skip, faults)
+        for other, size in declared.sizes.items():
+            if other not in (sort, *sizes) and key_types.uses_size(size, sort):
+                why = f"`{other}` depends on the size of {sort}"
+                raise independence.shared_state_error(model, sort, declared, why)
+        model = independence.without_assumed_size(model, sort)
+        sizes[sort] = 1
+    model = replace(without_capacity(model), temporal=(), refinements=())
+    return bind(replace(model, instances={declared.name: declared}), declared.name, sizes)

@@ -1,0 +1,354 @@
+"""Reads what the code reports, `did("Pay", order, status="paid")`, as a step of the spec."""
+
+from __future__ import annotations
+
+import enum
+import reprlib
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from numbers import Number
+from typing import Any, NamedTuple
+
+from spectrace.base.arguments import suggest_name
+from spectrace.conformance.events.values import NUMBER, UnreadableValue
+from spectrace.conformance.watching.key_types import is_key
+from spectrace.core.typed import ir, types
+from spectrace.core.typed.instance import Instance, Transition, Var
+from spectrace.core.typed.traversal import statements
+from spectrace.core.typed.types import Type
+from spectrace.core.typed.values import Bag, Id, Map, Rec, Value
+
+MAX_FORMS = 1_000  # ways to call `did` that are remembered
+MAX_STEPS = 10_000  # readings of plain values that are remembered
+SCALARS = frozenset((str, int, bool, type(None)))
+COLLECTIONS = (list, tuple, set, frozenset)
+
+Names = Mapping[tuple[str, str], Id]  # a sort and a name in the code → the identity
+NO_NAMES: Names = {}
+
+
+class Observation(NamedTuple):
+    """The value of a part of the state after a step."""
+
+    variable: str
+    path: tuple[Value, ...]  # indices of maps; for a set, the last may be an element
+    value: Value
+
+
+class Step(NamedTuple):
+    """What is known of a step, in the values of the spec."""
+
+    name: str
+    arguments: tuple[tuple[str, Value], ...] = ()  # parameters, choices and message fields
+    observed: tuple[Observation, ...] = ()
+
+
+@dataclass(frozen=True)
+class Signature:
+    """What can be reported of the actions of one name."""
+
+    name: str
+    actions: tuple[Transition, ...]
+    positional: tuple[str, ...]  # the process, then the parameters or message fields
+    arguments: dict[str, Type]  # these, the choices and the sender
+
+
+@dataclass(frozen=True, eq=False)
+class Form:
+    """The meaning of each value in a call with certain numbers and names of arguments."""
+
+    signature: Signature
+    key_position: int | None
+    arguments: tuple[tuple[int, str, Type], ...]  # with their positions among all values
+    variables: tuple[tuple[int, Var], ...]
+
+
+def name_of(value: Any) -> str:
+    """The text that identifies a key or an identity. Raises UnreadableValue."""
+    if isinstance(value, enum.Enum):
+        value = value.value
+    kind = type(value)
+    if isinstance(value, bytes):
+        return value.decode(errors="backslashreplace")
+    has_text = kind.__repr__ is not object.__repr__ or kind.__str__ is not object.__str__
+    if value is None or value is ... or not has_text:
+        raise UnreadableValue(f"{reprlib.repr(value)} is not an id", "pass a string or a number")
+    return str(value)
+
+
+class ReportReader:
+    """Reads reports for one instance. Its methods raise UnreadableValue.
+
+    Identities are interchangeable, so a name that is new for a key gets the next unused one.
+    """
+
+    def __init__(self, instance: Instance, sort: str | None) -> None:
+        self.instance = instance
+        self.sort = sort
+        self.variables = {n: v for n, v in instance.vars.items() if not v.hidden}
+        self._actions: dict[str, list[Transition]] = {}
+        for action in instance.actions:
+            name = ir.base_name(action.name)
+            spellings = [name, name.removeprefix("on ")]
+            spellings += [f"{action.process}.{x}" for x in spellings if action.process]
+            for spelling in dict.fromkeys(spellings):
+                self._actions.setdefault(spelling, []).append(action)
+        self._forms: dict[tuple[Any, ...], Form] = {}
+        self._signatures: dict[str, Signature] = {}
+        self._steps: dict[tuple[Any, ...] | None, Step] = {}
+
+    def step_names(self) -> list[str]:
+        return list(self._actions)
+
+    def signature(self, name: str) -> Signature:
+        if name not in self._signatures:
+            self._signatures[name] = self._make_signature(name)
+        return self._signatures[name]
+
+    def _make_signature(self, name: str) -> Signature:
+        if name not in self._actions:
+            known = ", ".join(dict.fromkeys(ir.base_name(a.name) for a in self.instance.actions))
+            hint = suggest_name(str(name), self._actions) or f"there are {known}"
+            raise UnreadableValue(f"{self.instance.model.name} has no step `{name}`", hint)
+        actions = [a for a in self._actions[name] if a.name == name] or self._actions[name]
+        if len({tuple(self._positional(action).items()) for action in actions}) > 1:
+            qualified = " or ".join(dict.fromkeys(f"`{a.process}.{name}`" for a in actions))
+            raise UnreadableValue(f"several processes have a step `{name}`", f"write {qualified}")
+        positional = self._positional(actions[0])
+        arguments = dict(positional)
+        for action in actions:
+            if action.receive and (sender := self.instance.messages[action.receive.message].sender):
+                arguments.setdefault("from", sender)
+            for s in statements(action.body):
+                if isinstance(s, ir.Choose):
+                    arguments.setdefault(ir.base_name(s.name), s.type)
+        return Signature(name, tuple(actions), tuple(positional), arguments)
+
+    def _positional(self, action: Transition) -> dict[str, Type]:
+        positional = {ir.base_name(name): t for name, t in action.params}
+        if action.receive:
+            positional.update(self.instance.messages[action.receive.message].payload.fields)
+        return positional
+
+    def form(self, name: str, count: int, keywords: Iterable[str], key_first: bool) -> Form:
+        """The form of a call with `count` positional values.
+
+        With `key_first`, the first of them is the key, wherever the action has its parameter.
+        """
+        call = name, count, key_first, *keywords
+        form = self._forms.get(call)
+        if form is None:
+            if len(self._forms) >= MAX_FORMS:
+                self._forms.clear()
+            form = self._forms[call] = self._make_form(name, count, list(keywords), key_first)
+        return form
+
+    def _make_form(self, name: str, count: int, keywords: list[str], key_first: bool) -> Form:
+        signature = self.signature(name)
+        keys = [n for n, t in signature.arguments.items() if self.sort and is_key(t, self.sort)]
+        slots = [n for n in signature.positional if n not in keywords]
+        named_keys = [n for n in keywords if n in keys]
+        key_position = None
+        if self.sort and named_keys and not (key_first or set(slots[:count]) & set(keys)):
+            key_position = count + keywords.index(named_keys[0])
+        elif self.sort:
+            if not count:
+                raise UnreadableValue(f"`{name}` is reported without its {self.sort}")
+            slot = next((n for n in slots if n in keys), None)
+            key_position = 0 if key_first or slot is None else min(slots.index(slot), count - 1)
+            slots = [n for n in slots if n != slot]
+            slots.insert(key_position, "")
+        if count > len(slots):
+            takes = ", ".join(signature.positional) or "none"
+            raise UnreadableValue(f"`{name}` is reported with too many values", f"it has {takes}")
+        arguments = []
+        variables = []
+        for position, given in enumerate([*slots[:count], *keywords]):
+            if position == key_position:
+                continue
+            if given in signature.arguments:
+                arguments.append((position, given, signature.arguments[given]))
+            elif given in self.variables:
+                variables.append((position, self.variables[given]))
+            else:
+                known = [*signature.arguments, *self.variables]
+                raise UnreadableValue(
+                    f"`{given}` is neither an argument of {name} nor a variable",
+                    suggest_name(given, known) or f"there are {', '.join(known)}",
+                )
+        return Form(signature, key_position, tuple(arguments), tuple(variables))
+
+    def read(self, form: Form, values: Sequence[Any], key: str, names: Names) -> tuple[Step, Names]:
+        """The step of a call, and the names of the key's identities after it."""
+        others = list(values)
+        if form.key_position is not None:
+            del others[form.key_position]
+        kinds = [type(value) for value in others]  # tell True from 1
+        call = (form, *others, *kinds) if SCALARS.issuperset(kinds) else None
+        if call in self._steps:
+            return self._steps[call], names
+        reader = ValueReader(self.instance, self.sort, key, names)
+        step = self._read(form, values, reader)
+        if call is not None and not reader.has_read_identity:
+            if len(self._steps) >= MAX_STEPS:
+                self._steps.clear()
+            self._steps[call] = step
+        return step, reader.names
+
+    def _read(self, form: Form, values: Sequence[Any], reader: ValueReader) -> Step:
+        arguments: dict[str, Value] = {}
+        observed: list[Observation] = []
+        what = ""
+        try:
+            for position, what, t in form.arguments:
+                if values[position] is not ...:
+                    arguments[what] = reader.read(t, values[position])
+            for position, variable in form.variables:
+                what = variable.name
+                given = [(form.signature.arguments[n], v) for n, v in arguments.items()]
+                observed += reader.observe(what, (), variable.type, values[position], given)
+        except UnreadableValue as error:
+            raise UnreadableValue(f"`{what}`: {error}", error.hint) from None
+        return Step(form.signature.name, tuple(arguments.items()), tuple(observed))
+
+
+class ValueReader:
+    """Reads the Python values of one report, by their types in the spec."""
+
+    def __init__(self, instance: Instance, sort: str | None, key: str, names: Names) -> None:
+        self.instance = instance
+        self.sort = sort
+        self.key = key
+        self.names = names
+        self.has_read_identity = False  # then the values mean something else for another key
+
+    def observe(
+        self,
+        variable: str,
+        path: tuple[Value, ...],
+        t: Type,
+        value: Any,
+        arguments: list[tuple[Type, Value]],
+    ) -> list[Observation]:
+        """A dict gives some entries of a map. Another value is the entry that the step is about."""
+        if value is ...:
+            return []
+        if isinstance(t, types.Set) and isinstance(value, bool):
+            return [Observation(variable, (*path, self._subject(t.elem, arguments)), value)]
+        if not isinstance(t, types.MapOf):
+            return [Observation(variable, path, self.read(t, value))]
+        if isinstance(value, Mapping) and self._lists_entries(t, value):
+            entries = [(self.read(t.key, index), entry) for index, entry in value.items()]
+        else:
+            entries = [(self._subject(t.key, arguments), value)]
+        observed = []
+        for index, entry in entries:
+            if not types.is_member(index, t.key):
+                raise UnreadableValue(f"{index} is not of type {types.show(t.key)}")
+            observed += self.observe(variable, (*path, index), t.val, entry, arguments)
+        return observed
+
+    def _lists_entries(self, t: types.MapOf, value: Mapping[Any, Any]) -> bool:
+        if self.sort and is_key(t.key, self.sort):
+            return [name_of(index) for index in value] == [self.key]
+        entry = t.val.elem if isinstance(t.val, types.Option) else t.val
+        return not (isinstance(entry, types.Record) and value.keys() == dict(entry.fields).keys())
+
+    def _subject(self, t: Type, arguments: list[tuple[Type, Value]]) -> Value:
+        """The key, or the only argument of a type."""
+        if self.sort and is_key(t, self.sort):
+            return Id(self.sort, 0)
+        matching = {value for given, value in arguments if given == t}
+        if len(matching) != 1:
+            raise UnreadableValue(
+                f"the step does not say for which {types.show(t)} this value is",
+                "pass a dict for a map, and a set for a set",
+            )
+        return matching.pop()
+
+    def read(self, t: Type, value: Any) -> Value:
+        match t:
+            case types.Enum():
+                for spelling in _spellings(value):
+                    if spelling in t.members:
+                        return str(spelling)
+                hint = f"there are {', '.join(t.members)}"
+                raise UnreadableValue(f"{reprlib.repr(value)} is not of type {t.name}", hint)
+            case types.Sort():
+                return self._identity(t.name, name_of(value))
+            case types.Int() if (number := _integer(value)) is not None:
+                return number
+            case types.Bool() if isinstance(value, bool):
+                return value
+            case types.Option():
+                return None if value is None else self.read(t.elem, value)
+            case types.Record() if (fields := _fields(t, value)) is not None:
+                return Rec(t.name, tuple(map(self.read, types.children(t), fields)))
+            case types.Union() if (variant := _variant(t, value)) is not None:
+                return self.read(variant, value)
+            case types.Tuple() if isinstance(value, list | tuple) and len(value) == len(t.elems):
+                return tuple(map(self.read, t.elems, value))
+            case types.Seq() if isinstance(value, Sequence) and not isinstance(value, str | bytes):
+                return tuple(self.read(t.elem, item) for item in value)
+            case types.Set() if isinstance(value, COLLECTIONS):
+                return frozenset(self.read(t.elem, item) for item in value)
+            case types.BagOf() if isinstance(value, COLLECTIONS):
+                items = [self.read(t.elem, item) for item in value]
+                return Bag({item: items.count(item) for item in set(items)})
+            case types.MapOf() if isinstance(value, Mapping) and len(value) == types.card(t.key):
+                return Map({self.read(t.key, k): self.read(t.val, v) for k, v in value.items()})
+        raise UnreadableValue(f"{reprlib.repr(value)} is not of type {types.show(t)}")
+
+    def _identity(self, sort: str, name: str) -> Id:
+        self.has_read_identity = True
+        if sort == self.sort:
+            if name != self.key:
+                raise UnreadableValue(f"{name} is another {sort} than {self.key}")
+            return Id(sort, 0)
+        if (sort, name) not in self.names:
+            used = sum(identity.sort == sort for identity in self.names.values())
+            if used >= self.instance.sorts[sort]:
+                hint = f'raise it with `sizes={{"{sort}": {2 * used}}}`'
+                if self.sort is None:
+                    hint += f', or check each by itself with `per="{sort}"`'
+                raise UnreadableValue(
+                    f"{name} would be {sort} number {used + 1}, but the size of {sort} is {used}",
+                    hint,
+                )
+            self.names = {**self.names, (sort, name): Id(sort, used)}
+        return self.names[sort, name]
+
+
+def _spellings(value: Any) -> list[str]:
+    """The names that a Python value may stand for in an enum of the spec."""
+    if isinstance(value, enum.Enum):
+        return [*_spellings(value.value), value.name, value.name.lower()]
+    return [value] if isinstance(value, str) else []
+
+
+def _integer(value: Any) -> int | None:
+    if isinstance(value, str):
+        return int(value) if NUMBER.fullmatch(value) else None
+    if isinstance(value, bool) or not isinstance(value, Number):
+        return None
+    number: Any = value
+    try:
+        return int(number) if int(number) == number else None
+    except (ValueError, OverflowError, TypeError):
+        return None
+
+
+def _fields(t: types.Record, value: Any) -> list[Any] | None:
+    """The fields of a record, from a dict, an object or a tuple."""
+    names = [name for name, _ in t.fields]
+    if isinstance(value, Mapping):
+        return [value[name] for name in names] if value.keys() >= set(names) else None
+    if not isinstance(value, str) and all(hasattr(value, name) for name in names):
+        return [getattr(value, name) for name in names]
+    return list(value) if isinstance(value, list | tuple) and len(value) == len(names) else None
+
+
+def _variant(t: types.Union, value: Any) -> types.Record | None:
+    """The record that the field `type` of a dict, or the class of an object, names."""
+    name = value.get("type") if isinstance(value, Mapping) else type(value).__name__
+    return next((variant for variant in t.variants if variant.name == name), None)

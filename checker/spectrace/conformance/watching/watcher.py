@@ -1,0 +1,344 @@
+"""The object that `watch` returns."""
+
+from __future__ import annotations
+
+import logging as standard_logging
+import os
+import threading
+import time
+import weakref
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
+from math import inf
+from typing import TYPE_CHECKING, Any
+
+from spectrace.base.arguments import validate_arguments, validate_seconds
+from spectrace.conformance.events.values import UnreadableValue
+from spectrace.conformance.watching import adapters
+from spectrace.conformance.watching.monitor import SWEEP_SECONDS, Monitor, describe_value
+from spectrace.conformance.watching.options import WatchOptions
+from spectrace.conformance.watching.rejection import Rejection
+from spectrace.conformance.watching.reports import name_of
+from spectrace.conformance.watching.tally import Seen
+from spectrace.conformance.watching.timeline import Interval
+from spectrace.core.typed.instance import Instance
+
+if TYPE_CHECKING:
+    from spectrace.report.coverage import SpecCoverage
+
+LOGGER = standard_logging.getLogger("spectrace.watch")
+LATENESS = 5.0  # seconds that a span with given times waits for others
+
+_WATCHERS = weakref.WeakSet["Watcher"]()
+
+
+class Watcher:
+    """Checks the steps that the code reports. Any thread may call it.
+
+    Without `on_reject`, and within `watching()`, a wrong step raises `Rejection`. Otherwise no
+    report raises.
+    """
+
+    def __init__(self, instance: Instance, options: WatchOptions) -> None:
+        self._monitor = Monitor(instance, options)
+        self._delivering = threading.local()
+        self._sweeper: threading.Thread | None = None
+        _WATCHERS.add(self)
+
+    def __repr__(self) -> str:
+        per = self._monitor.options.per
+        return f"<Watcher of {self.seen.spec}{f' per {per}' if per else ''}>"
+
+    # Reports
+
+    def did(self, step: str = "", /, *arguments: Any, **named: Any) -> None:
+        """Reports a step: `orders.did("Pay", order_id, status="paid")`.
+
+        Args:
+            step: An action, or the message that a handler has received.
+            arguments: The process, then the parameters or fields, as in the spec. `...` stands for
+                any value, and so do the last ones if they are left out.
+            named: Parameters, fields and choices by name, and values of variables after the step.
+        """
+        __tracebackhide__ = True
+        monitor = self._monitor
+        with monitor.lock:
+            self._check(step, arguments, named, None, key_first=False)
+            if not (monitor.findings or monitor.waiting):
+                return
+            findings = self._finish()
+        self._deliver(findings)
+
+    def _report(self, step: str, read: Callable[[], adapters.Call], span: Interval | None) -> None:
+        """Reports the step of an adapter."""
+        __tracebackhide__ = True
+        with self._monitor.lock:
+            try:
+                arguments, named = read()
+            except Exception as error:
+                self._refuse(None, step, error, span)
+            else:
+                self._check(step, arguments, named, span, key_first=True)
+            findings = self._finish()
+        self._deliver(findings)
+
+    def _check(
+        self,
+        step: str,
+        arguments: Sequence[Any],
+        named: dict[str, Any],
+        span: Interval | None,
+        key_first: bool,
+    ) -> None:
+        monitor = self._monitor
+        key = None if monitor.options.per else ""
+        try:
+            form = monitor.reader.form(step, len(arguments), named, key_first)
+            values = (*arguments, *named.values())
+            if form.key_position is not None:
+                value = values[form.key_position]
+                key = value if type(value) is str else name_of(value)
+            assert key is not None
+            monitor.check(key, form, values, span)
+        except Exception as error:
+            self._refuse(self._guess_key(arguments) if key is None else key, step, error, span)
+
+    def _guess_key(self, arguments: Sequence[Any]) -> str | None:
+        """The key of a report that cannot be read: its only value, or one that is a known key."""
+        keys = self._monitor.keys
+        with suppress(Exception):
+            names = [name_of(value) for value in arguments]
+            known = [name for name in names if name in keys.live or name in keys.finished]
+            return names[0] if len(names) == 1 else next(iter(known), None)
+        return None
+
+    def _refuse(self, key: str | None, step: str, error: Exception, span: Interval | None) -> None:
+        try:
+            self._monitor.refuse(key, describe_value(step), error, span)
+        except Exception:  # such as the end of the stack or of the memory
+            if self._monitor.raises:
+                raise
+            with suppress(Exception):
+                self._monitor.note_unchecked("the watcher has failed on a report")
+
+    def _finish(self, now: float | None = None, is_final: bool = False) -> list[Rejection | str]:
+        """Settles the spans that can be settled, and takes the findings. Needs the lock."""
+        monitor = self._monitor
+        try:
+            if monitor.waiting:
+                monitor.sweep(now, is_final)
+            if monitor.waiting and monitor.options.on_reject and self._sweeper is None:
+                sweeper = threading.Thread(target=self._sweep, name="spectrace.watch", daemon=True)
+                sweeper.start()
+                self._sweeper = sweeper
+        except Exception as error:
+            if monitor.raises:
+                raise
+            with suppress(Exception):
+                monitor.note_unchecked(f"the watcher has failed on a span: {type(error).__name__}")
+        findings = monitor.findings
+        monitor.findings = []
+        return findings
+
+    def _sweep(self) -> None:
+        """Judges spans that wait, even if no further report comes."""
+        while True:
+            time.sleep(SWEEP_SECONDS)
+            with self._monitor.lock:
+                if not self._monitor.waiting:
+                    self._sweeper = None
+                    return
+                findings = [] if self._monitor.raises else self._finish()
+            with suppress(Rejection):  # a `watching` block has begun since
+                self._deliver(findings)
+
+    def _deliver(self, findings: list[Rejection | str]) -> None:
+        """Raises or calls back. The lock is not held, so a callback may block or report."""
+        __tracebackhide__ = True
+        rejections = []
+        for finding in findings:
+            if isinstance(finding, Rejection):
+                rejections.append(finding)
+            else:
+                _warn(finding)
+        if rejections and self._monitor.raises:
+            for other in rejections[1:]:
+                rejections[0].add_note(other.text)
+            raise rejections[0]
+        for rejection in rejections:
+            self._call_back(rejection)
+
+    def _call_back(self, rejection: Rejection) -> None:
+        on_reject = self._monitor.options.on_reject
+        assert on_reject is not None
+        if getattr(self._delivering, "is_active", False):  # it would never end
+            _warn(f"a step that `on_reject` has reported is rejected: {rejection}")
+            return
+        self._delivering.is_active = True
+        try:
+            on_reject(rejection)
+        except KeyboardInterrupt:
+            raise
+        except BaseException as error:  # even `sys.exit()` in a callback must not end the service
+            _warn(f"`on_reject` has failed for: {rejection}", error)
+        finally:
+            self._delivering.is_active = False
+
+    # Adapters
+
+    @validate_arguments
+    def structlog(
+        self,
+        key: str | None = None,
+        events: Mapping[str, str] | None = None,
+        fields: Mapping[str, str | None] | None = None,
+    ) -> adapters.StructlogProcessor:
+        """A processor for `structlog.configure`, which goes before the renderer.
+
+        Args:
+            key: The field with the key.
+            events: Names of events → steps. Other events are ignored. By default `Pay` is the step
+                of the events `Pay`, `pay` and `order.pay`.
+            fields: Arguments and variables → their fields, or None to leave one out. By default
+                each is read from the field of its own name, if the event has that.
+        """
+        reader = self._monitor.reader
+        translator = adapters.Translator(reader, key, events, fields, adapters.STRUCTLOG_FIELDS)
+        return adapters.StructlogProcessor(translator, self._report)
+
+    @validate_arguments
+    def logging(
+        self,
+        key: str | None = None,
+        events: Mapping[str, str] | None = None,
+        fields: Mapping[str, str | None] | None = None,
+    ) -> adapters.LoggingHandler:
+        """A handler for `Logger.addHandler`, with the arguments of `structlog`.
+
+        The name of an event is its message before formatting, and its fields are those of `extra`.
+        """
+        reader = self._monitor.reader
+        translator = adapters.Translator(reader, key, events, fields, adapters.LOGGING_FIELDS)
+        return adapters.LoggingHandler(translator, self._report)
+
+    @validate_arguments
+    def spans(
+        self,
+        key: str | None = None,
+        events: Mapping[str, str] | None = None,
+        fields: Mapping[str, str | None] | None = None,
+        lateness: float = LATENESS,
+    ) -> Any:
+        """A processor for `TracerProvider.add_span_processor`, with the arguments of `structlog`.
+
+        A step takes effect somewhere within its span, and that of a failed span perhaps not at
+        all. If the code gives spans their times, each waits `lateness` seconds for earlier ones.
+        """
+        from spectrace.conformance.watching.spans import StepSpanProcessor
+
+        seconds = validate_seconds(over=True, lateness=lateness) or 0.0
+        monitor = self._monitor
+        translator = adapters.Translator(monitor.reader, key, events, fields)
+        processor = StepSpanProcessor(
+            translator, self._report, lambda: monitor.lock, self._flush, seconds
+        )
+        with monitor.lock:
+            monitor.span_sources.append(processor.open.has_started)
+        return processor
+
+    # Control
+
+    @contextmanager
+    def watching(self) -> Iterator[Seen]:
+        """A block of a test, in which a wrong step raises even if there is an `on_reject`.
+
+        Yields what is seen within the block. Its end raises `Rejection` if the code has caught
+        one, and AssertionError if a step could not be checked.
+        """
+        __tracebackhide__ = True
+        monitor = self._monitor
+        with monitor.lock:
+            seen = monitor.new_tally()
+            monitor.tallies = [*monitor.tallies, seen]
+        try:
+            try:
+                yield seen
+            except Exception as error:  # perhaps the code has failed because of a rejection
+                if seen.rejections and error not in seen.rejections:
+                    error.add_note(f"Before it:\n{seen.rejections[0]}")
+                raise
+            self._flush(is_final=True)
+        finally:
+            with monitor.lock:
+                monitor.tallies = [tally for tally in monitor.tallies if tally is not seen]
+        if seen.rejections:
+            raise seen.rejections[0]
+        if seen.unchecked:
+            raise AssertionError("\n".join(seen.lines()[: 1 + len(seen.unchecked)]))
+        if not seen.steps:
+            _warn(f"{seen.spec}: no step was reported in this `watching` block")
+
+    def flush(self) -> None:
+        """Judges the spans that only wait because others may be late."""
+        __tracebackhide__ = True
+        self._flush(is_final=False)
+
+    def _flush(self, is_final: bool) -> None:
+        __tracebackhide__ = True
+        with self._monitor.lock:
+            findings = self._finish(inf, is_final)
+        self._deliver(findings)
+
+    def forget(self, key: object) -> None:
+        """Forgets a key that is gone for good. If it comes again, it is a new one."""
+        with suppress(UnreadableValue), self._monitor.lock:  # what is no id was never a key
+            self._monitor.forget(name_of(key))
+
+    def reset(self) -> None:
+        """Forgets all keys, as between two tests. The counts and the coverage stay."""
+        with self._monitor.lock:
+            self._monitor.reset()
+
+    # Results
+
+    @property
+    def seen(self) -> Seen:
+        """The counts and the coverage since the watcher was made."""
+        return self._monitor.tallies[0]
+
+    @property
+    def verdict(self) -> str:
+        """ "accept", "reject", or "inconclusive" if some steps could not be checked."""
+        return self.seen.verdict
+
+    @property
+    def coverage(self) -> SpecCoverage:
+        return self.seen.coverage
+
+    @property
+    def never_taken(self) -> list[str]:
+        """The actions, handlers and branches of the spec that no step has exercised."""
+        return self.seen.never_taken
+
+    @property
+    def keys(self) -> int:
+        """The number of keys that are remembered."""
+        return len(self._monitor.keys)
+
+    def _after_fork(self) -> None:
+        """The thread that held the lock, or that swept, does not exist in the child."""
+        self._monitor.lock = threading.RLock()
+        self._sweeper = None
+
+
+def _warn(text: str, error: BaseException | None = None) -> None:
+    with suppress(Exception):  # from the service's handlers
+        LOGGER.warning("%s", text, exc_info=error)
+
+
+def _after_fork() -> None:
+    for watcher in _WATCHERS:
+        watcher._after_fork()
+
+
+os.register_at_fork(after_in_child=_after_fork)
