@@ -1,1 +1,10 @@
-"""Tests real code with a spec: the spec chooses the steps, and a `Driver` takes them in the code."""
+"""Tests real code with a spec: the spec chooses the steps, and a `Driver` takes them in the code.
+
+`print(spectrace.docs("drive"))` says more.
+"""
+
+from spectrace.testing.driver import Driver, Input, action, on
+from spectrace.testing.errors import DriverError, Mismatch
+from spectrace.testing.values import Record
+
+__all__ = ["Driver", "DriverError", "Input", "Mismatch", "Record", "action", "on"]

@@ -1,0 +1,171 @@
+"""`spectrace.drive`: tests code with a spec."""
+
+from __future__ import annotations
+
+import inspect
+import random
+import time
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+
+from spectrace.base import arguments
+from spectrace.engines.results import Limits
+from spectrace.loading.api import bind_within
+from spectrace.testing.aio.runtime import Runtime
+from spectrace.testing.driver import Driver
+from spectrace.testing.errors import DriverError
+from spectrace.testing.graph import StimulusGraph
+from spectrace.testing.methods import VARIADIC, DriverMethods
+from spectrace.testing.options import DriveOptions
+from spectrace.testing.player import Player
+from spectrace.testing.replay import find_instance, read_script
+from spectrace.testing.result import DriveResult
+from spectrace.testing.runner import Runner
+from spectrace.testing.saved import DEFAULT_FOLDER, FailureStore
+from spectrace.testing.typed_spec import TypedSpec
+
+
+@arguments.validate_arguments
+def drive(
+    driver: Any,
+    instance: str | None = None,
+    sizes: Mapping[str, int | bool | str] | None = None,
+    *,
+    faults: str | Sequence[str] = "",
+    seed: int = 0,
+    steps: int = 20_000,
+    depth: int = 200,
+    tour: bool = True,
+    max_transitions: int = 250_000,
+    time_limit: float | None = None,
+    step_timeout: float | None = 10.0,
+    shrink: bool = True,
+    saved: bool | str | Path = True,
+    replay: Any = None,
+    fixtures: Mapping[str, Any] | None = None,
+) -> DriveResult:
+    """Takes the steps of a spec in real code, and compares the two after each step.
+
+        from spectrace.testing import Driver, action
+
+        class Jugs(Driver, spec="die_hard"):
+            skip = ["FillSmall", "EmptySmall", "SmallToBig", "BigToSmall"]
+            big = 0
+
+            @action
+            def FillBig(self): self.big = 5
+            @action
+            def EmptyBig(self): self.big = 0
+            def observe(self): return {"big": self.big}
+
+        assert spectrace.drive(Jugs, steps=100).verdict == "accept"
+
+    It plays the saved failures, then random walks, then every transition. A failure is shrunk.
+
+    Args:
+        driver: A subclass of `spectrace.testing.Driver`.
+        instance: The name of an instance, instead of the driver's.
+        sizes: Overrides for sort sizes and parameters, besides the driver's.
+        faults: Faults to add to the instance.
+        seed: Equal seeds give equal runs.
+        steps: The length of all random walks together.
+        depth: The length of the longest walk.
+        tour: Take every transition after the walks.
+        max_transitions: With more, walks that prefer what is new take the place of the tour.
+        time_limit: The seconds after which no further behaviour begins.
+        step_timeout: The real seconds after which a step counts as hanging.
+        shrink: Look for a shorter failure.
+        saved: The folder for failures; True for `.spectrace`, False for none.
+        replay: Take only these steps: a result of `check`, a trace, an ITF file or a scenario.
+        fixtures: The values for the parameters of `setup`.
+
+    Raises what `bind` does, and UsageError if the driver does not fit the spec.
+    """
+    started = time.perf_counter()
+    arguments.check_numbers(0, steps=steps, max_transitions=max_transitions)
+    arguments.check_numbers(1, depth=depth)
+    options = DriveOptions(seed, steps, depth, tour, max_transitions, time_limit, shrink)
+    check_driver(driver)
+    spec = _load_spec(driver, instance, sizes, faults, replay)
+    graph = StimulusGraph(spec, DriverMethods(driver, spec))
+    script = None if replay is None else read_script(spec, replay)
+    with Runtime(step_timeout) as runtime, _keeping_random_state():
+        player = Player(graph, runtime, _select_fixtures(driver, fixtures or {}))
+        runner = Runner(player, options, started)
+        if script:
+            return runner.replay(script)
+        if saved is False:
+            return runner.search(None)
+        folder = Path(DEFAULT_FOLDER if saved is True else saved)
+        return runner.search(FailureStore(folder, driver, spec.name, spec.instance_name))
+
+
+def check_driver(driver: object) -> None:
+    if isinstance(driver, Driver):
+        name = type(driver).__name__
+        raise DriverError("`drive` takes the class of a driver", f"write `{name}`, not `{name}()`")
+    if not isinstance(driver, type) or not issubclass(driver, Driver):
+        raise DriverError(f"{driver!r} is no subclass of `spectrace.testing.Driver`")
+    if driver._target.spec is None:
+        hint = f'write `class {driver.__name__}(Driver, spec="my.spec")`'
+        raise DriverError(f"{driver.__name__} names no spec", hint)
+    if driver.__init__ is not object.__init__ and _list_required(driver.__init__):
+        hint = "let `setup` take them, and pass them as `fixtures`"
+        raise DriverError(f"{driver.__name__}: `__init__` cannot have parameters", hint)
+
+
+def _load_spec(
+    driver: type[Driver],
+    instance: str | None,
+    sizes: Mapping[str, int | bool | str] | None,
+    faults: str | Sequence[str],
+    replay: object,
+) -> TypedSpec:
+    target = driver._target
+    if not (instance or sizes or faults) and (own := find_instance(replay)):
+        return TypedSpec(own)
+    every_fault = [x if isinstance(x, str) else ",".join(x) for x in (target.faults, faults) if x]
+    every_size = {**(target.sizes or {}), **(sizes or {})}
+    name = instance or target.instance
+    bound, _ = bind_within(target.spec, name, every_size, Limits(), every_fault)
+    return TypedSpec(bound)
+
+
+def _list_parameters(method: Callable[..., Any]) -> list[inspect.Parameter]:
+    parameters = list(inspect.signature(method).parameters.values())[1:]
+    return [parameter for parameter in parameters if parameter.kind not in VARIADIC]
+
+
+def _list_required(method: Callable[..., Any]) -> list[str]:
+    return [p.name for p in _list_parameters(method) if p.default is inspect.Parameter.empty]
+
+
+def list_fixtures(driver: type[Driver]) -> list[str]:
+    """The names of the fixtures that `setup` needs."""
+    return _list_required(driver.setup)
+
+
+def _select_fixtures(driver: type[Driver], given: Mapping[str, Any]) -> dict[str, Any]:
+    for name in list_fixtures(driver):
+        if name not in given:
+            raise DriverError(
+                f"{driver.__name__}: `setup` needs `{name}`",
+                f"use the pytest fixture `spectrace`, or pass `fixtures={{{name!r}: ...}}`",
+            )
+    try:
+        inspect.signature(driver.setup).bind(None, **given)
+    except TypeError as error:
+        raise DriverError(f"{driver.__name__}: `setup` {error}") from None
+    return dict(given)
+
+
+@contextmanager
+def _keeping_random_state() -> Iterator[None]:
+    """Each behaviour seeds the module `random`, which the caller may be using."""
+    state = random.getstate()
+    try:
+        yield
+    finally:
+        random.setstate(state)

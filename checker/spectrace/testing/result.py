@@ -1,0 +1,239 @@
+"""What `spectrace.drive` returns."""
+
+from __future__ import annotations
+
+import os
+import traceback
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+from spectrace.base.command_result import CommandResult
+from spectrace.base.errors import Exit, UsageError
+from spectrace.base.exits import VERDICTS
+from spectrace.engines.results import Trace
+from spectrace.report.units import format_count, format_seconds
+from spectrace.testing.errors import Mismatch
+from spectrace.testing.specs import Coverage, TraceReport
+
+OWN_FOLDER = os.path.dirname(__file__) + os.sep
+ASYNCIO_FOLDER = os.path.join(os.path.dirname(traceback.__file__), "asyncio", "")
+PHASES = {
+    "saved": "a saved failure",
+    "walks": "a random walk",
+    "tour": "the tour",
+    "guided": "a guided walk",
+    "replay": "the replay",
+}
+
+
+@dataclass(frozen=True)
+class Failure:
+    """How the code differs from the spec."""
+
+    text: str
+    expected: str | None
+    """What the spec has or sends, as it is printed."""
+    actual: str | None
+    """What the code has or sends."""
+    traceback: str | None
+    """That of an exception in the code, without the frames of spectrace."""
+    error: BaseException = field(repr=False)
+
+    @staticmethod
+    def of(error: BaseException) -> Failure:
+        if isinstance(error, Mismatch):
+            shown = format_traceback(error.__cause__ or error)
+            return Failure(error.text, error.expected, error.actual, shown, error)
+        text = traceback.format_exception_only(error)[0].strip().partition("\n")[0]
+        return Failure(f"the code raises {text}", None, None, format_traceback(error), error)
+
+    def lines(self) -> list[str]:
+        lines = [self.text]
+        if self.expected is not None:
+            lines += [f"    expected: {self.expected}", f"    actual:   {self.actual}"]
+        return lines
+
+
+def format_traceback(error: BaseException) -> str | None:
+    """The traceback without the frames of the runner and the event loop; None if none is left."""
+    report = traceback.TracebackException.from_exception(error)
+    part: traceback.TracebackException | None = report
+    while part is not None:
+        frames = [f for f in part.stack if not f.filename.startswith((OWN_FOLDER, ASYNCIO_FOLDER))]
+        part.stack = traceback.StackSummary.from_list(frames)
+        part = part.__cause__ or part.__context__
+    return "".join(report.format()).rstrip() if report.stack else None
+
+
+@dataclass(repr=False)
+class DriveResult(CommandResult):
+    """The outcome of driving code with a spec."""
+
+    verdict: str
+    """"accept", "reject" or "inconclusive"; "violated" if the code has the bug of a replay."""
+    title: str
+    """The spec and its instance."""
+    driver: str
+    seed: int
+    coverage: Coverage
+    """The actions, handlers and branches that the code has taken."""
+    steps: int = 0
+    """How many steps the test took, up to the first failure."""
+    behaviours: int = 0
+    phases: dict[str, int] = field(default_factory=dict)
+    """The steps of "saved", "walks", "tour", "guided" and "replay", as far as they ran."""
+    transitions_taken: int = 0
+    """The number of different transitions that the code has taken."""
+    transitions: int | None = None
+    """The number that the spec has; None if they were not counted, or are too many."""
+    exhaustive: bool = False
+    """Did the tour try every step of the test, in every state that the code has reached?"""
+    stopped_by: str | None = None
+    """"time" if the time limit has ended the run."""
+    compared: list[str] = field(default_factory=list)
+    """The variables that `observe` has returned."""
+    compared_messages: bool = False
+    failure: Failure | None = None
+    found_with: int | None = None
+    """The number of the test's steps in the failure before it was shrunk."""
+    inputs: list[str] = field(default_factory=list)
+    """The test's steps in the trace: no outputs, but the turns of the event loop."""
+    saved_in: Path | None = None
+    """The file that has the failure for the next run."""
+    reproduced: bool | None = None
+    """With `replay`: has the code followed the trace to its end?"""
+    violation: str | None = None
+    """With `replay`: the property that the trace violates, or "deadlock"."""
+    violation_exit: int = Exit.VIOLATED
+    warnings: list[str] = field(default_factory=list)
+    seconds: dict[str, float] = field(default_factory=dict)
+    """For "start" (until the first step), "search" and "shrink"."""
+    report: TraceReport | None = None
+
+    def __repr__(self) -> str:
+        return f"<DriveResult of {self.driver}: {self.verdict}>"
+
+    @property
+    def exit(self) -> int:
+        return self.violation_exit if self.verdict == "violated" else VERDICTS[self.verdict]
+
+    @property
+    def trace(self) -> Trace | None:
+        """The shortest failure that was found, with the values that the spec expects."""
+        return self.report.trace if self.report else None
+
+    @property
+    def scenario(self) -> str | None:
+        """The trace as a `scenario` block for the spec."""
+        return self.report.scenario() if self.report else None
+
+    @property
+    def never_taken(self) -> list[str]:
+        """The actions, handlers and branches that the code has never taken."""
+        return self.coverage.never_taken
+
+    # text
+
+    def _claim(self) -> str:
+        length = len(self.report.labels) if self.report else 0
+        if self.verdict == "reject":
+            where = f"after {format_count(length, 'step')}" if length else "from the start"
+            return f"REJECT: {self.driver} differs from the spec {where}"
+        if self.verdict == "violated":
+            what = "deadlocks" if self.violation == "deadlock" else f"violates {self.violation}"
+            return f"violated: {self.driver} follows the counterexample, so it {what} too"
+        if self.verdict == "inconclusive" and self.reproduced is False:
+            return f"INCONCLUSIVE: {self.driver} leaves the trace, in a way that the spec allows"
+        if self.verdict == "inconclusive":
+            return f"INCONCLUSIVE: {self.driver} has taken no step"
+        return f"ACCEPT: {self.driver} agrees with the spec in {format_count(self.steps, 'step')}"
+
+    def _describe_search(self) -> list[str]:
+        behaviours = format_count(self.behaviours, "behaviour")
+        cost = f"{behaviours}, seed {self.seed}, {format_seconds(sum(self.seconds.values()))}"
+        if self.failure:
+            if self.reproduced is not None:
+                bug = f", so this does not show {self.violation}" if self.violation else ""
+                return [f"the code does not follow the trace{bug}"]
+            text = f"found by {PHASES[list(self.phases)[-1]]}"
+            if self.found_with is not None and self.found_with > len(self.inputs):
+                text += f" and shrunk from {self.found_with} steps"
+            return [f"{text} ({format_count(self.steps, 'step')} in {cost})"]
+        if self.reproduced is not None:
+            return []
+        phases = ", ".join(f"{name} {steps:,}" for name, steps in self.phases.items())
+        compared = [*self.compared, *["the messages sent"] * self.compared_messages]
+        return [
+            f"{phases} ({cost})",
+            self._describe_transitions(),
+            f"compared: {', '.join(compared) or 'no variable and no message'}",
+        ]
+
+    def _describe_transitions(self) -> str:
+        if self.transitions is None:
+            text = f"{format_count(self.transitions_taken, 'different transition')} taken"
+            if "guided" in self.phases:
+                text += "; the graph is too large for a tour"
+        elif self.transitions_taken == self.transitions:
+            text = f"all {format_count(self.transitions, 'transition')} taken"
+        else:
+            text = f"{self.transitions_taken:,} of {self.transitions:,} transitions taken"
+            if self.exhaustive:
+                text += "; the driver and the code lead to no others"
+        return f"{text}; stopped by the time limit" if self.stopped_by else text
+
+    def lines(self) -> list[str]:
+        lines = [self.title, self._claim(), *(f"  {line}" for line in self._describe_search())]
+        if self.report:
+            lines += ["", *self.report.lines()]
+        elif self.steps:
+            lines += self.coverage.lines()
+        if self.failure:
+            lines += ["", *self.failure.lines()]
+            if self.failure.traceback:
+                lines += ["", *self.failure.traceback.splitlines()]
+            if self.report and self.inputs not in ([], self.report.labels):
+                lines += ["", "the steps of the test:", *(f"    {step}" for step in self.inputs)]
+            if self.scenario:
+                lines += ["", *self.scenario.splitlines()]
+        if self.saved_in:
+            lines += ["", f"the next run tries this first; it is saved in {self.saved_in}"]
+        return lines + [f"warning: {warning}" for warning in self.warnings]
+
+    def data(self) -> dict[str, Any]:
+        failure = None
+        if self.failure:
+            names = ("text", "expected", "actual", "traceback")
+            failure = {name: getattr(self.failure, name) for name in names}
+        plain = (
+            *("verdict", "exit", "title", "driver", "seed", "steps", "behaviours", "phases"),
+            *("transitions_taken", "transitions", "exhaustive", "stopped_by", "compared"),
+            *("compared_messages", "found_with", "inputs", "scenario", "reproduced", "violation"),
+            *("never_taken", "warnings", "seconds"),
+        )
+        return {
+            **{name: getattr(self, name) for name in plain},
+            "failure": failure,
+            "trace": self.report.data() if self.report else None,
+            "saved_in": self.saved_in and str(self.saved_in),
+            "coverage": self.coverage.data(),
+        }
+
+    # diagrams
+
+    def pictured(self) -> bool:
+        return self.report is not None
+
+    def draw(self, form: str = "html") -> str:
+        """A diagram of the trace. Without one, the page shows the coverage in the spec's source."""
+        if self.report is None:
+            if form != "html":
+                raise UsageError("there is no trace to draw", "the HTML page shows the coverage")
+            return self.coverage.draw()
+        why = self.failure.lines() if self.failure else []
+        if self.failure and self.failure.traceback:
+            why += self.failure.traceback.splitlines()
+        if self.verdict == "violated":
+            why = [self._claim()]
+        return self.report.draw(form, self._claim(), why)

@@ -1,0 +1,277 @@
+"""Chooses the behaviours: random walks, a tour of all transitions, and guided walks.
+
+Each strategy yields the behaviours that it has played; the caller stops at the first failure.
+"""
+
+from __future__ import annotations
+
+import random
+from collections import deque
+from collections.abc import Hashable, Iterator, Sequence
+
+from spectrace.testing.graph import TURN, Plan, Situation, Stimulus
+from spectrace.testing.player import Behaviour, Player
+from spectrace.testing.specs import Move, Signature
+
+MIN_COST = 10  # a shorter behaviour counts as this many steps, for its setup
+DEPTH_DIVISORS = (16, 8, 8, 4, 4, 2, 1)  # most walks are short
+WEIGHTS = (0.02, 0.15, 1.0, 1.0)  # of the kinds of steps in a biased walk
+TURN_CHANCES = (0.2, 0.5, 0.8)
+MAX_NEARBY = 40  # situations in which the tour looks for a new step, before it starts over
+MAX_STORED_EDGES = 600_000  # in a graph that is too large for the tour
+RARE_CHANCE = 0.25  # that a guided walk takes the rarest step, if none is new
+
+
+class Walker:
+    """Draws the steps of one walk: first a kind of step, then one of this kind.
+
+    Half of the walks prefer some kinds and avoid others (Groce et al., *Swarm testing*, 2012).
+    That fills queues, and saves a budget of faults for later.
+    """
+
+    def __init__(self, rng: random.Random, length: int) -> None:
+        self.rng = rng
+        self.left = length
+        self.is_biased = rng.random() < 0.5
+        self.turn_chance = rng.choice(TURN_CHANCES)
+        self._weights: dict[Signature | None, float] = {}
+
+    def __call__(self, situation: Situation, is_busy: bool) -> Stimulus | None:
+        if self.left <= 0:
+            return None
+        self.left -= 1
+        if is_busy and (not situation.stimuli or self.rng.random() < self.turn_chance):
+            return TURN
+        return self.pick(situation) if situation.stimuli else None
+
+    def pick(self, situation: Situation) -> Stimulus:
+        group = self.pick_group(situation)
+        return group[int(self.rng.random() * len(group))]
+
+    def pick_group(self, situation: Situation) -> list[Stimulus]:
+        groups = situation.groups or _group_by_signature(situation)
+        draw = self.rng.random
+        while True:
+            group = groups[int(draw() * len(groups))]
+            if not self.is_biased or len(groups) == 1:
+                return group
+            signature = group[0].signature
+            if signature not in self._weights:
+                self._weights[signature] = self.rng.choice(WEIGHTS)
+            if draw() < self._weights[signature]:
+                return group
+
+
+def _group_by_signature(situation: Situation) -> list[list[Stimulus]]:
+    groups: dict[Signature | None, list[Stimulus]] = {}
+    for stimulus in situation.stimuli:
+        groups.setdefault(stimulus.signature, []).append(stimulus)
+    situation.groups = list(groups.values())
+    return situation.groups
+
+
+class Strategies:
+    """The strategies for one player. `depth`: the length of the longest walk."""
+
+    def __init__(self, player: Player, seed: int, depth: int) -> None:
+        self.player = player
+        self.graph = player.graph
+        self.rng = random.Random(seed)
+        self.depth = depth
+        self.is_tour_complete = False
+        self._origins: dict[Situation, tuple[Plan, int]] = {}  # how each was reached first
+
+    def _draw_start(self) -> tuple[int, int]:
+        return self.rng.randrange(len(self.graph.starts)), self.rng.getrandbits(32)
+
+    def _draw_length(self) -> int:
+        least = min(self.depth, MIN_COST)
+        return max(least, self.depth // self.rng.choice(DEPTH_DIVISORS))
+
+    def _note_origins(self, behaviour: Behaviour) -> Behaviour:
+        for length, situation in enumerate(behaviour.situations):
+            if situation not in self._origins:
+                self._origins[situation] = (behaviour.plan, length)
+        return behaviour
+
+    def _limit_memory(self) -> None:
+        if self.graph.stored_edges > MAX_STORED_EDGES:
+            self.graph.forget_steps()
+            self._origins.clear()
+
+    def walks(self, steps: int) -> Iterator[Behaviour]:
+        while steps > 0:
+            walker = Walker(self.rng, min(steps, self._draw_length()))
+            behaviour = self.player.play(*self._draw_start(), walker)
+            steps -= max(MIN_COST, len(behaviour.plan.stimuli))
+            yield self._note_origins(behaviour)
+            self._limit_memory()
+
+    # the tour
+
+    def tour(self) -> Iterator[Behaviour]:
+        """Tries every stimulus in every situation that the code reaches, the nearest first."""
+        parents: dict[Situation, tuple[Situation, Stimulus] | int] = {}
+        queue: deque[Situation] = deque()
+        decided = set()
+        for start, key in enumerate(self.graph.starts):
+            if key in decided:
+                continue
+            behaviour = self._extend(Plan(start, self.rng.getrandbits(32)))
+            yield behaviour
+            decided.update(node.key for node in behaviour.starts)
+            if behaviour.situations and behaviour.situations[0] not in parents:
+                parents[behaviour.situations[0]] = start
+                queue.append(behaviour.situations[0])
+        while queue:
+            situation = queue.popleft()
+            while situation.untried:
+                tried = len(situation.results)
+                yield self._extend(self._shortest_plan(situation, parents))
+                if len(situation.results) == tried:
+                    break  # the code has gone another way
+            for stimulus, target in situation.results.items():
+                if target is not None and target not in parents:
+                    parents[target] = (situation, stimulus)
+                    queue.append(target)
+        yield from self._revisit()
+        self.is_tour_complete = not any(situation.untried for situation in self._origins)
+
+    def _shortest_plan(
+        self, situation: Situation, parents: dict[Situation, tuple[Situation, Stimulus] | int]
+    ) -> Plan:
+        stimuli = []
+        parent = parents[situation]
+        while not isinstance(parent, int):
+            stimuli.append(parent[1])
+            parent = parents[parent[0]]
+        return Plan(parent, self.rng.getrandbits(32), stimuli[::-1])
+
+    def _revisit(self) -> Iterator[Behaviour]:
+        """Repeats the very behaviours that led to what is left.
+
+        The shortest way does not lead there if the code decides by chance or by private state.
+        """
+        abandoned = set()
+        while left := [s for s in self._origins if s not in abandoned and s.untried]:
+            for situation in left:
+                plan, length = self._origins[situation]
+                while situation.untried and situation not in abandoned:
+                    tried = len(situation.results)
+                    yield self._extend(Plan(plan.start, plan.seed, plan.stimuli[:length]))
+                    if len(situation.results) == tried:
+                        abandoned.add(situation)
+
+    def _extend(self, plan: Plan) -> Behaviour:
+        """Plays a plan, and goes on as long as untried steps are near."""
+        route = deque(plan.stimuli)
+        left = 2 * len(route) + self.depth
+        rng = self.rng
+
+        def choose(situation: Situation, is_busy: bool) -> Stimulus | None:
+            nonlocal left
+            left -= 1
+            if route:
+                stimulus = route.popleft()
+                if is_busy if stimulus is TURN else stimulus in situation.stimuli:
+                    return stimulus
+                route.clear()
+            if left < 0:
+                return None
+            if untried := situation.untried:
+                return untried[int(rng.random() * len(untried))]
+            if is_busy:
+                return TURN
+            route.extend(_find_nearby(situation))
+            return route.popleft() if route else None
+
+        return self._note_origins(self.player.play(plan.start, plan.seed, choose))
+
+    # large graphs
+
+    def guided_walks(self, steps: int) -> Iterator[Behaviour]:
+        """Walks that prefer new steps. Half of them begin like one that has found such a step."""
+        counts: dict[Hashable, int] = {}
+        corpus: list[Plan] = []
+        rng = self.rng
+        while steps > 0:
+            plan = Plan(*self._draw_start())
+            if corpus and rng.random() < 0.5:
+                plan = corpus[max(rng.randrange(len(corpus)), rng.randrange(len(corpus)))]
+            walker = _GuidedWalker(rng, min(steps, self._draw_length()), counts, plan.stimuli)
+            behaviour = self.player.play(plan.start, plan.seed, walker)
+            played = behaviour.plan.stimuli
+            corpus += [Plan(plan.start, plan.seed, played[:n]) for n in walker.discoveries[-3:]]
+            steps -= max(MIN_COST, len(played))
+            yield behaviour
+            self._limit_memory()
+
+
+def _find_nearby(start: Situation) -> list[Stimulus]:
+    """A short way to a situation with an untried stimulus; empty if none is near."""
+    ways: dict[Situation, list[Stimulus]] = {start: []}
+    queue = [start]
+    for situation in queue:
+        for stimulus, target in situation.results.items():
+            if target is None or target in ways:
+                continue
+            ways[target] = [*ways[situation], stimulus]
+            if len(target.results) < len(target.stimuli):
+                return ways[target]
+            queue.append(target)
+        if len(queue) > MAX_NEARBY:
+            break
+    return []
+
+
+class _GuidedWalker(Walker):
+    """Prefers a new way through an action, then a new move, then a new transition.
+
+    counts: how often each move and each effect was chosen, in all walks.
+    """
+
+    def __init__(
+        self,
+        rng: random.Random,
+        length: int,
+        counts: dict[Hashable, int],
+        prefix: Sequence[Stimulus],
+    ) -> None:
+        super().__init__(rng, length)
+        self.counts = counts
+        self.prefix = deque(prefix)
+        self.taken = 0
+        self.discoveries: list[int] = []
+        """The lengths of the walk after each new move."""
+
+    def __call__(self, situation: Situation, is_busy: bool) -> Stimulus | None:
+        self.taken += 1
+        if self.prefix:
+            stimulus = self.prefix.popleft()
+            if is_busy if stimulus is TURN else stimulus in situation.stimuli:
+                return stimulus
+            self.prefix.clear()
+        return super().__call__(situation, is_busy)
+
+    def pick(self, situation: Situation) -> Stimulus:
+        inputs = situation.nodes[0].inputs
+        assert inputs is not None
+        counts = self.counts
+        rng = self.rng
+        moves = [(inputs[stimulus][0][0], stimulus) for stimulus in situation.stimuli]
+        new = [pair for pair in moves if pair[0] not in counts]
+        if new or rng.random() < RARE_CHANCE:
+            candidates = new or moves
+            rng.shuffle(candidates)
+            _, stimulus = min(candidates, key=lambda pair: counts.get(pair[0].effect, 0))
+        else:
+            group = self.pick_group(situation)
+            stimulus = rng.choice([s for s in group if s not in situation.results] or group)
+        self._count(inputs[stimulus][0][0])
+        return stimulus
+
+    def _count(self, move: Move) -> None:
+        if move not in self.counts:
+            self.counts[move] = 1
+            self.discoveries.append(self.taken)
+        self.counts[move.effect] = self.counts.get(move.effect, 0) + 1

@@ -1,0 +1,317 @@
+"""An instance of a spec in spectrace's own language, as the runner sees it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import cached_property
+from itertools import islice
+from typing import TYPE_CHECKING, Any
+
+from spectrace.base.command_result import to_lines
+from spectrace.core.semantics.bounds import BEYOND, describes_cut
+from spectrace.core.typed import ir, types
+from spectrace.core.typed.instance import Instance, MessageType, Transition
+from spectrace.core.typed.traversal import statements
+from spectrace.core.typed.values import Id, Rec, Value
+from spectrace.engines.labels import StepLabel
+from spectrace.engines.results import Trace
+from spectrace.report.display import Display
+from spectrace.sizing.transitions import MESSAGE_FAULTS, TransitionSystem
+from spectrace.testing.shapes import SingleProcessShape, TypedShape
+from spectrace.testing.specs import (
+    Argument,
+    Key,
+    MessageKind,
+    Move,
+    Path,
+    Shape,
+    Signature,
+    Variable,
+)
+
+if TYPE_CHECKING:
+    from spectrace.report.coverage import SpecCoverage
+
+
+def list_signatures(instance: Instance) -> list[Signature]:
+    """The signature of each action of an instance. Handlers of one message share theirs."""
+    by_name: dict[tuple[str, str, str | None], Signature] = {}
+    names = [_identify(instance, action) for action in instance.actions]
+    for action, (kind, name, process) in zip(instance.actions, names):
+        parameters = tuple(ir.base_name(n) for n, _ in action.params if n != "self")
+        if kind == "handler":
+            parameters = tuple(n for n, _ in instance.messages[name].payload.fields)
+        has_identity = process is not None and instance.model.processes[process].ident is not None
+        new = Signature(kind, name, process, has_identity, parameters)
+        known = by_name.get((kind, name, process), new)
+        chosen = [ir.base_name(s.name) for s in statements(action.body) if isinstance(s, ir.Choose)]
+        choices = tuple(dict.fromkeys([*known.choices, *chosen]))
+        by_name[kind, name, process] = replace(known, choices=choices)
+    return [by_name[name] for name in names]
+
+
+def _identify(instance: Instance, action: Transition) -> tuple[str, str, str | None]:
+    """The kind, the name and the process of an action's signature."""
+    if action.receive:
+        return "handler", action.receive.message, action.process
+    if action.kind == "byzantine" and instance.network != "set":
+        return "handler", action.name.split()[-1], action.process
+    if action.kind == "byzantine":
+        return "byzantine", action.name, action.process
+    name = ir.base_name(action.name) if action.kind == "action" else action.kind
+    return action.kind, name, action.process
+
+
+class TypedSpec:
+    """Implements `DrivenSpec`."""
+
+    def __init__(self, instance: Instance) -> None:
+        self.system = TransitionSystem(instance)
+        self.instance = instance = self.system.instance
+        self.display = Display(instance)
+        self.name = instance.model.name
+        self.instance_name = instance.name
+        self.network = instance.network
+        self.expand = self.system.expand
+        self._shapes: dict[types.Type, TypedShape] = {}
+        self._signatures = list_signatures(instance)
+        self._recorded: set[int] = set()
+        self.actions = list(dict.fromkeys(self._signatures))
+        self.params = {n: x for n, x in instance.sizes.items() if n not in instance.sorts}
+        self.sorts = self._list_identities()
+        self.messages = {name: self._message_kind(m) for name, m in instance.messages.items()}
+        self.variables = {
+            name: Variable(self.system.readers[name], self._shape(var.type), bool(var.hidden))
+            for name, var in instance.vars.items()
+            if var.hidden != "network" and not describes_cut(name)
+        }
+
+    @property
+    def title(self) -> str:
+        from spectrace.report.text import format_title
+
+        return format_title(self.instance).plain
+
+    def _shape(self, t: types.Type) -> TypedShape:
+        if t not in self._shapes:
+            self._shapes[t] = TypedShape(t, self.display)
+        return self._shapes[t]
+
+    def _list_identities(self) -> dict[str, list[Any]]:
+        identities: dict[str, list[Any]] = {
+            sort: [self.display.identity(Id(sort, i)) for i in range(size)]
+            for sort, size in self.instance.sorts.items()
+        }
+        for action in self.instance.actions:
+            own = dict(action.params).get("self")
+            if action.process and action.process not in identities:
+                values = list(types.values(own)) if own else [action.process]
+                identities[action.process] = list(map(self._plain, values))
+        return identities
+
+    def _plain(self, identity: Value) -> Any:
+        return self.display.identity(identity) if isinstance(identity, Id) else identity
+
+    def _message_kind(self, message: MessageType) -> MessageKind:
+        return MessageKind(
+            name=message.name,
+            fields={name: self._shape(t) for name, t in message.payload.fields},
+            receiver=self._address_shape(message.to),
+            sender=self._address_shape(message.sender),
+            receivers=tuple(types.values(message.to)) if message.to else (),
+            channel=message.var,
+        )
+
+    def _address_shape(self, t: types.Type | None) -> Shape | None:
+        if t is None:
+            return None
+        if isinstance(t, types.Enum) and t.members == (t.name,):
+            processes = self.instance.model.processes
+            others = [x for kind in processes for x in self.sorts.get(kind, ())]
+            return SingleProcessShape(t.name, others)
+        return self._shape(t)
+
+    # states and steps
+
+    def initial(self) -> Iterator[Key]:
+        return self.system.initial()
+
+    def is_known(self, key: Any) -> bool:
+        return BEYOND not in self.system.readers or not self.system.readers[BEYOND](key)
+
+    def make_move(self, label: int) -> Move:
+        found = self.system.labels[label]
+        action = self.instance.actions[found.action]
+        signature = self._signatures[found.action]
+        move = Move(
+            label=label,
+            signature=signature,
+            values=self._list_arguments(action, found),
+            effect=(found.action, found.branches),
+            actor=self._plain(dict(found.choices).get("self", action.process)),
+            message=found.message,
+            sent=found.sent,
+            is_fair=bool(action.fair),
+            is_beyond=found.beyond,
+        )
+        if signature.kind == "byzantine":
+            move.sent = ()  # no code sends it
+        elif action.kind == "byzantine":
+            self._add_forged_message(move, action, found)
+        if move.message:
+            self._add_message(move, move.message)
+        return move
+
+    def _list_arguments(self, action: Transition, label: StepLabel) -> dict[str, Argument]:
+        type_of = dict(action.params)
+        type_of |= {s.name: s.type for s in statements(action.body) if isinstance(s, ir.Choose)}
+        return {
+            ir.base_name(name): Argument(value, self._shape(type_of[name]))
+            for name, value in label.choices
+        }
+
+    def _add_forged_message(self, move: Move, action: Transition, label: StepLabel) -> None:
+        """The last parameters are the fields; the sender comes before them, if it is not single."""
+        _, sender_kind, name = action.name.split()
+        kind = self.instance.messages[name]
+        given = [value for _, value in label.choices[: len(action.params)]]
+        first_field = len(given) - len(kind.payload.fields)
+        is_single = self.instance.model.processes[sender_kind].ident is None
+        sender = sender_kind if is_single else given[first_field - 1]
+        values = given[first_field:]
+        if kind.to:
+            values.append(dict(label.choices).get("self", kind.receiver))
+        if kind.sender:
+            values.append(sender)
+        move.message = Rec(name, tuple(values))
+        move.sender = self._plain(sender)
+        move.is_forged = True
+
+    def _add_message(self, move: Move, message: Rec) -> None:
+        kind = self.messages[message.name]
+        if kind.sender:
+            move.sender = self._plain(message.values[-1])
+        if move.signature.kind in MESSAGE_FAULTS:
+            move.actor = self._plain(message.values[len(kind.fields)])
+        else:
+            fields = zip(kind.fields.items(), message.values)
+            move.values = {**move.values, **{n: Argument(x, shape) for (n, shape), x in fields}}
+
+    # coverage
+
+    @cached_property
+    def coverage(self) -> SpecCoverage:
+        from spectrace.report.coverage import SpecCoverage
+
+        return SpecCoverage(self.instance)
+
+    def record(self, source: Any, label: int) -> None:
+        found = self.system.labels[label]
+        action = self.instance.actions[found.action]
+        if label in self._recorded:
+            self.coverage.add(action)
+            return
+        if found.branches is not None:  # so the label says all about the way through the action
+            self._recorded.add(label)
+        received = found.message if action.receive else None
+        self.coverage.record(action, self.system.state(source), dict(found.choices), received)
+
+    # text
+
+    def describe(self, move: Move, choices: Sequence[str]) -> str:
+        label = self.system.labels[move.label]
+        step = self.system.make_step(move.label, {})
+        if step.kind in MESSAGE_FAULTS:
+            text = self.display.label(replace(step, choices=(("message", label.message),)))
+            position = step.chosen.get("at")
+            return f"{text} (at position {position})" if position else text
+        count = len(self.instance.actions[label.action].params)
+        chosen = [pair for pair in label.choices[count:] if ir.base_name(pair[0]) in choices]
+        return self.display.label(replace(step, choices=(*label.choices[:count], *chosen)))
+
+    def describe_message(self, message: Rec, with_sender: bool) -> str:
+        return self.display.message(message) if with_sender else self.display.sent(message)
+
+    def explain_disabled(self, key: Any, signature: Signature, actor: Any) -> str | None:
+        from spectrace.report.stuck import StuckStateExplainer
+
+        who = self.display.process(signature.process, actor)
+        for row in StuckStateExplainer(self.instance).blocked(self.system.state(key)):
+            is_own = not signature.has_identity or who is None or who in row.who
+            if is_own and row.action.partition("(")[0] == signature.name:
+                return row.why
+        return None
+
+    def make_report(self, path: Path) -> TypedTraceReport:
+        first, edges = path
+        key: Any = first
+        initial = before = self.system.state(key)
+        steps = []
+        for label, key in edges:
+            after = self.system.state(key)
+            steps.append(self.system.confirm_step(before, label, after))
+            before = after
+        has_other_starts = len(list(islice(self.initial(), 2))) > 1
+        return TypedTraceReport(self.display, Trace(initial, tuple(steps)), has_other_starts)
+
+
+class TypedTraceReport:
+    """Implements `TraceReport`."""
+
+    def __init__(self, display: Display, trace: Trace, has_other_starts: bool) -> None:
+        self._display = display
+        self._instance = display.instance
+        self._trace = trace
+        self._has_other_starts = has_other_starts
+
+    @cached_property
+    def trace(self) -> Trace:
+        from spectrace.report.names import TraceNamer
+
+        return TraceNamer(self._instance).trace(self._trace)
+
+    @property
+    def labels(self) -> list[str]:
+        return list(map(self._display.label, self._trace.steps, self._trace.states))
+
+    def lines(self) -> list[str]:
+        from spectrace.report.text.traces import format_trace
+
+        return to_lines(format_trace(self._instance, self._trace))
+
+    def data(self) -> Any:
+        from spectrace.report.trace import JsonEncoder
+
+        return JsonEncoder(self._instance).trace(self._trace)
+
+    def scenario(self) -> str | None:
+        lines = [*self._describe_start(), *self.labels] or ["expect true"]
+        is_declared = self._instance.name in self._instance.model.instances
+        head = f"scenario found in {self._instance.name}" if is_declared else "scenario found"
+        return "\n".join([head, *(f"    {line}" for line in lines)])
+
+    def _describe_start(self) -> Iterator[str]:
+        """An `expect` for each location whose initial value is chosen."""
+        if not self._has_other_starts:
+            return
+        for var in self._instance.vars.values():
+            if var.hidden or not var.choice:
+                continue
+            value = self._trace.initial[var.name]
+            if isinstance(var.type, types.MapOf):
+                for key, entry in value.items():
+                    location = f"{var.name}[{self._display.value(key, var.type.key)}]"
+                    yield f"expect {location} == {self._display.value(entry, var.type.val)}"
+            else:
+                yield f"expect {var.name} == {self._display.value(value, var.type)}"
+
+    def draw(self, form: str, claim: str, why: Sequence[str]) -> str:
+        from spectrace.report.diagrams.diagram import diagram_from_trace
+        from spectrace.report.diagrams.formats import render_diagram
+
+        title = f"{self._instance.model.name} · {self._instance.name}"
+        diagram = diagram_from_trace(
+            self._instance, self._trace, title=title, claim=claim, why=why, wrong=bool(why)
+        )
+        return render_diagram(diagram, form)

@@ -1,0 +1,119 @@
+"""Plain Python values, as a driver gets and gives them."""
+
+from __future__ import annotations
+
+import copy
+import dataclasses
+from collections import Counter
+from collections.abc import Mapping
+from enum import Enum
+from typing import Any
+
+TYPE = "type"  # the key for the name of a message or record; no field can have this name
+SCALARS = frozenset({bool, int, str, float, bytes, type(None), type(...)})
+MAX_SHOWN = 200  # characters of a value of the code in a message
+
+
+class Record(dict[str, Any]):
+    """A record or message: a dict whose fields are attributes, too."""
+
+    __slots__ = ()
+
+    def __getattr__(self, name: str) -> Any:
+        try:
+            return self[name]
+        except KeyError:
+            raise AttributeError(f"{self!r} has no field `{name}`") from None
+
+    def __hash__(self) -> int:  # type: ignore[override]
+        return hash(frozenset(self.items()))
+
+
+class ConversionError(Exception):
+    """A value of the code stands for no value of the spec's type.
+
+    has_shape: it has the right shape, as a misspelt name has. So the code may be at fault, and not
+    the driver.
+    """
+
+    def __init__(self, given: object, wanted: str, has_shape: bool = False) -> None:
+        super().__init__(wanted)
+        self.given = show_plain(given)
+        self.wanted = wanted
+        self.has_shape = has_shape or given is None
+        self.path = ""
+
+    def within(self, part: str) -> ConversionError:
+        """The same error, one level further out."""
+        self.path = part + self.path
+        return self
+
+    def describe(self, name: str) -> str:
+        return f"`{name}{self.path}` is {self.given}, but it must be {self.wanted}"
+
+
+def show_plain(value: object) -> str:
+    text = repr(value)
+    return text if len(text) <= MAX_SHOWN else f"{text[:MAX_SHOWN]}…"
+
+
+def is_plain(value: Any) -> bool:
+    """Does the value consist only of built-in containers, scalars and members of enums?"""
+    if type(value) in SCALARS or isinstance(value, Enum):
+        return True
+    if isinstance(value, dict):
+        return all(map(is_plain, value)) and all(map(is_plain, value.values()))
+    return isinstance(value, list | tuple | set | frozenset) and all(map(is_plain, value))
+
+
+def snapshot(value: Any) -> Any:
+    """A copy of the containers and dataclasses in a value, as a real network would make it.
+
+    Other objects are shared: they may be the nodes themselves.
+    """
+    kind = type(value)
+    if kind in SCALARS:
+        return value
+    if kind is tuple or kind is list:
+        return kind([x if type(x) in SCALARS else snapshot(x) for x in value])
+    if kind is dict:
+        return {k: x if type(x) in SCALARS else snapshot(x) for k, x in value.items()}
+    if isinstance(value, tuple) and hasattr(value, "_make"):
+        return value._make(map(snapshot, value))
+    if isinstance(value, set | bytearray):
+        return value.copy()
+    if isinstance(value, dict):
+        copied = copy.copy(value)
+        for key, part in value.items():
+            dict.__setitem__(copied, key, snapshot(part))
+        return copied
+    if dataclasses.is_dataclass(value) and not isinstance(value, type):
+        return _snapshot_dataclass(value)
+    return value
+
+
+def _snapshot_dataclass(value: Any) -> Any:
+    copied = copy.copy(value)
+    for field in dataclasses.fields(value):
+        part = getattr(value, field.name, None)
+        if type(part) not in SCALARS:
+            object.__setattr__(copied, field.name, snapshot(part))
+    return copied
+
+
+def to_json(value: Any) -> Any:
+    """A plain value with lists for sets, bags and tuples, and strings as keys.
+
+    A map whose keys are no scalars becomes a list of pairs.
+    """
+    if isinstance(value, Counter):
+        return sorted(map(to_json, value.elements()), key=repr)
+    if isinstance(value, Mapping):
+        if all(type(key) in (str, int) for key in value):
+            return {str(key): to_json(x) for key, x in value.items()}
+        return [[to_json(key), to_json(x)] for key, x in value.items()]
+    if isinstance(value, set | frozenset):
+        return sorted(map(to_json, value), key=repr)
+    if isinstance(value, list | tuple):
+        return [to_json(x) for x in value]
+    return value
