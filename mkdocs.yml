@@ -77,6 +77,7 @@ nav:
       - reference/library.md
       - reference/bindings.md
       - reference/audit.md
+      - reference/coverage.md
       - reference/protocols.md
       - reference/comparison.md
       - Benchmarks: benchmarks/README.md

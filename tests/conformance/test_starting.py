@@ -58,6 +58,7 @@ def test_it_finds_actions_by_their_names(tmp_path: Path, capsys: Any) -> None:
         "Prepare" in rules["event == 'prepare'"]
         and rules["event == 'decide_commit'"] == "DecideCommit"
     )
+    capsys.readouterr()
     assert run(["new", "--binding", str(log)]) == 0
     parse_binding(capsys.readouterr().out)
 
@@ -288,11 +289,8 @@ def test_it_finds_the_parameters_of_global_actions(tmp_path: Path, capsys: Any) 
     assert run(["new", "--binding", str(log), "--spec", "raft_election", "-o", str(out)]) == 0
     text = out.read_text()
     generated = tomllib.loads(text)
-    assert generated["names"] == {"n": "Node = node", "t": "Term = term", "c": "Node = candidate"}
+    assert generated["names"] == {"n": "Node = id", "t": "Term = term", "c": "Node = candidate"}
     assert generated["ignore"] == ["ev == 'meta'"]  # the line that `spectrace extract` writes first
-    out.write_text(
-        text.replace('"Node = node"', '"Node = id"').replace('from = "node"', 'from = "id"')
-    )
     assert run(["validate", "raft_election", str(log), "--binding", str(out)]) == 0
 
 

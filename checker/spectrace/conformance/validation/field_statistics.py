@@ -147,6 +147,20 @@ class FieldStatistics:
             return set()
         return {(str(value_at(r, self.node)), str(value_at(r, self.event))) for r in self.rows}
 
+    def find_same_spelling(self, path: str, others: list[str]) -> str:
+        """The field that names the same things as `path` in the way that the other fields do.
+
+        A line may have a node's name and its id, while other fields refer to nodes by id.
+        """
+        wanted = {value for other in others for value in self.values[other]}
+        if not wanted or not wanted.isdisjoint(self.values[path]):
+            return path
+        for candidate, values in self.values.items():
+            is_alias = sorted(values.values()) == sorted(self.values[path].values())
+            if is_alias and candidate not in others and wanted <= values.keys():
+                return candidate
+        return path
+
     def events(self) -> Counter[str]:
         """The number of events of each kind."""
         return (

@@ -144,6 +144,10 @@ def _parameter_fields(
             # In a process, a similar name is more often that of a variable.
             if not action.process or (field == name != "self"):
                 fields.setdefault(name, (t, field))
+    for name, (t, field) in fields.items():
+        if field and isinstance(t, types.Sort):
+            others = [f for u, f in fields.values() if f and f != field and _is_sort(u, t.name)]
+            fields[name] = (t, stats.find_same_spelling(field, others))
     return fields
 
 
