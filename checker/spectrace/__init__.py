@@ -63,6 +63,7 @@ if TYPE_CHECKING:  # for type checkers and editors; a test compares this with _E
     from spectrace.loading.api import bind as bind
     from spectrace.loading.api import load as load
     from spectrace.proving.api import prove as prove
+    from spectrace.testing.api import drive as drive
     from spectrace.tools.catalog import shipped as shipped
     from spectrace.tools.explorer.api import explorer as explorer
     from spectrace.tools.export import export as export
@@ -112,6 +113,7 @@ _EXPORTS = {  # the public names of each module, which is imported when one is f
     "spectrace.engines.results": ["Limits", "Progress", "Result", "Step", "Trace", "Verdict"],
     "spectrace.loading.api": ["bind", "load"],
     "spectrace.proving.api": ["prove"],
+    "spectrace.testing.api": ["drive"],
     "spectrace.tools.catalog": ["shipped"],
     "spectrace.tools.explorer.api": ["explorer"],
     "spectrace.tools.export": ["export"],
