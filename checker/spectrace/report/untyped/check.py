@@ -136,8 +136,8 @@ class UntypedReport(CommandResult):
         return to_lines(lines)
 
     def title(self) -> Text:
-        """`TwoPhase · small.cfg (RM = {r1, r2})`"""
-        title = Text.assemble((self.model.name, text.BOLD), f" · {self.display.config_name}.cfg")
+        """`TwoPhase · TwoPhaseSmall (RM = {r1, r2})`"""
+        title = Text.assemble((self.model.name, text.BOLD), f" · {self.display.config_name}")
         if sizes := self.format_sizes():
             title.append(f" ({sizes})")
         return title
@@ -307,7 +307,7 @@ class UntypedReport(CommandResult):
         from spectrace.report.diagrams.diagram import Diagram
 
         heading: dict[str, Any] = {
-            "title": f"{self.model.name} · {self.display.config_name}.cfg",
+            "title": f"{self.model.name} · {self.display.config_name}",
             "claim": self.headline().plain,
             "facts": [fact for fact in (self.format_sizes(), *self.scope()) if fact],
             "wrong": self.failure is not None,
@@ -327,7 +327,7 @@ class UntypedReport(CommandResult):
             "spec": model.name,
             "file": model.sources[0].name,
             "instance": self.display.config_name,
-            "config": model.sources[1].name,
+            "config": self.display.config_file,
             "sizes": {name: to_json(value, order) for name, value in self.constants.items()},
             "verdict": result.verdict.value,
             "property": result.property,

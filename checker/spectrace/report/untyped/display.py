@@ -26,9 +26,15 @@ class UntypedDisplay:
         self._parameters = {action.term: action.parameters for action in model.actions}
 
     @property
+    def config_file(self) -> str:
+        """The file with the configuration, which may be a section of the root module's."""
+        root, *others = (source.name for source in self.model.sources)
+        return others[0] if others and not others[0].endswith(".tla") else root
+
+    @property
     def config_name(self) -> str:
         """The name of the configuration, which stands where other specs have an instance."""
-        return PurePath(self.model.sources[1].name).stem
+        return PurePath(self.config_file).stem
 
     def value(self, value: Value) -> str:
         return show(value, self.order)
