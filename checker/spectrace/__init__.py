@@ -51,7 +51,10 @@ if TYPE_CHECKING:  # for type checkers and editors; a test compares this with _E
     from spectrace.conformance.api.linearizable import linearizable as linearizable
     from spectrace.conformance.api.mutate import mutate as mutate
     from spectrace.conformance.api.validate import validate as validate
+    from spectrace.conformance.api.watch import watch as watch
     from spectrace.conformance.logs.event_log import EventLog as EventLog
+    from spectrace.conformance.watching.rejection import Rejection as Rejection
+    from spectrace.conformance.watching.watcher import Watcher as Watcher
     from spectrace.core.typed.instance import Instance as Instance
     from spectrace.core.typed.model import Model as Model
     from spectrace.engines.results import Limits as Limits
@@ -107,7 +110,10 @@ _EXPORTS = {  # the public names of each module, which is imported when one is f
     "spectrace.conformance.api.linearizable": ["linearizable"],
     "spectrace.conformance.api.mutate": ["mutate"],
     "spectrace.conformance.api.validate": ["validate"],
+    "spectrace.conformance.api.watch": ["watch"],
     "spectrace.conformance.logs.event_log": ["EventLog"],
+    "spectrace.conformance.watching.rejection": ["Rejection"],
+    "spectrace.conformance.watching.watcher": ["Watcher"],
     "spectrace.core.typed.instance": ["Instance"],
     "spectrace.core.typed.model": ["Model"],
     "spectrace.engines.results": ["Limits", "Progress", "Result", "Step", "Trace", "Verdict"],

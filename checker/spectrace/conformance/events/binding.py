@@ -93,6 +93,7 @@ class OrderSection:
     clock: str = "vc"
     time: str = "ts"
     uncertainty: float = 0.0  # in the unit of `time`
+    until: str = "missing"  # by time: the end of an event that took effect after its `time`
     shuffled: bool = False  # with clocks: a file is ordered only within each node
     lazy: bool = False  # try another order only where nothing else explains an event
     # merge several files by `time`; with clocks, `time` orders concurrent events
@@ -132,6 +133,7 @@ class Binding(TomlFile):
 
     instance: str | None = None
     spec: str | None = None
+    per: str | None = None  # a sort whose identities are checked one by one
     lines: str = "true"  # a condition on the first lines of a log; chooses among several bindings
     sizes: dict[str, Any] = field(default_factory=dict)
     faults: list[str] = field(default_factory=list)

@@ -38,6 +38,7 @@ class Ordering:
         self.node = reader.read(binding.order.node)
         self.clock = reader.read(binding.order.clock)
         self.time = reader.read(binding.order.time)
+        self.until = reader.read(binding.order.until)
         self.loose = reader.read(binding.order.loose)
         self.sent_id = reader.read(binding.order.sent)
         self.received_id = reader.read(binding.order.received)
@@ -130,11 +131,24 @@ class Ordering:
             is_loose = self.loose(event.data) and (
                 received_id is MISSING or received_id in sent_ids
             )
-            own_deadline = _add_uncertainty(event.time, self.binding.order.uncertainty)
+            own_deadline = _add_uncertainty(self.end_of(event), self.binding.order.uncertainty)
             if is_loose and not self.is_ignored(event):
                 deadlines[event.node] = own_deadline
             event.deadline = min(own_deadline, deadlines.get(event.node, -inf))
             yield event
+
+    def end_of(self, event: LogEvent) -> float:
+        """The time by which an event had taken effect."""
+        end = self.until(event.data)
+        if end is MISSING or end is None or self.is_ignored(event):
+            return event.time
+        if isinstance(end, str):
+            end = float(end) if DECIMAL.fullmatch(end) else self.times.read(end)
+        if not isinstance(end, int | float) or end != end:
+            raise UsageError(
+                f"{event.place}: `{self.binding.order.until}` is neither a number nor a date"
+            )
+        return max(end, event.time)
 
     def _clock_of(self, event: LogEvent) -> dict[str, int]:
         clock = self.clock(event.lines[-1].data)
