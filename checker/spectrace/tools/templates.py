@@ -140,15 +140,18 @@ def _create_spec(name: str, write: bool) -> Created:
 
 
 def _create_binding(log: str, spec: str | Path | Model | None, file: Path | None) -> Created:
-    from spectrace.conformance.validation.template import make_template
+    from spectrace.conformance.api.new_binding import guess_binding
     from spectrace.loading.api import model_of
+    from spectrace.report.diagrams.text import escape_invisible
 
-    text = make_template(log, model_of(spec) if spec else None)
-    if file:
-        spec_files.write(file, text)
-    return Created(
-        text, {"file": str(file) if file else None, "text": text}, [] if file else None, file=file
-    )
+    guess = guess_binding(log, model_of(spec) if spec else None, str(file or "binding.toml"))
+    text = guess.text + "\n" + "".join(f"# {escape_invisible(line)}\n" for line in guess.lines())
+    trial = {"verdict": guess.verdict, "summary": guess.summary, "to_edit": guess.to_edit}
+    data = {"file": str(file) if file else None, "text": text, "trial": trial}
+    if file is None:
+        return Created(text, data, None, file=None)
+    spec_files.write(file, text)
+    return Created(text, data, [f"wrote {file}", *guess.lines()], file=file)
 
 
 def find_ignore_rule(path: Path) -> str | None:
