@@ -1,4 +1,4 @@
-"""`spectrace new`: a small working spec to start from, or a binding for a log."""
+"""`spectrace new`: a small working spec to start from, a binding for a log, or a driver."""
 
 from __future__ import annotations
 
@@ -28,19 +28,38 @@ def command(
     spec: Annotated[
         str | None, Option("--spec", metavar="SPEC", help="The spec of the binding.")
     ] = None,
+    driver: Annotated[
+        str | None,
+        Option("--driver", metavar="SPEC", help="Write the outline of a driver instead."),
+    ] = None,
+    instance: Annotated[
+        str | None,
+        Option("-i", "--instance", metavar="NAME", help="The instance of the driver."),
+    ] = None,
     output: Annotated[
         Path | None,
         Option(
             "-o",
             "--output",
             metavar="FILE",
-            help="Where to write the binding (default, or `-`: stdout).",
+            help="Where to write the binding or driver (default, or `-`: stdout).",
         ),
     ] = None,
     json: options.Json = False,
 ) -> int:
-    """Write a starter spec, or a starter binding for a log."""
-    result = new(name, write=not binding, binding=binding, spec=spec, output=output)
+    """Write a starter spec, or a starter binding for a log.
+
+    With --driver, write the outline of a pytest file in which the spec drives your code.
+    """
+    result = new(
+        name,
+        write=not (binding or driver),
+        binding=binding,
+        spec=spec,
+        output=output,
+        driver=driver,
+        instance=instance,
+    )
     code = print_document(result, json)
     path = result.file
     if not json and path and result.ignored_by:

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, ClassVar, TypeVar, overload
 
 from spectrace.base.arguments import suggest_name
+from spectrace.base.pytest_session import offer_fixture
 from spectrace.testing.aio.controls import AsyncControls
 from spectrace.testing.errors import DriverError
 from spectrace.testing.values import snapshot
@@ -165,6 +166,7 @@ class Driver(AsyncControls):
             hint = suggest_name(name, ["spec", "instance", "sizes", "faults"])
             raise DriverError(f"{cls.__name__}: a driver has no keyword `{name}`", hint)
         super().__init_subclass__()
+        offer_fixture()
         if isinstance(spec, str | Path):
             spec = _find_beside(cls, spec)
         given = {"spec": spec, "instance": instance, "sizes": sizes, "faults": faults}

@@ -2,24 +2,27 @@
 
 A project switches it on by `addopts = "-p spectrace.tools.pytest_plugin"`. There is no entry
 point: with one, pytest would load the plugin in every project of an environment, and rewrite the
-assertions of the whole package.
+assertions of the whole package. The fixture `spectrace` is also a plugin of its own, which a
+driver switches on (pytest_fixture.py).
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import pytest
 
 from spectrace.base.thread_stack import with_deep_stack
+from spectrace.tools.pytest_fixture import Checker as Checker
+from spectrace.tools.pytest_fixture import pytest_runtest_teardown as pytest_runtest_teardown
+from spectrace.tools.pytest_fixture import spectrace as spectrace
 
 if TYPE_CHECKING:
-    from spectrace.base.command_result import CommandResult
     from spectrace.checking.testing import Case
     from spectrace.core.typed.model import InstanceDecl, Model
-    from spectrace.engines.results import Limits, Result
+    from spectrace.engines.results import Limits
 
 WHOLE = "(the spec)"  # name of the single test for a spec with errors
 
@@ -152,71 +155,3 @@ class InstanceTest(SpecTest):
         self.check(
             testing.run_case(self.model, self.declared, slow=True, limits=_limits(self.config))
         )
-
-
-# in tests of the project
-
-
-class Checker:
-    """Functions of the library that fail the test if the answer is not as it should be.
-
-    Files are looked for beside the test, then in the current folder."""
-
-    def __init__(self, folder: Path) -> None:
-        self.folder = folder
-
-    def check(
-        self,
-        spec: str | Path,
-        instance: str | None = None,
-        sizes: dict[str, Any] | None = None,
-        **options: Any,
-    ) -> Result:
-        """`spectrace.check`. The test fails unless the result is what the instance expects. If
-        `sizes` are given, or the instance has no `expect`, the verdict must be `holds`.
-        """
-        import spectrace
-        from spectrace.core.instantiate.sizes import find_declaration
-        from spectrace.core.typed.model import Expect
-        from spectrace.report.expectations import find_mismatches
-
-        __tracebackhide__ = True
-        model = spectrace.load(self._found(spec))
-        result = spectrace.check(model, instance, sizes, **options)
-        expect = (None if sizes else find_declaration(model, instance).expect) or Expect("holds")
-        if wrong := find_mismatches(expect, result):
-            pytest.fail("\n".join([*wrong, *result.lines()]))
-        return result
-
-    def validate(
-        self,
-        spec: str | Path,
-        traces: str | Path | Sequence[str | Path],
-        binding: str | Path | None = None,
-        instance: str | None = None,
-        **options: Any,
-    ) -> CommandResult:
-        """`spectrace.validate`. The test fails unless the log is accepted."""
-        import spectrace
-
-        __tracebackhide__ = True
-        logs = [traces] if isinstance(traces, str | Path) else traces
-        rules = None if binding is None else self._found(binding)
-        answer = spectrace.validate(
-            self._found(spec), [self._found(log) for log in logs], rules, instance, **options
-        )
-        if answer.exit:
-            pytest.fail(str(answer))
-        return answer
-
-    def _found(self, file: str | Path) -> str | Path:
-        beside = self.folder / file
-        return beside if beside.is_file() else file
-
-
-@pytest.fixture
-def spectrace(request: pytest.FixtureRequest) -> Checker:
-    """Checks specs and logs: `spectrace.check("lock.spec")`, `spectrace.validate("lock.spec", log,
-    "binding.toml")`.
-    """
-    return Checker(request.path.parent)

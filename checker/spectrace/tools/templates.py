@@ -1,4 +1,4 @@
-"""`spectrace new`: a small working spec to start from, or a binding for a log."""
+"""`spectrace new`: a small working spec to start from, a binding for a log, or a driver."""
 
 from __future__ import annotations
 
@@ -91,8 +91,10 @@ def new(
     binding: str | Path | None = None,
     spec: str | Path | Model | None = None,
     output: str | Path | None = None,
+    driver: str | Path | None = None,
+    instance: str | None = None,
 ) -> Created:
-    """A small working spec to start from, or a commented binding for a log.
+    """A small working spec to start from, a commented binding for a log, or a driver's outline.
 
         assert spectrace.new("lock").text.startswith("protocol lock")
         assert spectrace.check(spectrace.new("lock", write=True).file).verdict == "holds"
@@ -102,10 +104,18 @@ def new(
         file must not exist.
     binding: create a binding for this log instead of a spec.
     spec: the spec of that binding.
-    output: the file to write that binding to.
+    output: the file to write that binding or the driver to.
+    driver: create the outline of a driver for this spec instead.
+    instance: the instance of that driver; by default the first.
 
     Raises UsageError.
     """
+    if driver:
+        if name or binding or spec or write:
+            raise UsageError("--driver goes only with -i and -o", "-o says where the driver goes")
+        return _create_driver(driver, instance, file_of(output))
+    if instance:
+        raise UsageError("-i goes with --driver")
     if binding:
         if name:
             raise UsageError("NAME is for a spec; a binding goes where -o says", f"-o {name}")
@@ -152,6 +162,19 @@ def _create_binding(log: str, spec: str | Path | Model | None, file: Path | None
         return Created(text, data, None, file=None)
     spec_files.write(file, text)
     return Created(text, data, [f"wrote {file}", *guess.lines()], file=file)
+
+
+def _create_driver(spec: str | Path, instance: str | None, file: Path | None) -> Created:
+    from spectrace.testing.outline import write_outline
+
+    if file and os.path.exists(file):
+        raise UsageError(f"{file} is there already", "take another name, or remove it first")
+    text = write_outline(spec, instance, file.parent if file else Path())
+    data = {"file": str(file) if file else None, "text": text}
+    if file is None:
+        return Created(text, data, None, file=None)
+    spec_files.write(file, text)
+    return Created(text, data, [f"wrote {file}; fill it in, then `pytest {file}`"], file=file)
 
 
 def find_ignore_rule(path: Path) -> str | None:

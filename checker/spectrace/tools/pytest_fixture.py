@@ -1,0 +1,153 @@
+"""The pytest fixture `spectrace`: functions of the library that fail the test."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import AbstractContextManager
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import pytest
+
+if TYPE_CHECKING:
+    from spectrace.base.command_result import CommandResult
+    from spectrace.conformance.watching.tally import Seen
+    from spectrace.conformance.watching.watcher import Watcher
+    from spectrace.engines.results import Result
+    from spectrace.testing import Driver
+    from spectrace.testing.result import DriveResult
+
+WATCHED: list[Watcher] = []  # watchers that forget their keys after the current test
+
+
+class Checker:
+    """Functions of the library that fail the test if the answer is not as it should be.
+
+    Files are looked for beside the test, then in the current folder."""
+
+    def __init__(self, folder: Path, request: pytest.FixtureRequest | None = None) -> None:
+        self.folder = folder
+        self._request = request
+
+    def check(
+        self,
+        spec: str | Path,
+        instance: str | None = None,
+        sizes: dict[str, Any] | None = None,
+        **options: Any,
+    ) -> Result:
+        """`spectrace.check`. The test fails unless the result is what the instance expects. If
+        `sizes` are given, or the instance has no `expect`, the verdict must be `holds`.
+        """
+        import spectrace
+        from spectrace.core.instantiate.sizes import find_declaration
+        from spectrace.core.typed.model import Expect
+        from spectrace.report.expectations import find_mismatches
+
+        __tracebackhide__ = True
+        model = spectrace.load(self._found(spec))
+        result = spectrace.check(model, instance, sizes, **options)
+        expect = (None if sizes else find_declaration(model, instance).expect) or Expect("holds")
+        if wrong := find_mismatches(expect, result):
+            pytest.fail("\n".join([*wrong, *result.lines()]))
+        return result
+
+    def validate(
+        self,
+        spec: str | Path,
+        traces: str | Path | Sequence[str | Path],
+        binding: str | Path | None = None,
+        instance: str | None = None,
+        **options: Any,
+    ) -> CommandResult:
+        """`spectrace.validate`. The test fails unless the log is accepted."""
+        import spectrace
+
+        __tracebackhide__ = True
+        logs = [traces] if isinstance(traces, str | Path) else traces
+        rules = None if binding is None else self._found(binding)
+        answer = spectrace.validate(
+            self._found(spec), [self._found(log) for log in logs], rules, instance, **options
+        )
+        if answer.exit:
+            pytest.fail(str(answer))
+        return answer
+
+    def drive(self, driver: type[Driver], *args: Any, **options: Any) -> DriveResult:
+        """`spectrace.drive`. The test fails unless the code agrees with the spec.
+
+        The parameters of the driver's `setup` get the fixtures of these names.
+        """
+        __tracebackhide__ = True
+        result = self._drive(driver, args, options)
+        if result.exit:
+            pytest.fail(str(result), pytrace=False)
+        return result
+
+    def replay(
+        self, driver: type[Driver], counterexample: Any, *args: Any, **options: Any
+    ) -> DriveResult:
+        """Replays a counterexample. The test fails if the code has that bug, or if that is unclear.
+
+        So it passes if the code does something else than the faulty spec, but raises no exception.
+        """
+        from spectrace.testing import Mismatch
+
+        __tracebackhide__ = True
+        result = self._drive(driver, args, {**options, "replay": counterexample})
+        differs = result.failure is not None and isinstance(result.failure.error, Mismatch)
+        if not (differs and result.inputs):
+            pytest.fail(str(result), pytrace=False)
+        return result
+
+    def _drive(
+        self, driver: type[Driver], args: tuple[Any, ...], options: dict[str, Any]
+    ) -> DriveResult:
+        from spectrace.base.errors import Error
+        from spectrace.testing import api
+        from spectrace.testing.saved import DEFAULT_FOLDER
+
+        __tracebackhide__ = True
+        try:
+            api.check_driver(driver)
+            if request := self._request:
+                fixtures = dict(options.get("fixtures") or {})
+                missing = [name for name in api.list_fixtures(driver) if name not in fixtures]
+                fixtures |= {name: request.getfixturevalue(name) for name in missing}
+                options = {**options, "fixtures": fixtures}
+                if options.get("saved", True) is True:
+                    options["saved"] = request.config.rootpath / DEFAULT_FOLDER
+            return api.drive(driver, *args, **options)
+        except Error as error:
+            raise error.with_traceback(None) from None  # the frames of spectrace say nothing
+
+    def watching(self, watcher: Watcher, keep: bool = False) -> AbstractContextManager[Seen]:
+        """A block in which a wrong step fails the test, even if the code catches the error.
+
+        The watcher forgets its keys after the test, unless `keep` is true.
+        """
+        if not keep:
+            WATCHED.append(watcher)
+        return watcher.watching()
+
+    def _found(self, file: str | Path) -> str | Path:
+        beside = self.folder / file
+        return beside if beside.is_file() else file
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_teardown() -> Iterator[None]:
+    """Resets watchers after all fixtures of a test, which may still report steps as they end."""
+    try:
+        yield
+    finally:
+        while WATCHED:
+            WATCHED.pop().reset()
+
+
+@pytest.fixture
+def spectrace(request: pytest.FixtureRequest) -> Checker:
+    """Checks specs, code and logs: `spectrace.check("lock.spec")`, `spectrace.drive(MyDriver)`,
+    `spectrace.validate("lock.spec", log, "binding.toml")`.
+    """
+    return Checker(request.path.parent, request)
