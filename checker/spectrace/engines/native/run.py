@@ -11,10 +11,9 @@ from __future__ import annotations
 import hashlib
 import time
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import ExitStack, suppress
+from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property
-from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
@@ -51,20 +50,17 @@ from spectrace.engines.native.codegen.shortcuts import ALL, Shortcuts
 from spectrace.engines.native.jit import program_cache
 from spectrace.engines.native.jit.compiled import CANONICAL_VERSION, MachineCode, Recipe
 from spectrace.engines.native.jit.objects import load_module
+from spectrace.engines.native.search_runner import SearchRunner, Upgrade, seconds_until
 from spectrace.engines.native.searching.checkpoint import (
-    SORTED,
-    Checkpoint,
-    SavedLevels,
     SearchFolder,
 )
-from spectrace.engines.native.searching.finished import CarriedLevels, CarryFailed
+from spectrace.engines.native.searching.finished import CarriedLevels
 from spectrace.engines.native.searching.search import (
     Kernel,
     MemorySearch,
     SearchEvent,
     SearchOutcome,
 )
-from spectrace.engines.native.searching.states import StateStore
 from spectrace.engines.native.traces import replay_rows, unpack_row
 from spectrace.engines.native.verdicts import EventReporter, format_location
 from spectrace.engines.results import Limits, Progress, Result, Trace, Verdict
@@ -72,14 +68,12 @@ from spectrace.engines.results import Limits, Progress, Result, Trace, Verdict
 if TYPE_CHECKING:
     from spectrace.engines.native.carry import PreviousSearch
     from spectrace.engines.native.reduction_tables import ReductionTables
-    from spectrace.engines.native.searching.external import DiskSearch
     from spectrace.engines.native.shared_bits import SharedBits
-    from spectrace.engines.native.spilling import Spiller
 
 MIN_REPETITION_BYTES = 1 << 24  # the least memory for a search that is repeated beside the first
 
 
-class Exploration:
+class Exploration(SearchRunner):
     """One native exploration of an instance. Call `run`, read the states, then `close`.
 
     symmetry: store one state of each orbit.
@@ -99,6 +93,7 @@ class Exploration:
         shortcuts: Shortcuts = ALL,
         forgetting: Reduction | None = None,
     ) -> None:
+        super().__init__()
         self.instance = instance
         self.deadlock = deadlock
         self.shortcuts = shortcuts
@@ -106,23 +101,14 @@ class Exploration:
         self.inexact_deadlocks = deadlock and forgetting is not None and not forgetting.exact
         self.symmetry = symmetry and any(n > 1 for n in instance.sorts.values())
         self.compile_seconds = 0.0
-        self.search: StateStore | None = None
         self.outcome: SearchOutcome | None = None
         # the levels of a search with smaller capacities, from which `run` continues
         self.earlier: PreviousSearch | None = None
-        self._cleanup = ExitStack()  # releases the folders that are in use
-        self._resumable_folder: Path | None = None
 
     @property
     def seconds(self) -> float:
         """The duration of the search."""
         return self.outcome.seconds if self.outcome else 0.0
-
-    def close(self) -> None:
-        """Frees the memory, and releases the folders."""
-        if self.search:
-            self.search.close()
-        self._cleanup.close()
 
     # compilation
 
@@ -297,83 +283,11 @@ class Exploration:
             raise
         return self._build_result(self.outcome)
 
-    def _make_search(self, *settings: Any) -> MemorySearch:
-        return MemorySearch(*settings)
+    def _plan_upgrade(self) -> Upgrade:
+        return self.compiled.break_even_seconds, self._optimise
 
-    def _run_search(
-        self,
-        limits: Limits,
-        threads: int,
-        progress: Callable[[Progress], None] | None,
-        folder: SearchFolder | None,
-        disk: Callable[[], SearchFolder] | None,
-        carried: CarriedLevels | None,
-    ) -> SearchOutcome:
-        """Searches in memory, and then from disk if that is necessary and allowed."""
-        layout_hash = self._hash_layout()
-        upgrade = (self.compiled.break_even_seconds, self._optimise)
-        saved = None
-        if folder:
-            self._cleanup.callback(folder.hold())
-            saved = folder.read(layout_hash)
-        began = time.perf_counter(), time.process_time()
-
-        def make_spiller() -> Spiller:
-            from spectrace.engines.native.spilling import Spiller
-
-            return Spiller(layout_hash, limits, threads, progress, began, self.end, self._cleanup)
-
-        if folder and saved and saved[0] == SORTED:
-            resumed = make_spiller().resume(folder, saved[1], self._make_kernel(), upgrade)
-            return self._run_from_disk(resumed)
-        checkpoint = None
-        if folder:
-            levels = SavedLevels.of(saved[1]) if saved else None
-            checkpoint = Checkpoint(folder, self.compiled.layout.words, layout_hash, levels)
-        search = self._make_search(
-            self._make_kernel(), limits, threads, progress, upgrade, checkpoint, carried
-        )
-        outcome = self._run_in_memory(search, checkpoint)
-        if outcome is None:  # start over, without the carried levels
-            assert carried
-            carried.levels.close()
-            self.close()
-            limits = replace(limits, time_limit=_seconds_until(self.end))
-            return self._run_search(limits, threads, progress, folder, disk, None)
-
-        is_full = outcome.stopped_by == "memory"
-        if not is_full or disk is None or self._graph_property or not search.has_levels:
-            return outcome
-        on_disk = make_spiller().take_over(search, outcome, disk, folder)
-        if isinstance(on_disk, SearchOutcome):
-            return on_disk
-        final = self._run_from_disk(on_disk)
-        peak = max(outcome.peak_memory_bytes, final.peak_memory_bytes)
-        return replace(final, peak_memory_bytes=peak)
-
-    def _run_in_memory(
-        self, search: MemorySearch, checkpoint: Checkpoint | None
-    ) -> SearchOutcome | None:
-        """Runs a search; None if the levels of the earlier search could not be carried over."""
-        self.search = search
-        try:
-            return search.run()
-        except CarryFailed:
-            return None
-        finally:
-            if checkpoint:
-                checkpoint.close()
-                self._resumable_folder = checkpoint.folder.path if checkpoint.committed else None
-
-    def _run_from_disk(self, search: DiskSearch) -> SearchOutcome:
-        self.search = search
-        folder = search.levels.folder
-        outcome = search.run()
-        if search.levels.committed and folder.resumable:
-            self._resumable_folder = folder.path
-        if folder.temporary and (outcome.stopped_by in (None, "event") or not folder.resumable):
-            self._cleanup.callback(folder.remove)
-        return outcome
+    def _prepare_spill(self, search: MemorySearch) -> bool:
+        return not self._graph_property
 
     @property
     def _graph_property(self) -> str | None:
@@ -430,7 +344,7 @@ class Exploration:
             end = time.perf_counter() + limits.time_limit - outcome.seconds
 
         def repeat(kernel: Kernel, max_depth: int | None) -> MemorySearch:
-            remaining = replace(limits, max_depth=max_depth, time_limit=_seconds_until(end))
+            remaining = replace(limits, max_depth=max_depth, time_limit=seconds_until(end))
             return self._make_search(kernel, remaining, threads)
 
         return RepeatedSearch(self.shared_bits, self.search, repeat).resolve(outcome)
@@ -597,10 +511,6 @@ def lower(instance: Instance, eliminate_checks: bool) -> Program:
     from spectrace.core.lower import lowering
 
     return lowering.lower(instance, eliminate_checks)
-
-
-def _seconds_until(end: float | None) -> float | None:
-    return None if end is None else max(0.0, end - time.perf_counter())
 
 
 def _fails_on_stuttering(step: StepCheck) -> Expr:

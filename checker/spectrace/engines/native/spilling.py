@@ -39,7 +39,7 @@ class Spiller:
         folder: SearchFolder,
         saved: dict[str, Any],
         kernel: Kernel,
-        upgrade: tuple[float, Callable[[], Kernel]],
+        upgrade: tuple[float, Callable[[], Kernel]] | None,
     ) -> DiskSearch:
         """The search that is saved in a folder. `upgrade` is as for `MemorySearch`."""
         levels = DiskLevels(folder, kernel.words, self.layout_hash, saved)

@@ -1,0 +1,140 @@
+"""Runs the search for a compiled spec: in memory, from a saved search, and from disk."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+from contextlib import ExitStack
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from spectrace.base.limits import Limits, Progress
+from spectrace.engines.native.searching.checkpoint import (
+    SORTED,
+    Checkpoint,
+    SavedLevels,
+    SearchFolder,
+)
+from spectrace.engines.native.searching.finished import CarriedLevels, CarryFailed
+from spectrace.engines.native.searching.search import Kernel, MemorySearch, SearchOutcome
+from spectrace.engines.native.searching.states import StateStore
+
+if TYPE_CHECKING:
+    from spectrace.engines.native.searching.external import DiskSearch
+    from spectrace.engines.native.spilling import Spiller
+
+Upgrade = tuple[float, Callable[[], Kernel]]
+"""As for `MemorySearch`."""
+
+
+class SearchRunner:
+    """The part of an exploration that is the same for every input language."""
+
+    def __init__(self) -> None:
+        self.search: StateStore | None = None
+        self.end: float | None = None  # the time limit, as a time of perf_counter
+        self._cleanup = ExitStack()  # releases the folders that are in use
+        self._resumable_folder: Path | None = None
+
+    def close(self) -> None:
+        """Frees the memory, and releases the folders."""
+        if self.search:
+            self.search.close()
+        self._cleanup.close()
+
+    def _hash_layout(self) -> str:
+        """Saved states can be read only under the same hash."""
+        raise NotImplementedError
+
+    def _make_kernel(self) -> Kernel:
+        """Describes the current machine code to the search."""
+        raise NotImplementedError
+
+    def _plan_upgrade(self) -> Upgrade | None:
+        return None
+
+    def _prepare_spill(self, search: MemorySearch) -> bool:
+        """May this search, whose memory is full, continue from disk?"""
+        return True
+
+    def _make_search(self, *settings: Any) -> MemorySearch:
+        return MemorySearch(*settings)
+
+    def _run_search(
+        self,
+        limits: Limits,
+        threads: int,
+        progress: Callable[[Progress], None] | None,
+        folder: SearchFolder | None,
+        disk: Callable[[], SearchFolder] | None,
+        carried: CarriedLevels | None,
+    ) -> SearchOutcome:
+        """Searches in memory, and then from disk if that is necessary and allowed."""
+        layout_hash = self._hash_layout()
+        upgrade = self._plan_upgrade()
+        saved = None
+        if folder:
+            self._cleanup.callback(folder.hold())
+            saved = folder.read(layout_hash)
+        began = time.perf_counter(), time.process_time()
+
+        def make_spiller() -> Spiller:
+            from spectrace.engines.native.spilling import Spiller
+
+            return Spiller(layout_hash, limits, threads, progress, began, self.end, self._cleanup)
+
+        if folder and saved and saved[0] == SORTED:
+            resumed = make_spiller().resume(folder, saved[1], self._make_kernel(), upgrade)
+            return self._run_from_disk(resumed)
+        kernel = self._make_kernel()
+        checkpoint = None
+        if folder:
+            levels = SavedLevels.of(saved[1]) if saved else None
+            checkpoint = Checkpoint(folder, kernel.words, layout_hash, levels)
+        search = self._make_search(kernel, limits, threads, progress, upgrade, checkpoint, carried)
+        outcome = self._run_in_memory(search, checkpoint)
+        if outcome is None:  # start over, without the carried levels
+            assert carried
+            carried.levels.close()
+            self.close()
+            limits = replace(limits, time_limit=seconds_until(self.end))
+            return self._run_search(limits, threads, progress, folder, disk, None)
+
+        is_full = outcome.stopped_by == "memory"
+        if not is_full or disk is None or not search.has_levels or not self._prepare_spill(search):
+            return outcome
+        on_disk = make_spiller().take_over(search, outcome, disk, folder)
+        if isinstance(on_disk, SearchOutcome):
+            return on_disk
+        final = self._run_from_disk(on_disk)
+        peak = max(outcome.peak_memory_bytes, final.peak_memory_bytes)
+        return replace(final, peak_memory_bytes=peak)
+
+    def _run_in_memory(
+        self, search: MemorySearch, checkpoint: Checkpoint | None
+    ) -> SearchOutcome | None:
+        """Runs a search; None if the levels of the earlier search could not be carried over."""
+        self.search = search
+        try:
+            return search.run()
+        except CarryFailed:
+            return None
+        finally:
+            if checkpoint:
+                checkpoint.close()
+                self._resumable_folder = checkpoint.folder.path if checkpoint.committed else None
+
+    def _run_from_disk(self, search: DiskSearch) -> SearchOutcome:
+        self.search = search
+        folder = search.levels.folder
+        outcome = search.run()
+        if search.levels.committed and folder.resumable:
+            self._resumable_folder = folder.path
+        if folder.temporary and (outcome.stopped_by in (None, "event") or not folder.resumable):
+            self._cleanup.callback(folder.remove)
+        return outcome
+
+
+def seconds_until(end: float | None) -> float | None:
+    return None if end is None else max(0.0, end - time.perf_counter())
