@@ -249,7 +249,7 @@ def explore(p):
     memo = p[f.MEMO]
     stats = p[f.STATS]
     batch = p[f.BATCH_ROWS]
-    skips_cache = parts == 1 and (p[f.WORDS] > f.NARROW_WORDS or p[f.COMPARED] < p[f.WORDS])
+    skips_cache = p[f.COMPARED] < p[f.WORDS] or (parts == 1 and p[f.WORDS] > f.NARROW_WORDS)
     own = p[f.LANES] + 8 * f.LANE_WORDS * me
     rows = load(own, f.LANE_ROWS)
     parents = load(own, f.LANE_PARENTS)
@@ -417,7 +417,7 @@ def distribute(p, first, last, counts, new_ids):
     parts = len(counts)
     for state in range(first, last):
         row = p[f.ARENA] + 8 * words * state
-        target = find_owner(hash_row(row, words), parts)
+        target = find_owner(hash_row(row, p[f.COMPARED]), parts)
         lane = p[f.LANES] + 8 * f.LANE_WORDS * target
         fill = load(lane, f.LANE_FILL)
         if fill == p[f.LANE_CAPACITY]:

@@ -101,6 +101,14 @@ class KernelModule:
             raise AttributeError(name)
         return address
 
+    def defines(self, name: str) -> bool:
+        return bool(self._engine.get_function_address(name))
+
+    def read_ir(self) -> str:
+        """The LLVM IR of the kernels."""
+        text = read_generated_ir(self._source, hash_sources(self._source))
+        return text or compile_with_numba(self._source)
+
     @property
     def _engine(self) -> Any:
         """Made once: the addresses in an engine are invalid as soon as another replaces it."""
@@ -115,17 +123,15 @@ class KernelModule:
         engine = self._load_cached(key)
         if engine is None:
             with cache.lock_entry(key):
-                engine = self._load_cached(key) or self._compile(key, made_from)
+                engine = self._load_cached(key) or self._compile(key)
         return engine
 
     def _load_cached(self, key: str) -> Any:
         code = cache.read(key)
         return create_engine(code) if code else None
 
-    def _compile(self, key: str, made_from: str) -> Any:
-        code = emit_object_code(
-            read_generated_ir(self._source, made_from) or compile_with_numba(self._source)
-        )
+    def _compile(self, key: str) -> Any:
+        code = emit_object_code(self.read_ir())
         cache.write(key, code)
         return create_engine(code)
 

@@ -57,6 +57,7 @@ FILES = (
     "index",
     "runs",
     "received",
+    "values",
     "lock",
 )
 # content of the file `lock`: shows that spectrace wrote the FILES in this folder

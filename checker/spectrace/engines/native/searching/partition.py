@@ -6,6 +6,8 @@ entries when it grows.
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 import numpy as np
 from numpy.typing import NDArray
 
@@ -79,11 +81,13 @@ class Kernel:
     screen: int = 0
     """`check` with a memo as its last argument."""
     compared: int = 0
-    """Rows that agree in this many leading words are one state; 0 for all words. Any other value
-    needs a single partition.
+    """Rows that agree in this many leading words are one state; 0 for all words. With several
+    partitions, which of such rows is stored depends on the threads.
     """
     suspects: int = 0
     """The function that selects the rows for which `screen` has to be called."""
+    prepare_memo: Callable[[Partition], None] | None = None
+    """Is called with a partition whose memo was just cleared."""
 
     @property
     def merges(self) -> bool:
@@ -129,6 +133,7 @@ class Partition:
         self.table = Region(
             max(min(memory, k.GROUP_BYTES << MAX_BITS), k.GROUP_BYTES << FIRST_BITS), scattered=True
         )
+        self.halt = np.zeros(1, np.int64) if halt is None else halt
         self.batch = max(8, min(k.BATCH, BATCH_BYTES // (8 * self.words)))
         self.put(
             ME=me,
@@ -157,7 +162,6 @@ class Partition:
             RECENT_RAW=address_of(self.recent[1]),
             RECENT_MASK=len(self.recent[0]) - 1,
         )
-        self.halt = np.zeros(1, np.int64) if halt is None else halt
         self.put(HALT=address_of(self.halt))
         self.table.grow(k.GROUP_BYTES << FIRST_BITS)
         self.make_buffers(first_cap(self.words))
@@ -189,12 +193,15 @@ class Partition:
             SCREEN=kernel.screen or kernel.check,
             SUSPECTS=kernel.suspects,
         )
+        self._prepare_memo = kernel.prepare_memo
         self._reset_memo()
 
     def _reset_memo(self) -> None:
         size = 8 * k.MEMO_WORDS + k.FILTER_MEMO_BYTES
         self.memo = Region(size, size)
         self.put(MEMO=self.memo.address)
+        if self._prepare_memo:
+            self._prepare_memo(self)
 
     def __getattr__(self, name: str) -> int:
         """The fields, in lower case."""

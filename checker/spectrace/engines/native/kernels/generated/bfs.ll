@@ -1,4 +1,4 @@
-; made from 642ac584ce15279b7f0c7058757c14ade1b1d065871b64d9c075c11a982c2b24
+; made from 0eb4647011e65de4ef2ba1811887061bb28a224a61b2063e5d427d5c0ead08a0
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
@@ -2030,18 +2030,17 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %20 = load i64, ptr %19, align 8
   %21 = getelementptr i8, ptr %0, i64 232
   %22 = load i64, ptr %21, align 8
-  %23 = icmp eq i64 %14, 1
-  br i1 %23, label %24, label %30
-24:
-  %25 = icmp sgt i64 %5, 4
+  %23 = getelementptr i8, ptr %0, i64 400
+  %24 = load i64, ptr %23, align 8
+  %25 = icmp slt i64 %24, %5
   br i1 %25, label %30, label %26
 26:
-  %27 = getelementptr i8, ptr %0, i64 400
-  %28 = load i64, ptr %27, align 8
-  %29 = icmp slt i64 %28, %5
+  %27 = icmp eq i64 %14, 1
+  %28 = icmp sgt i64 %5, 4
+  %29 = and i1 %28, %27
   br label %30
 30:
-  %31 = phi i1 [ true, %24 ], [ %29, %26 ], [ false, %2 ]
+  %31 = phi i1 [ true, %2 ], [ %29, %26 ]
   %32 = getelementptr i8, ptr %0, i64 272
   %33 = load i64, ptr %32, align 8
   %34 = mul nsw i64 %12, 24
@@ -2086,2304 +2085,2303 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %73 = getelementptr i8, ptr %0, i64 248
   %74 = getelementptr i8, ptr %0, i64 104
   %75 = getelementptr i8, ptr %0, i64 112
-  %76 = getelementptr i8, ptr %0, i64 400
-  %77 = getelementptr i8, ptr %0, i64 328
-  %78 = getelementptr i8, ptr %0, i64 152
-  %79 = getelementptr i8, ptr %0, i64 176
-  %80 = getelementptr i8, ptr %0, i64 184
-  %81 = getelementptr i8, ptr %0, i64 200
-  %82 = getelementptr i8, ptr %0, i64 344
-  %83 = getelementptr i8, ptr %0, i64 352
-  %84 = getelementptr i8, ptr %0, i64 192
-  br label %85
-85:
-  %86 = phi i64 [ %42, %30 ], [ %457, %2007 ]
-  %87 = phi i64 [ %44, %30 ], [ %2009, %2007 ]
-  br label %88
-88:
-  %89 = load i64, ptr %45, align 8
-  %90 = icmp eq i64 %86, %89
-  br i1 %90, label %91, label %142
-91:
-  %92 = load i64, ptr %13, align 8
-  %93 = icmp sgt i64 %92, 1
-  br i1 %93, label %2063, label %94
-94:
-  %95 = load i64, ptr %64, align 8
-  %96 = icmp eq i64 %95, 0
-  br i1 %96, label %97, label %2063
-97:
-  %98 = load i64, ptr %47, align 8
-  %99 = icmp eq i64 %98, %86
-  br i1 %99, label %2063, label %100
-100:
+  %76 = getelementptr i8, ptr %0, i64 328
+  %77 = getelementptr i8, ptr %0, i64 152
+  %78 = getelementptr i8, ptr %0, i64 176
+  %79 = getelementptr i8, ptr %0, i64 184
+  %80 = getelementptr i8, ptr %0, i64 200
+  %81 = getelementptr i8, ptr %0, i64 344
+  %82 = getelementptr i8, ptr %0, i64 352
+  %83 = getelementptr i8, ptr %0, i64 192
+  br label %84
+84:
+  %85 = phi i64 [ %42, %30 ], [ %456, %2006 ]
+  %86 = phi i64 [ %44, %30 ], [ %2008, %2006 ]
+  br label %87
+87:
+  %88 = load i64, ptr %45, align 8
+  %89 = icmp eq i64 %85, %88
+  br i1 %89, label %90, label %141
+90:
+  %91 = load i64, ptr %13, align 8
+  %92 = icmp sgt i64 %91, 1
+  br i1 %92, label %2062, label %93
+93:
+  %94 = load i64, ptr %64, align 8
+  %95 = icmp eq i64 %94, 0
+  br i1 %95, label %96, label %2062
+96:
+  %97 = load i64, ptr %47, align 8
+  %98 = icmp eq i64 %97, %85
+  br i1 %98, label %2062, label %99
+99:
+  %100 = load i64, ptr %78, align 8
   %101 = load i64, ptr %79, align 8
-  %102 = load i64, ptr %80, align 8
-  %103 = icmp eq i64 %101, %102
-  br i1 %103, label %2063, label %104
-104:
-  %105 = load i64, ptr %81, align 8
-  %106 = icmp eq i64 %105, 1024
-  br i1 %106, label %2063, label %107
-107:
-  %108 = load i64, ptr %82, align 8
-  %109 = load i64, ptr %77, align 8
-  %110 = inttoptr i64 %108 to ptr
-  store i64 %109, ptr %110, align 8
-  %111 = load i64, ptr %9, align 8
-  %112 = inttoptr i64 %111 to ptr
-  %113 = load i64, ptr %112, align 8
-  %114 = add i64 %108, 8
-  %115 = inttoptr i64 %114 to ptr
-  store i64 %113, ptr %115, align 8
-  %116 = load i64, ptr %83, align 8
-  %117 = icmp slt i64 %116, 1
-  br i1 %117, label %131, label %118
-118:
-  %119 = add i64 %108, 16
-  br label %120
-120:
-  %121 = phi i64 [ 0, %118 ], [ %122, %120 ]
-  %122 = add nuw nsw i64 %121, 1
-  %123 = shl i64 %121, 3
-  %124 = load i64, ptr %19, align 8
-  %125 = add i64 %124, %123
-  %126 = inttoptr i64 %125 to ptr
-  %127 = load i64, ptr %126, align 8
-  %128 = add i64 %119, %123
-  %129 = inttoptr i64 %128 to ptr
-  store i64 %127, ptr %129, align 8
-  %130 = icmp eq i64 %122, %116
-  br i1 %130, label %131, label %120
-131:
-  %132 = load i64, ptr %84, align 8
-  %133 = load i64, ptr %81, align 8
-  %134 = load i64, ptr %47, align 8
-  %135 = shl i64 %133, 3
-  %136 = add i64 %135, %132
-  %137 = inttoptr i64 %136 to ptr
-  store i64 %134, ptr %137, align 8
-  %138 = load i64, ptr %81, align 8
-  %139 = add nsw i64 %138, 1
-  store i64 %139, ptr %81, align 8
-  %140 = load i64, ptr %79, align 8
-  %141 = add nsw i64 %140, 1
-  store i64 %141, ptr %79, align 8
-  store i64 %134, ptr %45, align 8
-  br label %88
-142:
-  %143 = icmp slt i64 %87, 1
-  br i1 %143, label %2063, label %144
-144:
-  %145 = load i64, ptr %46, align 8
-  %146 = inttoptr i64 %145 to ptr
-  %147 = load i64, ptr %146, align 8
-  %148 = icmp eq i64 %147, 0
-  br i1 %148, label %149, label %2063
-149:
-  %150 = load i64, ptr %47, align 8
-  %151 = add i64 %48, %150
-  %152 = load i64, ptr %49, align 8
-  %153 = icmp sgt i64 %151, %152
-  br i1 %153, label %2063, label %154
+  %102 = icmp eq i64 %100, %101
+  br i1 %102, label %2062, label %103
+103:
+  %104 = load i64, ptr %80, align 8
+  %105 = icmp eq i64 %104, 1024
+  br i1 %105, label %2062, label %106
+106:
+  %107 = load i64, ptr %81, align 8
+  %108 = load i64, ptr %76, align 8
+  %109 = inttoptr i64 %107 to ptr
+  store i64 %108, ptr %109, align 8
+  %110 = load i64, ptr %9, align 8
+  %111 = inttoptr i64 %110 to ptr
+  %112 = load i64, ptr %111, align 8
+  %113 = add i64 %107, 8
+  %114 = inttoptr i64 %113 to ptr
+  store i64 %112, ptr %114, align 8
+  %115 = load i64, ptr %82, align 8
+  %116 = icmp slt i64 %115, 1
+  br i1 %116, label %130, label %117
+117:
+  %118 = add i64 %107, 16
+  br label %119
+119:
+  %120 = phi i64 [ 0, %117 ], [ %121, %119 ]
+  %121 = add nuw nsw i64 %120, 1
+  %122 = shl i64 %120, 3
+  %123 = load i64, ptr %19, align 8
+  %124 = add i64 %123, %122
+  %125 = inttoptr i64 %124 to ptr
+  %126 = load i64, ptr %125, align 8
+  %127 = add i64 %118, %122
+  %128 = inttoptr i64 %127 to ptr
+  store i64 %126, ptr %128, align 8
+  %129 = icmp eq i64 %121, %115
+  br i1 %129, label %130, label %119
+130:
+  %131 = load i64, ptr %83, align 8
+  %132 = load i64, ptr %80, align 8
+  %133 = load i64, ptr %47, align 8
+  %134 = shl i64 %132, 3
+  %135 = add i64 %134, %131
+  %136 = inttoptr i64 %135 to ptr
+  store i64 %133, ptr %136, align 8
+  %137 = load i64, ptr %80, align 8
+  %138 = add nsw i64 %137, 1
+  store i64 %138, ptr %80, align 8
+  %139 = load i64, ptr %78, align 8
+  %140 = add nsw i64 %139, 1
+  store i64 %140, ptr %78, align 8
+  store i64 %133, ptr %45, align 8
+  br label %87
+141:
+  %142 = icmp slt i64 %86, 1
+  br i1 %142, label %2062, label %143
+143:
+  %144 = load i64, ptr %46, align 8
+  %145 = inttoptr i64 %144 to ptr
+  %146 = load i64, ptr %145, align 8
+  %147 = icmp eq i64 %146, 0
+  br i1 %147, label %148, label %2062
+148:
+  %149 = load i64, ptr %47, align 8
+  %150 = add i64 %48, %149
+  %151 = load i64, ptr %49, align 8
+  %152 = icmp sgt i64 %150, %151
+  br i1 %152, label %2062, label %153
+153:
+  br i1 %50, label %154, label %181
 154:
-  br i1 %50, label %155, label %182
-155:
-  %156 = load i64, ptr %13, align 8
-  %157 = icmp slt i64 %156, 1
-  br i1 %157, label %174, label %158
-158:
-  %159 = load i64, ptr %32, align 8
-  %160 = add i64 %159, 16
-  %161 = load i64, ptr %11, align 8
-  br label %162
-162:
-  %163 = phi i64 [ 0, %158 ], [ %172, %162 ]
-  %164 = phi i64 [ 0, %158 ], [ %165, %162 ]
-  %165 = add nuw nsw i64 %164, 1
-  %166 = mul i64 %164, 24
-  %167 = add i64 %160, %166
-  %168 = inttoptr i64 %167 to ptr
-  %169 = load i64, ptr %168, align 8
-  %170 = icmp eq i64 %164, %161
-  %171 = tail call i64 @llvm.smax.i64(i64 %169, i64 %163)
-  %172 = select i1 %170, i64 %163, i64 %171
-  %173 = icmp eq i64 %165, %156
-  br i1 %173, label %174, label %162
-174:
-  %175 = phi i64 [ 0, %155 ], [ %172, %162 ]
-  %176 = load i64, ptr %21, align 8
-  %177 = add nsw i64 %176, %175
-  %178 = load i64, ptr %7, align 8
-  %179 = add nsw i64 %177, %178
-  %180 = load i64, ptr %51, align 8
-  %181 = icmp sgt i64 %179, %180
-  br i1 %181, label %2063, label %182
-182:
-  %183 = icmp slt i64 %86, %89
-  %184 = select i1 %183, i1 %52, i1 false
-  br i1 %184, label %185, label %452
-185:
-  %186 = phi i64 [ %2052, %2050 ], [ %86, %182 ]
-  %187 = phi i64 [ %2051, %2050 ], [ 0, %182 ]
-  %188 = phi i64 [ %208, %2050 ], [ 0, %182 ]
-  %189 = phi i64 [ %210, %2050 ], [ 0, %182 ]
-  %190 = load i64, ptr %53, align 8
-  %191 = mul nsw i64 %186, %6
-  %192 = add nsw i64 %190, %191
-  %193 = mul nsw i64 %187, %6
-  %194 = add nsw i64 %193, %37
-  %195 = load i64, ptr %54, align 8
+  %155 = load i64, ptr %13, align 8
+  %156 = icmp slt i64 %155, 1
+  br i1 %156, label %173, label %157
+157:
+  %158 = load i64, ptr %32, align 8
+  %159 = add i64 %158, 16
+  %160 = load i64, ptr %11, align 8
+  br label %161
+161:
+  %162 = phi i64 [ 0, %157 ], [ %171, %161 ]
+  %163 = phi i64 [ 0, %157 ], [ %164, %161 ]
+  %164 = add nuw nsw i64 %163, 1
+  %165 = mul i64 %163, 24
+  %166 = add i64 %159, %165
+  %167 = inttoptr i64 %166 to ptr
+  %168 = load i64, ptr %167, align 8
+  %169 = icmp eq i64 %163, %160
+  %170 = tail call i64 @llvm.smax.i64(i64 %168, i64 %162)
+  %171 = select i1 %169, i64 %162, i64 %170
+  %172 = icmp eq i64 %164, %155
+  br i1 %172, label %173, label %161
+173:
+  %174 = phi i64 [ 0, %154 ], [ %171, %161 ]
+  %175 = load i64, ptr %21, align 8
+  %176 = add nsw i64 %175, %174
+  %177 = load i64, ptr %7, align 8
+  %178 = add nsw i64 %176, %177
+  %179 = load i64, ptr %51, align 8
+  %180 = icmp sgt i64 %178, %179
+  br i1 %180, label %2062, label %181
+181:
+  %182 = icmp slt i64 %85, %88
+  %183 = select i1 %182, i1 %52, i1 false
+  br i1 %183, label %184, label %451
+184:
+  %185 = phi i64 [ %2051, %2049 ], [ %85, %181 ]
+  %186 = phi i64 [ %2050, %2049 ], [ 0, %181 ]
+  %187 = phi i64 [ %207, %2049 ], [ 0, %181 ]
+  %188 = phi i64 [ %209, %2049 ], [ 0, %181 ]
+  %189 = load i64, ptr %53, align 8
+  %190 = mul nsw i64 %185, %6
+  %191 = add nsw i64 %189, %190
+  %192 = mul nsw i64 %186, %6
+  %193 = add nsw i64 %192, %37
+  %194 = load i64, ptr %54, align 8
   store i64 0, ptr %56, align 8
   store i64 0, ptr %58, align 8
   store i64 0, ptr %60, align 8
-  %196 = tail call i64 %61(i64 %192, i64 %194, i64 %8, i64 %20, i64 %10, i64 %18)
-  %197 = icmp sgt i64 %196, %8
-  br i1 %197, label %198, label %202
-198:
-  store i64 %196, ptr %69, align 8
-  %199 = load i64, ptr %46, align 8
-  %200 = inttoptr i64 %199 to ptr
-  %201 = load i64, ptr %200, align 8
-  br label %444
-202:
-  %203 = load i64, ptr %54, align 8
-  %204 = load i64, ptr %62, align 8
-  %205 = add nsw i64 %204, %196
-  %206 = sub i64 %188, %195
-  %207 = add i64 %206, %203
-  %208 = add i64 %207, %205
-  %209 = add nsw i64 %189, 1
-  %210 = add i64 %209, %205
-  %211 = icmp eq i64 %205, 0
-  br i1 %211, label %217, label %212
-212:
-  %213 = load i64, ptr %56, align 8
-  %214 = load i64, ptr %58, align 8
-  %215 = or i64 %214, %213
-  %216 = icmp eq i64 %215, 0
-  br i1 %216, label %354, label %217
-217:
-  %218 = load i64, ptr %9, align 8
-  %219 = add i64 %218, 8
-  %220 = inttoptr i64 %219 to ptr
-  %221 = load i64, ptr %220, align 8
-  %222 = add i64 %218, 16
-  %223 = inttoptr i64 %222 to ptr
-  %224 = load i64, ptr %223, align 8
-  %225 = icmp eq i64 %224, 0
-  br i1 %225, label %352, label %226
-226:
-  %227 = add nsw i64 %186, 1
-  br label %228
-228:
-  %229 = phi i64 [ %269, %267 ], [ 64, %226 ]
-  %230 = phi i64 [ %268, %267 ], [ %224, %226 ]
-  %231 = and i64 %230, 1
-  %232 = icmp eq i64 %231, 0
-  br i1 %232, label %267, label %233
-233:
-  %234 = load i64, ptr %63, align 8
-  %235 = shl i64 %229, 3
-  %236 = add i64 %234, %235
-  %237 = inttoptr i64 %236 to ptr
-  %238 = load i64, ptr %237, align 8
-  %239 = icmp slt i64 %238, 1
-  br i1 %239, label %265, label %240
-240:
-  %241 = add nsw i64 %238, -1
-  %242 = load i64, ptr %53, align 8
-  %243 = load i64, ptr %0, align 8
-  %244 = shl nsw i64 %243, 3
-  %245 = mul nsw i64 %244, %186
-  %246 = add nsw i64 %245, %242
-  %247 = mul nsw i64 %244, %241
-  %248 = add nsw i64 %247, %242
-  %249 = tail call i64 @llvm.smax.i64(i64 %243, i64 0)
-  br label %250
-250:
-  %251 = phi i64 [ 0, %240 ], [ %256, %255 ]
-  %252 = icmp eq i64 %251, %249
-  br i1 %252, label %266, label %255
-253:
-  %254 = icmp ult i64 %260, %263
-  br i1 %254, label %265, label %266
-255:
-  %256 = add nuw i64 %251, 1
-  %257 = shl i64 %251, 3
-  %258 = add i64 %246, %257
-  %259 = inttoptr i64 %258 to ptr
-  %260 = load i64, ptr %259, align 8
-  %261 = add i64 %248, %257
-  %262 = inttoptr i64 %261 to ptr
-  %263 = load i64, ptr %262, align 8
-  %264 = icmp eq i64 %260, %263
-  br i1 %264, label %250, label %253
+  %195 = tail call i64 %61(i64 %191, i64 %193, i64 %8, i64 %20, i64 %10, i64 %18)
+  %196 = icmp sgt i64 %195, %8
+  br i1 %196, label %197, label %201
+197:
+  store i64 %195, ptr %69, align 8
+  %198 = load i64, ptr %46, align 8
+  %199 = inttoptr i64 %198 to ptr
+  %200 = load i64, ptr %199, align 8
+  br label %443
+201:
+  %202 = load i64, ptr %54, align 8
+  %203 = load i64, ptr %62, align 8
+  %204 = add nsw i64 %203, %195
+  %205 = sub i64 %187, %194
+  %206 = add i64 %205, %202
+  %207 = add i64 %206, %204
+  %208 = add nsw i64 %188, 1
+  %209 = add i64 %208, %204
+  %210 = icmp eq i64 %204, 0
+  br i1 %210, label %216, label %211
+211:
+  %212 = load i64, ptr %56, align 8
+  %213 = load i64, ptr %58, align 8
+  %214 = or i64 %213, %212
+  %215 = icmp eq i64 %214, 0
+  br i1 %215, label %353, label %216
+216:
+  %217 = load i64, ptr %9, align 8
+  %218 = add i64 %217, 8
+  %219 = inttoptr i64 %218 to ptr
+  %220 = load i64, ptr %219, align 8
+  %221 = add i64 %217, 16
+  %222 = inttoptr i64 %221 to ptr
+  %223 = load i64, ptr %222, align 8
+  %224 = icmp eq i64 %223, 0
+  br i1 %224, label %351, label %225
+225:
+  %226 = add nsw i64 %185, 1
+  br label %227
+227:
+  %228 = phi i64 [ %268, %266 ], [ 64, %225 ]
+  %229 = phi i64 [ %267, %266 ], [ %223, %225 ]
+  %230 = and i64 %229, 1
+  %231 = icmp eq i64 %230, 0
+  br i1 %231, label %266, label %232
+232:
+  %233 = load i64, ptr %63, align 8
+  %234 = shl i64 %228, 3
+  %235 = add i64 %233, %234
+  %236 = inttoptr i64 %235 to ptr
+  %237 = load i64, ptr %236, align 8
+  %238 = icmp slt i64 %237, 1
+  br i1 %238, label %264, label %239
+239:
+  %240 = add nsw i64 %237, -1
+  %241 = load i64, ptr %53, align 8
+  %242 = load i64, ptr %0, align 8
+  %243 = shl nsw i64 %242, 3
+  %244 = mul nsw i64 %243, %185
+  %245 = add nsw i64 %244, %241
+  %246 = mul nsw i64 %243, %240
+  %247 = add nsw i64 %246, %241
+  %248 = tail call i64 @llvm.smax.i64(i64 %242, i64 0)
+  br label %249
+249:
+  %250 = phi i64 [ 0, %239 ], [ %255, %254 ]
+  %251 = icmp eq i64 %250, %248
+  br i1 %251, label %265, label %254
+252:
+  %253 = icmp ult i64 %259, %262
+  br i1 %253, label %264, label %265
+254:
+  %255 = add nuw i64 %250, 1
+  %256 = shl i64 %250, 3
+  %257 = add i64 %245, %256
+  %258 = inttoptr i64 %257 to ptr
+  %259 = load i64, ptr %258, align 8
+  %260 = add i64 %247, %256
+  %261 = inttoptr i64 %260 to ptr
+  %262 = load i64, ptr %261, align 8
+  %263 = icmp eq i64 %259, %262
+  br i1 %263, label %249, label %252
+264:
+  store i64 %226, ptr %236, align 8
+  br label %265
 265:
-  store i64 %227, ptr %237, align 8
+  store i64 1, ptr %64, align 8
   br label %266
 266:
+  %267 = ashr i64 %229, 1
+  %268 = add nuw nsw i64 %228, 1
+  %269 = icmp eq i64 %267, 0
+  br i1 %269, label %351, label %227
+270:
+  %271 = icmp slt i64 %220, 1048577
+  %272 = shl i64 %220, 3
+  %273 = add i64 %272, 1024
+  %274 = select i1 %271, i64 %273, i64 8389632
+  %275 = load i64, ptr %63, align 8
+  %276 = add i64 %275, %274
+  %277 = inttoptr i64 %276 to ptr
+  %278 = load i64, ptr %277, align 8
+  %279 = icmp slt i64 %278, 1
+  br i1 %279, label %347, label %280
+280:
+  %281 = add nsw i64 %278, -1
+  %282 = load i64, ptr %53, align 8
+  %283 = load i64, ptr %0, align 8
+  %284 = shl nsw i64 %283, 3
+  %285 = mul nsw i64 %284, %185
+  %286 = add nsw i64 %285, %282
+  %287 = mul nsw i64 %284, %281
+  %288 = add nsw i64 %287, %282
+  %289 = tail call i64 @llvm.smax.i64(i64 %283, i64 0)
+  br label %290
+290:
+  %291 = phi i64 [ 0, %280 ], [ %296, %295 ]
+  %292 = icmp eq i64 %291, %289
+  br i1 %292, label %350, label %295
+293:
+  %294 = icmp ult i64 %300, %303
+  br i1 %294, label %347, label %350
+295:
+  %296 = add nuw i64 %291, 1
+  %297 = shl i64 %291, 3
+  %298 = add i64 %286, %297
+  %299 = inttoptr i64 %298 to ptr
+  %300 = load i64, ptr %299, align 8
+  %301 = add i64 %288, %297
+  %302 = inttoptr i64 %301 to ptr
+  %303 = load i64, ptr %302, align 8
+  %304 = icmp eq i64 %300, %303
+  br i1 %304, label %290, label %293
+305:
+  %306 = icmp eq i64 %202, %194
+  %307 = select i1 %210, i1 %306, i1 false
+  br i1 %307, label %308, label %353
+308:
+  %309 = add i64 %217, 24
+  %310 = inttoptr i64 %309 to ptr
+  %311 = load i64, ptr %310, align 8
+  %312 = icmp eq i64 %311, 0
+  br i1 %312, label %313, label %353
+313:
+  %314 = load i64, ptr %65, align 8
+  %315 = icmp eq i64 %314, 0
+  br i1 %315, label %353, label %316
+316:
+  %317 = load i64, ptr %63, align 8
+  %318 = add i64 %317, 1024
+  %319 = inttoptr i64 %318 to ptr
+  %320 = load i64, ptr %319, align 8
+  %321 = icmp slt i64 %320, 1
+  br i1 %321, label %347, label %322
+322:
+  %323 = add nsw i64 %320, -1
+  %324 = load i64, ptr %53, align 8
+  %325 = load i64, ptr %0, align 8
+  %326 = shl nsw i64 %325, 3
+  %327 = mul nsw i64 %326, %185
+  %328 = add nsw i64 %327, %324
+  %329 = mul nsw i64 %326, %323
+  %330 = add nsw i64 %329, %324
+  %331 = tail call i64 @llvm.smax.i64(i64 %325, i64 0)
+  br label %332
+332:
+  %333 = phi i64 [ 0, %322 ], [ %338, %337 ]
+  %334 = icmp eq i64 %333, %331
+  br i1 %334, label %350, label %337
+335:
+  %336 = icmp ult i64 %342, %345
+  br i1 %336, label %347, label %350
+337:
+  %338 = add nuw i64 %333, 1
+  %339 = shl i64 %333, 3
+  %340 = add i64 %328, %339
+  %341 = inttoptr i64 %340 to ptr
+  %342 = load i64, ptr %341, align 8
+  %343 = add i64 %330, %339
+  %344 = inttoptr i64 %343 to ptr
+  %345 = load i64, ptr %344, align 8
+  %346 = icmp eq i64 %342, %345
+  br i1 %346, label %332, label %335
+347:
+  %348 = phi ptr [ %277, %270 ], [ %277, %293 ], [ %319, %335 ], [ %319, %316 ]
+  %349 = add nsw i64 %185, 1
+  store i64 %349, ptr %348, align 8
+  br label %350
+350:
   store i64 1, ptr %64, align 8
-  br label %267
-267:
-  %268 = ashr i64 %230, 1
-  %269 = add nuw nsw i64 %229, 1
-  %270 = icmp eq i64 %268, 0
-  br i1 %270, label %352, label %228
-271:
-  %272 = icmp slt i64 %221, 1048577
-  %273 = shl i64 %221, 3
-  %274 = add i64 %273, 1024
-  %275 = select i1 %272, i64 %274, i64 8389632
-  %276 = load i64, ptr %63, align 8
-  %277 = add i64 %276, %275
-  %278 = inttoptr i64 %277 to ptr
-  %279 = load i64, ptr %278, align 8
-  %280 = icmp slt i64 %279, 1
-  br i1 %280, label %348, label %281
-281:
-  %282 = add nsw i64 %279, -1
-  %283 = load i64, ptr %53, align 8
-  %284 = load i64, ptr %0, align 8
-  %285 = shl nsw i64 %284, 3
-  %286 = mul nsw i64 %285, %186
-  %287 = add nsw i64 %286, %283
-  %288 = mul nsw i64 %285, %282
-  %289 = add nsw i64 %288, %283
-  %290 = tail call i64 @llvm.smax.i64(i64 %284, i64 0)
-  br label %291
-291:
-  %292 = phi i64 [ 0, %281 ], [ %297, %296 ]
-  %293 = icmp eq i64 %292, %290
-  br i1 %293, label %351, label %296
-294:
-  %295 = icmp ult i64 %301, %304
-  br i1 %295, label %348, label %351
-296:
-  %297 = add nuw i64 %292, 1
-  %298 = shl i64 %292, 3
-  %299 = add i64 %287, %298
-  %300 = inttoptr i64 %299 to ptr
-  %301 = load i64, ptr %300, align 8
-  %302 = add i64 %289, %298
-  %303 = inttoptr i64 %302 to ptr
-  %304 = load i64, ptr %303, align 8
-  %305 = icmp eq i64 %301, %304
-  br i1 %305, label %291, label %294
-306:
-  %307 = icmp eq i64 %203, %195
-  %308 = select i1 %211, i1 %307, i1 false
-  br i1 %308, label %309, label %354
-309:
-  %310 = add i64 %218, 24
-  %311 = inttoptr i64 %310 to ptr
-  %312 = load i64, ptr %311, align 8
-  %313 = icmp eq i64 %312, 0
-  br i1 %313, label %314, label %354
-314:
-  %315 = load i64, ptr %65, align 8
-  %316 = icmp eq i64 %315, 0
-  br i1 %316, label %354, label %317
-317:
-  %318 = load i64, ptr %63, align 8
-  %319 = add i64 %318, 1024
-  %320 = inttoptr i64 %319 to ptr
-  %321 = load i64, ptr %320, align 8
-  %322 = icmp slt i64 %321, 1
-  br i1 %322, label %348, label %323
-323:
-  %324 = add nsw i64 %321, -1
-  %325 = load i64, ptr %53, align 8
-  %326 = load i64, ptr %0, align 8
-  %327 = shl nsw i64 %326, 3
-  %328 = mul nsw i64 %327, %186
-  %329 = add nsw i64 %328, %325
-  %330 = mul nsw i64 %327, %324
-  %331 = add nsw i64 %330, %325
-  %332 = tail call i64 @llvm.smax.i64(i64 %326, i64 0)
-  br label %333
-333:
-  %334 = phi i64 [ 0, %323 ], [ %339, %338 ]
-  %335 = icmp eq i64 %334, %332
-  br i1 %335, label %351, label %338
-336:
-  %337 = icmp ult i64 %343, %346
-  br i1 %337, label %348, label %351
-338:
-  %339 = add nuw i64 %334, 1
-  %340 = shl i64 %334, 3
-  %341 = add i64 %329, %340
-  %342 = inttoptr i64 %341 to ptr
-  %343 = load i64, ptr %342, align 8
-  %344 = add i64 %331, %340
-  %345 = inttoptr i64 %344 to ptr
-  %346 = load i64, ptr %345, align 8
-  %347 = icmp eq i64 %343, %346
-  br i1 %347, label %333, label %336
-348:
-  %349 = phi ptr [ %278, %271 ], [ %278, %294 ], [ %320, %336 ], [ %320, %317 ]
-  %350 = add nsw i64 %186, 1
-  store i64 %350, ptr %349, align 8
-  br label %351
+  br label %353
 351:
-  store i64 1, ptr %64, align 8
-  br label %354
-352:
-  %353 = icmp eq i64 %221, 0
-  br i1 %353, label %306, label %271
-354:
-  %355 = load i64, ptr %66, align 8
-  %356 = icmp eq i64 %355, 0
-  br i1 %356, label %415, label %357
-357:
-  %358 = load i64, ptr %67, align 8
-  %359 = load i64, ptr %68, align 8
-  %360 = load i64, ptr %0, align 8
-  %361 = and i64 %360, 1
-  %362 = icmp eq i64 %361, 0
-  br i1 %362, label %369, label %363
-363:
-  %364 = shl i64 %360, 3
-  %365 = add i64 %192, -8
-  %366 = add i64 %365, %364
-  %367 = inttoptr i64 %366 to ptr
-  %368 = load i64, ptr %367, align 8
-  br label %369
-369:
-  %370 = phi i64 [ %368, %363 ], [ -7046029254386353131, %357 ]
-  %371 = icmp slt i64 %360, 2
-  br i1 %371, label %372, label %381
-372:
-  %373 = phi i64 [ %370, %381 ], [ %370, %369 ], [ %413, %391 ]
-  %374 = mul i64 %373, -2960836687051489901
-  %375 = lshr i64 %374, 49
-  %376 = and i64 %375, %359
-  %377 = shl i64 %360, 3
-  %378 = mul i64 %377, %376
-  %379 = add nsw i64 %378, %358
-  %380 = icmp sgt i64 %360, 3
-  br i1 %380, label %2016, label %2027
-381:
-  %382 = add nsw i64 %360, -1
-  %383 = and i64 %382, -9223372036854775807
-  %384 = icmp eq i64 %383, 1
-  %385 = lshr i64 %382, 1
-  %386 = zext i1 %384 to i64
-  %387 = add nuw nsw i64 %385, %386
-  %388 = icmp eq i64 %387, 0
-  br i1 %388, label %372, label %389
-389:
-  %390 = add i64 %192, 8
-  br label %391
-391:
-  %392 = phi i64 [ %370, %389 ], [ %413, %391 ]
-  %393 = phi i64 [ %387, %389 ], [ %395, %391 ]
-  %394 = phi i64 [ 0, %389 ], [ %396, %391 ]
-  %395 = add nsw i64 %393, -1
-  %396 = add nuw i64 %394, 2
-  %397 = shl i64 %394, 3
-  %398 = add i64 %397, %192
-  %399 = inttoptr i64 %398 to ptr
-  %400 = load i64, ptr %399, align 8
-  %401 = xor i64 %400, -2960836687051489901
-  %402 = add i64 %390, %397
-  %403 = inttoptr i64 %402 to ptr
-  %404 = load i64, ptr %403, align 8
-  %405 = add i64 %394, -7046029254386353131
-  %406 = xor i64 %404, %405
-  %407 = zext i64 %401 to i128
-  %408 = zext i64 %406 to i128
-  %409 = mul nuw i128 %408, %407
-  %410 = lshr i128 %409, 64
-  %411 = xor i128 %410, %409
-  %412 = trunc i128 %411 to i64
-  %413 = xor i64 %392, %412
-  %414 = icmp samesign ugt i64 %393, 1
-  br i1 %414, label %391, label %372
-415:
-  %416 = phi i64 [ %2049, %2048 ], [ %196, %354 ]
-  %417 = mul nsw i64 %186, %14
-  %418 = add nsw i64 %417, %12
-  %419 = trunc i64 %418 to i32
-  %420 = insertelement <24 x i32> poison, i32 %419, i64 0
-  %421 = shufflevector <24 x i32> %420, <24 x i32> poison, <24 x i32> zeroinitializer
-  %422 = shl i64 %187, 2
-  %423 = add i64 %422, %40
-  %424 = inttoptr i64 %423 to ptr
-  store <24 x i32> %421, ptr %424, align 4
-  %425 = add i64 %416, -24
-  %426 = icmp slt i64 %425, 1
-  br i1 %426, label %2050, label %427
-427:
-  %428 = urem i64 %425, 24
-  %429 = icmp ne i64 %428, 0
-  %430 = udiv i64 %425, 24
-  %431 = zext i1 %429 to i64
-  %432 = add nuw nsw i64 %430, %431
-  %433 = icmp eq i64 %432, 0
-  br i1 %433, label %2050, label %434
-434:
-  %435 = phi i64 [ %437, %434 ], [ %432, %427 ]
-  %436 = phi i64 [ %438, %434 ], [ 24, %427 ]
-  %437 = add nsw i64 %435, -1
-  %438 = add i64 %436, 24
-  %439 = add nsw i64 %436, %187
-  %440 = shl i64 %439, 2
-  %441 = add i64 %440, %40
-  %442 = inttoptr i64 %441 to ptr
-  store <24 x i32> %421, ptr %442, align 4
-  %443 = icmp samesign ugt i64 %435, 1
-  br i1 %443, label %434, label %2050
-444:
-  %445 = phi i64 [ %201, %198 ], [ %2055, %2050 ]
-  %446 = phi i64 [ %186, %198 ], [ %2052, %2050 ]
-  %447 = phi i64 [ 4, %198 ], [ 0, %2050 ]
-  %448 = phi i64 [ %187, %198 ], [ %2051, %2050 ]
-  %449 = phi i64 [ %188, %198 ], [ %208, %2050 ]
-  %450 = phi i64 [ %189, %198 ], [ %210, %2050 ]
-  %451 = icmp eq i64 %445, 0
-  br i1 %451, label %452, label %2063
-452:
-  %453 = phi i64 [ %450, %444 ], [ 0, %182 ]
-  %454 = phi i64 [ %449, %444 ], [ 0, %182 ]
-  %455 = phi i64 [ %448, %444 ], [ 0, %182 ]
-  %456 = phi i64 [ %447, %444 ], [ 0, %182 ]
-  %457 = phi i64 [ %446, %444 ], [ %86, %182 ]
-  br i1 %31, label %458, label %692
-458:
-  %459 = load i64, ptr %0, align 8
-  %460 = load i64, ptr %76, align 8
-  %461 = load i64, ptr %71, align 8
-  %462 = load i64, ptr %74, align 8
-  %463 = load i64, ptr %75, align 8
-  %464 = icmp sgt i64 %460, 4
-  %465 = add i64 %460, -5
-  %466 = icmp ult i64 %465, 8
-  %467 = icmp slt i64 %455, 1
-  br i1 %466, label %468, label %474
+  %352 = icmp eq i64 %220, 0
+  br i1 %352, label %305, label %270
+353:
+  %354 = load i64, ptr %66, align 8
+  %355 = icmp eq i64 %354, 0
+  br i1 %355, label %414, label %356
+356:
+  %357 = load i64, ptr %67, align 8
+  %358 = load i64, ptr %68, align 8
+  %359 = load i64, ptr %0, align 8
+  %360 = and i64 %359, 1
+  %361 = icmp eq i64 %360, 0
+  br i1 %361, label %368, label %362
+362:
+  %363 = shl i64 %359, 3
+  %364 = add i64 %191, -8
+  %365 = add i64 %364, %363
+  %366 = inttoptr i64 %365 to ptr
+  %367 = load i64, ptr %366, align 8
+  br label %368
+368:
+  %369 = phi i64 [ %367, %362 ], [ -7046029254386353131, %356 ]
+  %370 = icmp slt i64 %359, 2
+  br i1 %370, label %371, label %380
+371:
+  %372 = phi i64 [ %369, %380 ], [ %369, %368 ], [ %412, %390 ]
+  %373 = mul i64 %372, -2960836687051489901
+  %374 = lshr i64 %373, 49
+  %375 = and i64 %374, %358
+  %376 = shl i64 %359, 3
+  %377 = mul i64 %376, %375
+  %378 = add nsw i64 %377, %357
+  %379 = icmp sgt i64 %359, 3
+  br i1 %379, label %2015, label %2026
+380:
+  %381 = add nsw i64 %359, -1
+  %382 = and i64 %381, -9223372036854775807
+  %383 = icmp eq i64 %382, 1
+  %384 = lshr i64 %381, 1
+  %385 = zext i1 %383 to i64
+  %386 = add nuw nsw i64 %384, %385
+  %387 = icmp eq i64 %386, 0
+  br i1 %387, label %371, label %388
+388:
+  %389 = add i64 %191, 8
+  br label %390
+390:
+  %391 = phi i64 [ %369, %388 ], [ %412, %390 ]
+  %392 = phi i64 [ %386, %388 ], [ %394, %390 ]
+  %393 = phi i64 [ 0, %388 ], [ %395, %390 ]
+  %394 = add nsw i64 %392, -1
+  %395 = add nuw i64 %393, 2
+  %396 = shl i64 %393, 3
+  %397 = add i64 %396, %191
+  %398 = inttoptr i64 %397 to ptr
+  %399 = load i64, ptr %398, align 8
+  %400 = xor i64 %399, -2960836687051489901
+  %401 = add i64 %389, %396
+  %402 = inttoptr i64 %401 to ptr
+  %403 = load i64, ptr %402, align 8
+  %404 = add i64 %393, -7046029254386353131
+  %405 = xor i64 %403, %404
+  %406 = zext i64 %400 to i128
+  %407 = zext i64 %405 to i128
+  %408 = mul nuw i128 %407, %406
+  %409 = lshr i128 %408, 64
+  %410 = xor i128 %409, %408
+  %411 = trunc i128 %410 to i64
+  %412 = xor i64 %391, %411
+  %413 = icmp samesign ugt i64 %392, 1
+  br i1 %413, label %390, label %371
+414:
+  %415 = phi i64 [ %2048, %2047 ], [ %195, %353 ]
+  %416 = mul nsw i64 %185, %14
+  %417 = add nsw i64 %416, %12
+  %418 = trunc i64 %417 to i32
+  %419 = insertelement <24 x i32> poison, i32 %418, i64 0
+  %420 = shufflevector <24 x i32> %419, <24 x i32> poison, <24 x i32> zeroinitializer
+  %421 = shl i64 %186, 2
+  %422 = add i64 %421, %40
+  %423 = inttoptr i64 %422 to ptr
+  store <24 x i32> %420, ptr %423, align 4
+  %424 = add i64 %415, -24
+  %425 = icmp slt i64 %424, 1
+  br i1 %425, label %2049, label %426
+426:
+  %427 = urem i64 %424, 24
+  %428 = icmp ne i64 %427, 0
+  %429 = udiv i64 %424, 24
+  %430 = zext i1 %428 to i64
+  %431 = add nuw nsw i64 %429, %430
+  %432 = icmp eq i64 %431, 0
+  br i1 %432, label %2049, label %433
+433:
+  %434 = phi i64 [ %436, %433 ], [ %431, %426 ]
+  %435 = phi i64 [ %437, %433 ], [ 24, %426 ]
+  %436 = add nsw i64 %434, -1
+  %437 = add i64 %435, 24
+  %438 = add nsw i64 %435, %186
+  %439 = shl i64 %438, 2
+  %440 = add i64 %439, %40
+  %441 = inttoptr i64 %440 to ptr
+  store <24 x i32> %420, ptr %441, align 4
+  %442 = icmp samesign ugt i64 %434, 1
+  br i1 %442, label %433, label %2049
+443:
+  %444 = phi i64 [ %200, %197 ], [ %2054, %2049 ]
+  %445 = phi i64 [ %185, %197 ], [ %2051, %2049 ]
+  %446 = phi i64 [ 4, %197 ], [ 0, %2049 ]
+  %447 = phi i64 [ %186, %197 ], [ %2050, %2049 ]
+  %448 = phi i64 [ %187, %197 ], [ %207, %2049 ]
+  %449 = phi i64 [ %188, %197 ], [ %209, %2049 ]
+  %450 = icmp eq i64 %444, 0
+  br i1 %450, label %451, label %2062
+451:
+  %452 = phi i64 [ %449, %443 ], [ 0, %181 ]
+  %453 = phi i64 [ %448, %443 ], [ 0, %181 ]
+  %454 = phi i64 [ %447, %443 ], [ 0, %181 ]
+  %455 = phi i64 [ %446, %443 ], [ 0, %181 ]
+  %456 = phi i64 [ %445, %443 ], [ %85, %181 ]
+  br i1 %31, label %457, label %691
+457:
+  %458 = load i64, ptr %0, align 8
+  %459 = load i64, ptr %23, align 8
+  %460 = load i64, ptr %71, align 8
+  %461 = load i64, ptr %74, align 8
+  %462 = load i64, ptr %75, align 8
+  %463 = icmp sgt i64 %459, 4
+  %464 = add i64 %459, -5
+  %465 = icmp ult i64 %464, 8
+  %466 = icmp slt i64 %454, 1
+  br i1 %465, label %467, label %473
+467:
+  br i1 %466, label %1902, label %468
 468:
-  br i1 %467, label %1903, label %469
-469:
-  %470 = add nsw i64 %460, -4
-  %471 = shl nuw nsw i64 %470, 2
-  %472 = and i64 %471, 9223372036854775800
-  %473 = shl nuw nsw i64 %470, 3
-  br label %623
+  %469 = add nsw i64 %459, -4
+  %470 = shl nuw nsw i64 %469, 2
+  %471 = and i64 %470, 9223372036854775800
+  %472 = shl nuw nsw i64 %469, 3
+  br label %622
+473:
+  br i1 %466, label %1902, label %474
 474:
-  br i1 %467, label %1903, label %475
-475:
-  %476 = add nsw i64 %460, -1
-  %477 = icmp slt i64 %460, 2
-  %478 = and i64 %476, -9223372036854775807
-  %479 = icmp eq i64 %478, 1
-  %480 = icmp ugt i64 %476, 1
-  %481 = zext i1 %480 to i64
-  %482 = zext i1 %479 to i64
-  %483 = add nuw nsw i64 %482, %481
-  %484 = and i64 %460, 1
-  %485 = icmp eq i64 %484, 0
-  %486 = shl i64 %476, 3
-  %487 = tail call i64 @llvm.usub.sat.i64(i64 %460, i64 12)
-  %488 = icmp sgt i64 %487, 0
-  %489 = shl nsw i64 %487, 3
-  %490 = sub nsw i64 %460, %487
-  %491 = shl i64 %490, 2
-  %492 = and i64 %491, -8
-  %493 = add i64 %492, -16
-  %494 = shl i64 %460, 3
-  %495 = add i64 %494, -32
-  %496 = icmp eq i64 %483, 0
-  %497 = select i1 %477, i1 true, i1 %496
-  br label %668
+  %475 = add nsw i64 %459, -1
+  %476 = icmp slt i64 %459, 2
+  %477 = and i64 %475, -9223372036854775807
+  %478 = icmp eq i64 %477, 1
+  %479 = icmp ugt i64 %475, 1
+  %480 = zext i1 %479 to i64
+  %481 = zext i1 %478 to i64
+  %482 = add nuw nsw i64 %481, %480
+  %483 = and i64 %459, 1
+  %484 = icmp eq i64 %483, 0
+  %485 = shl i64 %475, 3
+  %486 = tail call i64 @llvm.usub.sat.i64(i64 %459, i64 12)
+  %487 = icmp sgt i64 %486, 0
+  %488 = shl nsw i64 %486, 3
+  %489 = sub nsw i64 %459, %486
+  %490 = shl i64 %489, 2
+  %491 = and i64 %490, -8
+  %492 = add i64 %491, -16
+  %493 = shl i64 %459, 3
+  %494 = add i64 %493, -32
+  %495 = icmp eq i64 %482, 0
+  %496 = select i1 %476, i1 true, i1 %495
+  br label %667
+497:
+  br i1 %487, label %498, label %540
 498:
-  br i1 %488, label %499, label %541
-499:
-  %500 = phi i64 [ %539, %499 ], [ 0, %498 ]
-  %501 = phi i64 [ %538, %499 ], [ -7046029254386353131, %498 ]
-  %502 = shl nsw i64 %500, 3
-  %503 = add nsw i64 %502, %673
-  %504 = inttoptr i64 %503 to ptr
-  %505 = load <8 x i32>, ptr %504, align 8
-  %506 = add i64 %503, 32
-  %507 = inttoptr i64 %506 to ptr
-  %508 = load <8 x i32>, ptr %507, align 8
-  %509 = add i64 %503, 64
-  %510 = inttoptr i64 %509 to ptr
-  %511 = load <8 x i32>, ptr %510, align 8
-  %512 = add <8 x i32> %505, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %513 = bitcast <8 x i32> %512 to <4 x i64>
-  %514 = bitcast <8 x i32> %512 to <4 x i64>
-  %515 = and <4 x i64> %514, splat (i64 4294967295)
-  %516 = lshr <4 x i64> %513, splat (i64 32)
-  %517 = mul nuw <4 x i64> %515, %516
-  %518 = add <8 x i32> %508, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %519 = bitcast <8 x i32> %518 to <4 x i64>
-  %520 = bitcast <8 x i32> %518 to <4 x i64>
-  %521 = and <4 x i64> %520, splat (i64 4294967295)
-  %522 = lshr <4 x i64> %519, splat (i64 32)
-  %523 = mul nuw <4 x i64> %521, %522
-  %524 = add <8 x i32> %511, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %525 = bitcast <8 x i32> %524 to <4 x i64>
-  %526 = bitcast <8 x i32> %524 to <4 x i64>
-  %527 = and <4 x i64> %526, splat (i64 4294967295)
-  %528 = lshr <4 x i64> %525, splat (i64 32)
-  %529 = mul nuw <4 x i64> %527, %528
-  %530 = add <4 x i64> %523, %517
-  %531 = add <4 x i64> %530, %529
-  %532 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %531)
-  %533 = xor i64 %532, %501
-  %534 = zext i64 %533 to i128
-  %535 = mul nuw i128 %534, 15485907386658061715
-  %536 = lshr i128 %535, 64
-  %537 = xor i128 %536, %535
-  %538 = trunc i128 %537 to i64
-  %539 = add nuw nsw i64 %500, 12
-  %540 = icmp slt i64 %539, %487
-  br i1 %540, label %499, label %541
-541:
-  %542 = phi i64 [ -7046029254386353131, %498 ], [ %538, %499 ]
-  %543 = add nsw i64 %673, %489
-  %544 = inttoptr i64 %543 to ptr
-  %545 = load <8 x i32>, ptr %544, align 8
-  %546 = add i64 %493, %543
-  %547 = inttoptr i64 %546 to ptr
-  %548 = load <8 x i32>, ptr %547, align 8
-  %549 = add i64 %495, %673
-  %550 = inttoptr i64 %549 to ptr
-  %551 = load <8 x i32>, ptr %550, align 8
-  %552 = add <8 x i32> %545, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %553 = bitcast <8 x i32> %552 to <4 x i64>
-  %554 = bitcast <8 x i32> %552 to <4 x i64>
-  %555 = and <4 x i64> %554, splat (i64 4294967295)
-  %556 = lshr <4 x i64> %553, splat (i64 32)
-  %557 = mul nuw <4 x i64> %555, %556
-  %558 = add <8 x i32> %548, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %559 = bitcast <8 x i32> %558 to <4 x i64>
-  %560 = bitcast <8 x i32> %558 to <4 x i64>
-  %561 = and <4 x i64> %560, splat (i64 4294967295)
-  %562 = lshr <4 x i64> %559, splat (i64 32)
-  %563 = mul nuw <4 x i64> %561, %562
-  %564 = add <8 x i32> %551, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %565 = bitcast <8 x i32> %564 to <4 x i64>
-  %566 = bitcast <8 x i32> %564 to <4 x i64>
-  %567 = and <4 x i64> %566, splat (i64 4294967295)
-  %568 = lshr <4 x i64> %565, splat (i64 32)
-  %569 = mul nuw <4 x i64> %567, %568
-  %570 = add <4 x i64> %563, %557
-  %571 = add <4 x i64> %570, %569
-  %572 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %571)
-  %573 = xor i64 %572, %542
-  %574 = zext i64 %573 to i128
-  %575 = mul nuw i128 %574, 15485907386658061715
-  %576 = lshr i128 %575, 64
-  %577 = xor i128 %576, %575
-  %578 = trunc i128 %577 to i64
-  br label %674
+  %499 = phi i64 [ %538, %498 ], [ 0, %497 ]
+  %500 = phi i64 [ %537, %498 ], [ -7046029254386353131, %497 ]
+  %501 = shl nsw i64 %499, 3
+  %502 = add nsw i64 %501, %672
+  %503 = inttoptr i64 %502 to ptr
+  %504 = load <8 x i32>, ptr %503, align 8
+  %505 = add i64 %502, 32
+  %506 = inttoptr i64 %505 to ptr
+  %507 = load <8 x i32>, ptr %506, align 8
+  %508 = add i64 %502, 64
+  %509 = inttoptr i64 %508 to ptr
+  %510 = load <8 x i32>, ptr %509, align 8
+  %511 = add <8 x i32> %504, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %512 = bitcast <8 x i32> %511 to <4 x i64>
+  %513 = bitcast <8 x i32> %511 to <4 x i64>
+  %514 = and <4 x i64> %513, splat (i64 4294967295)
+  %515 = lshr <4 x i64> %512, splat (i64 32)
+  %516 = mul nuw <4 x i64> %514, %515
+  %517 = add <8 x i32> %507, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %518 = bitcast <8 x i32> %517 to <4 x i64>
+  %519 = bitcast <8 x i32> %517 to <4 x i64>
+  %520 = and <4 x i64> %519, splat (i64 4294967295)
+  %521 = lshr <4 x i64> %518, splat (i64 32)
+  %522 = mul nuw <4 x i64> %520, %521
+  %523 = add <8 x i32> %510, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %524 = bitcast <8 x i32> %523 to <4 x i64>
+  %525 = bitcast <8 x i32> %523 to <4 x i64>
+  %526 = and <4 x i64> %525, splat (i64 4294967295)
+  %527 = lshr <4 x i64> %524, splat (i64 32)
+  %528 = mul nuw <4 x i64> %526, %527
+  %529 = add <4 x i64> %522, %516
+  %530 = add <4 x i64> %529, %528
+  %531 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %530)
+  %532 = xor i64 %531, %500
+  %533 = zext i64 %532 to i128
+  %534 = mul nuw i128 %533, 15485907386658061715
+  %535 = lshr i128 %534, 64
+  %536 = xor i128 %535, %534
+  %537 = trunc i128 %536 to i64
+  %538 = add nuw nsw i64 %499, 12
+  %539 = icmp slt i64 %538, %486
+  br i1 %539, label %498, label %540
+540:
+  %541 = phi i64 [ -7046029254386353131, %497 ], [ %537, %498 ]
+  %542 = add nsw i64 %672, %488
+  %543 = inttoptr i64 %542 to ptr
+  %544 = load <8 x i32>, ptr %543, align 8
+  %545 = add i64 %492, %542
+  %546 = inttoptr i64 %545 to ptr
+  %547 = load <8 x i32>, ptr %546, align 8
+  %548 = add i64 %494, %672
+  %549 = inttoptr i64 %548 to ptr
+  %550 = load <8 x i32>, ptr %549, align 8
+  %551 = add <8 x i32> %544, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %552 = bitcast <8 x i32> %551 to <4 x i64>
+  %553 = bitcast <8 x i32> %551 to <4 x i64>
+  %554 = and <4 x i64> %553, splat (i64 4294967295)
+  %555 = lshr <4 x i64> %552, splat (i64 32)
+  %556 = mul nuw <4 x i64> %554, %555
+  %557 = add <8 x i32> %547, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %558 = bitcast <8 x i32> %557 to <4 x i64>
+  %559 = bitcast <8 x i32> %557 to <4 x i64>
+  %560 = and <4 x i64> %559, splat (i64 4294967295)
+  %561 = lshr <4 x i64> %558, splat (i64 32)
+  %562 = mul nuw <4 x i64> %560, %561
+  %563 = add <8 x i32> %550, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %564 = bitcast <8 x i32> %563 to <4 x i64>
+  %565 = bitcast <8 x i32> %563 to <4 x i64>
+  %566 = and <4 x i64> %565, splat (i64 4294967295)
+  %567 = lshr <4 x i64> %564, splat (i64 32)
+  %568 = mul nuw <4 x i64> %566, %567
+  %569 = add <4 x i64> %562, %556
+  %570 = add <4 x i64> %569, %568
+  %571 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %570)
+  %572 = xor i64 %571, %541
+  %573 = zext i64 %572 to i128
+  %574 = mul nuw i128 %573, 15485907386658061715
+  %575 = lshr i128 %574, 64
+  %576 = xor i128 %575, %574
+  %577 = trunc i128 %576 to i64
+  br label %673
+578:
+  br i1 %496, label %579, label %596
 579:
-  br i1 %497, label %580, label %597
-580:
-  %581 = phi i64 [ -7046029254386353131, %579 ], [ %619, %599 ]
-  br i1 %485, label %587, label %582
-582:
-  %583 = add i64 %673, %486
-  %584 = inttoptr i64 %583 to ptr
-  %585 = load i64, ptr %584, align 8
-  %586 = xor i64 %585, %581
-  br label %587
-587:
-  %588 = phi i64 [ %586, %582 ], [ %581, %580 ]
-  %589 = lshr i64 %588, 32
-  %590 = xor i64 %589, %588
-  %591 = mul i64 %590, -2960836687051489901
-  %592 = lshr i64 %591, 32
-  %593 = xor i64 %592, %591
-  %594 = mul i64 %593, -2960836687051489901
-  %595 = lshr i64 %594, 32
-  %596 = xor i64 %595, %594
-  br label %674
-597:
-  %598 = add i64 %673, 8
-  br label %599
-599:
-  %600 = phi i64 [ -7046029254386353131, %597 ], [ %619, %599 ]
-  %601 = phi i64 [ 0, %597 ], [ %604, %599 ]
-  %602 = phi i64 [ %483, %597 ], [ %603, %599 ]
-  %603 = add nsw i64 %602, -1
-  %604 = add nuw nsw i64 %601, 2
-  %605 = shl i64 %601, 3
-  %606 = add i64 %605, %673
-  %607 = inttoptr i64 %606 to ptr
-  %608 = load i64, ptr %607, align 8
-  %609 = xor i64 %608, -2960836687051489901
-  %610 = add i64 %598, %605
-  %611 = inttoptr i64 %610 to ptr
-  %612 = load i64, ptr %611, align 8
-  %613 = xor i64 %612, %600
-  %614 = zext i64 %609 to i128
-  %615 = zext i64 %613 to i128
-  %616 = mul nuw i128 %615, %614
-  %617 = lshr i128 %616, 64
-  %618 = xor i128 %617, %616
-  %619 = trunc i128 %618 to i64
-  %620 = icmp sgt i64 %602, 1
-  br i1 %620, label %599, label %580
-621:
-  %622 = sub nsw i64 64, %463
-  br label %680
-623:
-  %624 = phi i64 [ 0, %469 ], [ %625, %623 ]
-  %625 = add nuw nsw i64 %624, 1
-  %626 = shl i64 %624, 3
-  %627 = mul nsw i64 %626, %459
-  %628 = add nsw i64 %627, %37
-  %629 = inttoptr i64 %628 to ptr
-  %630 = load <8 x i32>, ptr %629, align 8
-  %631 = add i64 %628, %472
-  %632 = inttoptr i64 %631 to ptr
-  %633 = load <8 x i32>, ptr %632, align 8
-  %634 = add i64 %628, %473
-  %635 = inttoptr i64 %634 to ptr
-  %636 = load <8 x i32>, ptr %635, align 8
-  %637 = add <8 x i32> %630, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %638 = bitcast <8 x i32> %637 to <4 x i64>
-  %639 = bitcast <8 x i32> %637 to <4 x i64>
-  %640 = and <4 x i64> %639, splat (i64 4294967295)
-  %641 = lshr <4 x i64> %638, splat (i64 32)
-  %642 = mul nuw <4 x i64> %640, %641
-  %643 = add <8 x i32> %633, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %644 = bitcast <8 x i32> %643 to <4 x i64>
-  %645 = bitcast <8 x i32> %643 to <4 x i64>
-  %646 = and <4 x i64> %645, splat (i64 4294967295)
-  %647 = lshr <4 x i64> %644, splat (i64 32)
-  %648 = mul nuw <4 x i64> %646, %647
-  %649 = add <8 x i32> %636, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %650 = bitcast <8 x i32> %649 to <4 x i64>
-  %651 = bitcast <8 x i32> %649 to <4 x i64>
-  %652 = and <4 x i64> %651, splat (i64 4294967295)
-  %653 = lshr <4 x i64> %650, splat (i64 32)
-  %654 = mul nuw <4 x i64> %652, %653
-  %655 = add <4 x i64> %648, %642
-  %656 = add <4 x i64> %655, %654
-  %657 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %656)
-  %658 = xor i64 %657, -7046029254386353131
-  %659 = zext i64 %658 to i128
-  %660 = mul nuw i128 %659, 15485907386658061715
-  %661 = lshr i128 %660, 64
-  %662 = xor i128 %661, %660
-  %663 = trunc i128 %662 to i64
-  %664 = or i64 %663, 4294967296
-  %665 = add i64 %626, %461
-  %666 = inttoptr i64 %665 to ptr
-  store i64 %664, ptr %666, align 8
-  %667 = icmp eq i64 %625, %455
-  br i1 %667, label %621, label %623
-668:
-  %669 = phi i64 [ 0, %475 ], [ %670, %674 ]
-  %670 = add nuw nsw i64 %669, 1
-  %671 = shl i64 %669, 3
-  %672 = mul nsw i64 %671, %459
-  %673 = add nsw i64 %672, %37
-  br i1 %464, label %498, label %579
-674:
-  %675 = phi i64 [ %578, %541 ], [ %596, %587 ]
-  %676 = or i64 %675, 4294967296
-  %677 = add i64 %671, %461
-  %678 = inttoptr i64 %677 to ptr
-  store i64 %676, ptr %678, align 8
-  %679 = icmp eq i64 %670, %455
-  br i1 %679, label %621, label %668
-680:
-  %681 = phi i64 [ 0, %621 ], [ %682, %680 ]
-  %682 = add nuw nsw i64 %681, 1
-  %683 = shl i64 %681, 3
-  %684 = add i64 %683, %461
-  %685 = inttoptr i64 %684 to ptr
-  %686 = load i64, ptr %685, align 8
-  %687 = lshr i64 %686, %622
-  %688 = shl nsw i64 %687, 6
-  %689 = add nsw i64 %688, %462
-  %690 = inttoptr i64 %689 to ptr
-  tail call void @llvm.prefetch.p0(ptr %690, i32 0, i32 3, i32 1)
-  %691 = icmp eq i64 %682, %455
-  br i1 %691, label %1903, label %680
-692:
-  %693 = load i64, ptr %70, align 8
-  %694 = icmp eq i64 %16, %693
-  br i1 %694, label %699, label %695
-695:
-  %696 = load i64, ptr %66, align 8
-  %697 = icmp eq i64 %696, 0
-  %698 = select i1 %697, i64 %457, i64 %86
-  br label %699
-699:
-  %700 = phi i64 [ %86, %692 ], [ %698, %695 ]
-  %701 = load i64, ptr %0, align 8
-  %702 = load i64, ptr %71, align 8
-  %703 = load i64, ptr %72, align 8
-  %704 = load i64, ptr %73, align 8
-  %705 = load i64, ptr %68, align 8
-  switch i64 %701, label %1397 [
-    i64 1, label %706
-    i64 2, label %833
-    i64 3, label %1000
-    i64 4, label %1193
+  %580 = phi i64 [ -7046029254386353131, %578 ], [ %618, %598 ]
+  br i1 %484, label %586, label %581
+581:
+  %582 = add i64 %672, %485
+  %583 = inttoptr i64 %582 to ptr
+  %584 = load i64, ptr %583, align 8
+  %585 = xor i64 %584, %580
+  br label %586
+586:
+  %587 = phi i64 [ %585, %581 ], [ %580, %579 ]
+  %588 = lshr i64 %587, 32
+  %589 = xor i64 %588, %587
+  %590 = mul i64 %589, -2960836687051489901
+  %591 = lshr i64 %590, 32
+  %592 = xor i64 %591, %590
+  %593 = mul i64 %592, -2960836687051489901
+  %594 = lshr i64 %593, 32
+  %595 = xor i64 %594, %593
+  br label %673
+596:
+  %597 = add i64 %672, 8
+  br label %598
+598:
+  %599 = phi i64 [ -7046029254386353131, %596 ], [ %618, %598 ]
+  %600 = phi i64 [ 0, %596 ], [ %603, %598 ]
+  %601 = phi i64 [ %482, %596 ], [ %602, %598 ]
+  %602 = add nsw i64 %601, -1
+  %603 = add nuw nsw i64 %600, 2
+  %604 = shl i64 %600, 3
+  %605 = add i64 %604, %672
+  %606 = inttoptr i64 %605 to ptr
+  %607 = load i64, ptr %606, align 8
+  %608 = xor i64 %607, -2960836687051489901
+  %609 = add i64 %597, %604
+  %610 = inttoptr i64 %609 to ptr
+  %611 = load i64, ptr %610, align 8
+  %612 = xor i64 %611, %599
+  %613 = zext i64 %608 to i128
+  %614 = zext i64 %612 to i128
+  %615 = mul nuw i128 %614, %613
+  %616 = lshr i128 %615, 64
+  %617 = xor i128 %616, %615
+  %618 = trunc i128 %617 to i64
+  %619 = icmp sgt i64 %601, 1
+  br i1 %619, label %598, label %579
+620:
+  %621 = sub nsw i64 64, %462
+  br label %679
+622:
+  %623 = phi i64 [ 0, %468 ], [ %624, %622 ]
+  %624 = add nuw nsw i64 %623, 1
+  %625 = shl i64 %623, 3
+  %626 = mul nsw i64 %625, %458
+  %627 = add nsw i64 %626, %37
+  %628 = inttoptr i64 %627 to ptr
+  %629 = load <8 x i32>, ptr %628, align 8
+  %630 = add i64 %627, %471
+  %631 = inttoptr i64 %630 to ptr
+  %632 = load <8 x i32>, ptr %631, align 8
+  %633 = add i64 %627, %472
+  %634 = inttoptr i64 %633 to ptr
+  %635 = load <8 x i32>, ptr %634, align 8
+  %636 = add <8 x i32> %629, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %637 = bitcast <8 x i32> %636 to <4 x i64>
+  %638 = bitcast <8 x i32> %636 to <4 x i64>
+  %639 = and <4 x i64> %638, splat (i64 4294967295)
+  %640 = lshr <4 x i64> %637, splat (i64 32)
+  %641 = mul nuw <4 x i64> %639, %640
+  %642 = add <8 x i32> %632, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %643 = bitcast <8 x i32> %642 to <4 x i64>
+  %644 = bitcast <8 x i32> %642 to <4 x i64>
+  %645 = and <4 x i64> %644, splat (i64 4294967295)
+  %646 = lshr <4 x i64> %643, splat (i64 32)
+  %647 = mul nuw <4 x i64> %645, %646
+  %648 = add <8 x i32> %635, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %649 = bitcast <8 x i32> %648 to <4 x i64>
+  %650 = bitcast <8 x i32> %648 to <4 x i64>
+  %651 = and <4 x i64> %650, splat (i64 4294967295)
+  %652 = lshr <4 x i64> %649, splat (i64 32)
+  %653 = mul nuw <4 x i64> %651, %652
+  %654 = add <4 x i64> %647, %641
+  %655 = add <4 x i64> %654, %653
+  %656 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %655)
+  %657 = xor i64 %656, -7046029254386353131
+  %658 = zext i64 %657 to i128
+  %659 = mul nuw i128 %658, 15485907386658061715
+  %660 = lshr i128 %659, 64
+  %661 = xor i128 %660, %659
+  %662 = trunc i128 %661 to i64
+  %663 = or i64 %662, 4294967296
+  %664 = add i64 %625, %460
+  %665 = inttoptr i64 %664 to ptr
+  store i64 %663, ptr %665, align 8
+  %666 = icmp eq i64 %624, %454
+  br i1 %666, label %620, label %622
+667:
+  %668 = phi i64 [ 0, %474 ], [ %669, %673 ]
+  %669 = add nuw nsw i64 %668, 1
+  %670 = shl i64 %668, 3
+  %671 = mul nsw i64 %670, %458
+  %672 = add nsw i64 %671, %37
+  br i1 %463, label %497, label %578
+673:
+  %674 = phi i64 [ %577, %540 ], [ %595, %586 ]
+  %675 = or i64 %674, 4294967296
+  %676 = add i64 %670, %460
+  %677 = inttoptr i64 %676 to ptr
+  store i64 %675, ptr %677, align 8
+  %678 = icmp eq i64 %669, %454
+  br i1 %678, label %620, label %667
+679:
+  %680 = phi i64 [ 0, %620 ], [ %681, %679 ]
+  %681 = add nuw nsw i64 %680, 1
+  %682 = shl i64 %680, 3
+  %683 = add i64 %682, %460
+  %684 = inttoptr i64 %683 to ptr
+  %685 = load i64, ptr %684, align 8
+  %686 = lshr i64 %685, %621
+  %687 = shl nsw i64 %686, 6
+  %688 = add nsw i64 %687, %461
+  %689 = inttoptr i64 %688 to ptr
+  tail call void @llvm.prefetch.p0(ptr %689, i32 0, i32 3, i32 1)
+  %690 = icmp eq i64 %681, %454
+  br i1 %690, label %1902, label %679
+691:
+  %692 = load i64, ptr %70, align 8
+  %693 = icmp eq i64 %16, %692
+  br i1 %693, label %698, label %694
+694:
+  %695 = load i64, ptr %66, align 8
+  %696 = icmp eq i64 %695, 0
+  %697 = select i1 %696, i64 %456, i64 %85
+  br label %698
+698:
+  %699 = phi i64 [ %85, %691 ], [ %697, %694 ]
+  %700 = load i64, ptr %0, align 8
+  %701 = load i64, ptr %71, align 8
+  %702 = load i64, ptr %72, align 8
+  %703 = load i64, ptr %73, align 8
+  %704 = load i64, ptr %68, align 8
+  switch i64 %700, label %1396 [
+    i64 1, label %705
+    i64 2, label %832
+    i64 3, label %999
+    i64 4, label %1192
   ]
-706:
-  %707 = load i64, ptr %53, align 8
-  %708 = load i64, ptr %74, align 8
-  %709 = load i64, ptr %13, align 8
-  %710 = icmp eq i64 %709, 1
-  br i1 %710, label %711, label %714
-711:
-  %712 = load i64, ptr %75, align 8
-  %713 = sub nsw i64 64, %712
-  br label %714
-714:
-  %715 = phi i64 [ %713, %711 ], [ 63, %706 ]
-  %716 = sub i64 %457, %700
-  %717 = icmp slt i64 %716, 1
-  br i1 %717, label %718, label %765
-718:
-  %719 = icmp sgt i64 %455, 0
-  br i1 %719, label %781, label %1903
-720:
-  %721 = icmp eq i64 %831, 0
-  br i1 %721, label %762, label %722
-722:
-  %723 = phi i64 [ %760, %722 ], [ %804, %720 ]
-  %724 = phi i64 [ %728, %722 ], [ %831, %720 ]
-  %725 = tail call i64 @llvm.cttz.i64(i64 %724, i1 true)
-  %726 = add nsw i64 %725, %806
-  %727 = add nsw i64 %724, -1
-  %728 = and i64 %727, %724
-  %729 = shl nsw i64 %726, 3
-  %730 = add nsw i64 %729, %37
-  %731 = inttoptr i64 %730 to ptr
-  %732 = load i64, ptr %731, align 8
-  %733 = xor i64 %732, -7046029254386353131
-  %734 = lshr i64 %733, 32
-  %735 = xor i64 %734, %733
-  %736 = mul i64 %735, -2960836687051489901
-  %737 = lshr i64 %736, 32
-  %738 = xor i64 %737, %736
-  %739 = mul i64 %738, -2960836687051489901
-  %740 = lshr i64 %739, 32
-  %741 = xor i64 %740, %739
-  %742 = or i64 %741, 4294967296
-  %743 = shl i64 %723, 3
-  %744 = add i64 %743, %702
-  %745 = inttoptr i64 %744 to ptr
-  store i64 %742, ptr %745, align 8
-  %746 = lshr i64 %742, %715
-  %747 = shl nsw i64 %746, 6
-  %748 = add nsw i64 %747, %708
-  %749 = inttoptr i64 %748 to ptr
-  tail call void @llvm.prefetch.p0(ptr %749, i32 0, i32 3, i32 1)
-  %750 = add nsw i64 %743, %37
-  %751 = load i64, ptr %731, align 8
-  %752 = inttoptr i64 %750 to ptr
-  store i64 %751, ptr %752, align 8
-  %753 = shl i64 %726, 2
-  %754 = add i64 %753, %40
-  %755 = inttoptr i64 %754 to ptr
-  %756 = load i32, ptr %755, align 4
-  %757 = shl i64 %723, 2
-  %758 = add i64 %757, %40
-  %759 = inttoptr i64 %758 to ptr
-  store i32 %756, ptr %759, align 4
-  %760 = add nsw i64 %723, 1
-  %761 = icmp eq i64 %728, 0
-  br i1 %761, label %762, label %722
-762:
-  %763 = phi i64 [ %804, %720 ], [ %804, %803 ], [ %760, %722 ]
-  %764 = icmp samesign ugt i64 %805, 1
-  br i1 %764, label %803, label %1903
-765:
-  %766 = phi i64 [ %768, %765 ], [ %716, %714 ]
-  %767 = phi i64 [ %769, %765 ], [ %700, %714 ]
-  %768 = add nsw i64 %766, -1
-  %769 = add i64 %767, 1
-  %770 = shl nsw i64 %767, 3
-  %771 = add nsw i64 %770, %707
-  %772 = inttoptr i64 %771 to ptr
-  %773 = load i64, ptr %772, align 8
-  %774 = mul i64 %773, -2960836687051489901
-  %775 = lshr i64 %774, 49
-  %776 = and i64 %775, %705
-  %777 = shl nuw nsw i64 %776, 3
-  %778 = add nsw i64 %777, %704
-  %779 = inttoptr i64 %778 to ptr
-  store i64 %773, ptr %779, align 8
-  %780 = icmp samesign ugt i64 %766, 1
-  br i1 %780, label %765, label %718
-781:
-  %782 = phi i64 [ %783, %781 ], [ 0, %718 ]
-  %783 = add nuw nsw i64 %782, 1
-  %784 = shl i64 %782, 3
-  %785 = add nsw i64 %784, %37
-  %786 = inttoptr i64 %785 to ptr
-  %787 = load i64, ptr %786, align 8
-  %788 = mul i64 %787, -2960836687051489901
-  %789 = lshr i64 %788, 49
-  %790 = and i64 %789, %705
-  %791 = shl nuw nsw i64 %790, 3
-  %792 = add nsw i64 %791, %704
-  %793 = add i64 %784, %703
-  %794 = inttoptr i64 %793 to ptr
-  store i64 %792, ptr %794, align 8
-  %795 = icmp eq i64 %455, %783
-  br i1 %795, label %796, label %781
-796:
-  %797 = urem i64 %455, 60
-  %798 = icmp ne i64 %797, 0
-  %799 = udiv i64 %455, 60
-  %800 = zext i1 %798 to i64
-  %801 = add nuw nsw i64 %799, %800
-  %802 = icmp eq i64 %801, 0
-  br i1 %802, label %1903, label %803
-803:
-  %804 = phi i64 [ %763, %762 ], [ 0, %796 ]
-  %805 = phi i64 [ %807, %762 ], [ %801, %796 ]
-  %806 = phi i64 [ %808, %762 ], [ 0, %796 ]
-  %807 = add nsw i64 %805, -1
-  %808 = add i64 %806, 60
-  %809 = tail call i64 @llvm.smin.i64(i64 %808, i64 %455)
-  %810 = sub i64 %809, %806
-  %811 = icmp slt i64 %810, 1
-  br i1 %811, label %762, label %812
-812:
-  %813 = phi i64 [ %831, %812 ], [ 0, %803 ]
-  %814 = phi i64 [ %816, %812 ], [ %810, %803 ]
-  %815 = phi i64 [ %817, %812 ], [ %806, %803 ]
-  %816 = add nsw i64 %814, -1
-  %817 = add i64 %815, 1
-  %818 = shl i64 %815, 3
-  %819 = add i64 %818, %703
-  %820 = inttoptr i64 %819 to ptr
-  %821 = load i64, ptr %820, align 8
-  %822 = add nsw i64 %818, %37
-  %823 = inttoptr i64 %822 to ptr
-  %824 = load i64, ptr %823, align 8
-  %825 = inttoptr i64 %821 to ptr
-  %826 = load i64, ptr %825, align 8
-  %827 = icmp ne i64 %824, %826
-  %828 = zext i1 %827 to i64
-  store i64 %824, ptr %825, align 8
-  %829 = sub nsw i64 %815, %806
-  %830 = shl nuw i64 %828, %829
-  %831 = or i64 %830, %813
-  %832 = icmp samesign ugt i64 %814, 1
-  br i1 %832, label %812, label %720
-833:
-  %834 = load i64, ptr %53, align 8
-  %835 = load i64, ptr %74, align 8
-  %836 = load i64, ptr %13, align 8
-  %837 = icmp eq i64 %836, 1
-  br i1 %837, label %838, label %841
-838:
-  %839 = load i64, ptr %75, align 8
-  %840 = sub nsw i64 64, %839
-  br label %841
-841:
-  %842 = phi i64 [ %840, %838 ], [ 63, %833 ]
-  %843 = sub i64 %457, %700
-  %844 = icmp slt i64 %843, 1
-  br i1 %844, label %845, label %903
-845:
-  %846 = icmp sgt i64 %455, 0
-  br i1 %846, label %932, label %1903
-847:
-  %848 = icmp eq i64 %998, 0
-  br i1 %848, label %900, label %849
-849:
-  %850 = phi i64 [ %898, %849 ], [ %968, %847 ]
-  %851 = phi i64 [ %870, %849 ], [ %998, %847 ]
-  %852 = tail call i64 @llvm.cttz.i64(i64 %851, i1 true)
-  %853 = add nsw i64 %852, %970
-  %854 = shl nsw i64 %853, 4
-  %855 = add nsw i64 %854, %37
-  %856 = add i64 %855, 8
-  %857 = inttoptr i64 %855 to ptr
-  %858 = load i64, ptr %857, align 8
-  %859 = xor i64 %858, -2960836687051489901
-  %860 = inttoptr i64 %856 to ptr
-  %861 = load i64, ptr %860, align 8
-  %862 = xor i64 %861, -7046029254386353131
-  %863 = zext i64 %859 to i128
-  %864 = zext i64 %862 to i128
-  %865 = mul nuw i128 %864, %863
-  %866 = lshr i128 %865, 64
-  %867 = xor i128 %866, %865
-  %868 = trunc i128 %867 to i64
-  %869 = add nsw i64 %851, -1
-  %870 = and i64 %869, %851
-  %871 = lshr i64 %868, 32
-  %872 = xor i64 %871, %868
-  %873 = mul i64 %872, -2960836687051489901
-  %874 = lshr i64 %873, 32
-  %875 = xor i64 %874, %873
-  %876 = mul i64 %875, -2960836687051489901
-  %877 = lshr i64 %876, 32
-  %878 = xor i64 %877, %876
-  %879 = or i64 %878, 4294967296
-  %880 = shl i64 %850, 3
-  %881 = add i64 %880, %702
-  %882 = inttoptr i64 %881 to ptr
-  store i64 %879, ptr %882, align 8
-  %883 = lshr i64 %879, %842
-  %884 = shl nsw i64 %883, 6
-  %885 = add nsw i64 %884, %835
-  %886 = inttoptr i64 %885 to ptr
-  tail call void @llvm.prefetch.p0(ptr %886, i32 0, i32 3, i32 1)
-  %887 = shl nsw i64 %850, 4
-  %888 = add nsw i64 %887, %37
-  %889 = inttoptr i64 %888 to ptr
-  %890 = load <2 x i64>, ptr %857, align 8
-  store <2 x i64> %890, ptr %889, align 8
-  %891 = shl i64 %853, 2
-  %892 = add i64 %891, %40
-  %893 = inttoptr i64 %892 to ptr
-  %894 = load i32, ptr %893, align 4
-  %895 = shl i64 %850, 2
-  %896 = add i64 %895, %40
-  %897 = inttoptr i64 %896 to ptr
-  store i32 %894, ptr %897, align 4
-  %898 = add nsw i64 %850, 1
-  %899 = icmp eq i64 %870, 0
-  br i1 %899, label %900, label %849
-900:
-  %901 = phi i64 [ %968, %847 ], [ %968, %967 ], [ %898, %849 ]
-  %902 = icmp samesign ugt i64 %969, 1
-  br i1 %902, label %967, label %1903
-903:
-  %904 = phi i64 [ %922, %903 ], [ %843, %841 ]
-  %905 = phi i64 [ %923, %903 ], [ %700, %841 ]
-  %906 = shl nsw i64 %905, 4
-  %907 = add nsw i64 %906, %834
-  %908 = add i64 %907, 8
-  %909 = inttoptr i64 %907 to ptr
-  %910 = load i64, ptr %909, align 8
-  %911 = xor i64 %910, -2960836687051489901
-  %912 = inttoptr i64 %908 to ptr
-  %913 = load i64, ptr %912, align 8
-  %914 = xor i64 %913, -7046029254386353131
-  %915 = zext i64 %911 to i128
-  %916 = zext i64 %914 to i128
-  %917 = mul nuw i128 %916, %915
-  %918 = lshr i128 %917, 64
-  %919 = xor i128 %918, %917
-  %920 = trunc i128 %919 to i64
-  %921 = xor i64 %920, -7046029254386353131
-  %922 = add nsw i64 %904, -1
-  %923 = add i64 %905, 1
-  %924 = mul i64 %921, -2960836687051489901
-  %925 = lshr i64 %924, 49
-  %926 = and i64 %925, %705
-  %927 = shl nuw nsw i64 %926, 4
-  %928 = add nsw i64 %927, %704
-  %929 = inttoptr i64 %928 to ptr
-  %930 = load <2 x i64>, ptr %909, align 8
-  store <2 x i64> %930, ptr %929, align 8
-  %931 = icmp samesign ugt i64 %904, 1
-  br i1 %931, label %903, label %845
-932:
-  %933 = phi i64 [ %950, %932 ], [ 0, %845 ]
-  %934 = shl nsw i64 %933, 4
-  %935 = add nsw i64 %934, %37
-  %936 = add i64 %935, 8
-  %937 = inttoptr i64 %935 to ptr
-  %938 = load i64, ptr %937, align 8
-  %939 = xor i64 %938, -2960836687051489901
-  %940 = inttoptr i64 %936 to ptr
-  %941 = load i64, ptr %940, align 8
-  %942 = xor i64 %941, -7046029254386353131
-  %943 = zext i64 %939 to i128
-  %944 = zext i64 %942 to i128
-  %945 = mul nuw i128 %944, %943
-  %946 = lshr i128 %945, 64
-  %947 = xor i128 %946, %945
-  %948 = trunc i128 %947 to i64
-  %949 = xor i64 %948, -7046029254386353131
-  %950 = add nuw nsw i64 %933, 1
-  %951 = mul i64 %949, -2960836687051489901
-  %952 = lshr i64 %951, 49
-  %953 = and i64 %952, %705
-  %954 = shl nuw nsw i64 %953, 4
-  %955 = add nsw i64 %954, %704
-  %956 = shl i64 %933, 3
-  %957 = add i64 %956, %703
-  %958 = inttoptr i64 %957 to ptr
-  store i64 %955, ptr %958, align 8
-  %959 = icmp eq i64 %455, %950
-  br i1 %959, label %960, label %932
-960:
-  %961 = urem i64 %455, 60
-  %962 = icmp ne i64 %961, 0
-  %963 = udiv i64 %455, 60
-  %964 = zext i1 %962 to i64
-  %965 = add nuw nsw i64 %963, %964
-  %966 = icmp eq i64 %965, 0
-  br i1 %966, label %1903, label %967
-967:
-  %968 = phi i64 [ %901, %900 ], [ 0, %960 ]
-  %969 = phi i64 [ %971, %900 ], [ %965, %960 ]
-  %970 = phi i64 [ %972, %900 ], [ 0, %960 ]
-  %971 = add nsw i64 %969, -1
-  %972 = add i64 %970, 60
-  %973 = tail call i64 @llvm.smin.i64(i64 %972, i64 %455)
-  %974 = sub i64 %973, %970
-  %975 = icmp slt i64 %974, 1
-  br i1 %975, label %900, label %976
-976:
-  %977 = phi i64 [ %998, %976 ], [ 0, %967 ]
-  %978 = phi i64 [ %980, %976 ], [ %974, %967 ]
-  %979 = phi i64 [ %981, %976 ], [ %970, %967 ]
-  %980 = add nsw i64 %978, -1
-  %981 = add i64 %979, 1
-  %982 = shl i64 %979, 3
-  %983 = add i64 %982, %703
-  %984 = inttoptr i64 %983 to ptr
-  %985 = load i64, ptr %984, align 8
-  %986 = shl nsw i64 %979, 4
-  %987 = add nsw i64 %986, %37
-  %988 = inttoptr i64 %987 to ptr
-  %989 = load <2 x i64>, ptr %988, align 8
-  %990 = inttoptr i64 %985 to ptr
-  %991 = load <2 x i64>, ptr %990, align 8
-  %992 = icmp ne <2 x i64> %989, %991
-  %993 = bitcast <2 x i1> %992 to i2
-  %994 = icmp ne i2 %993, 0
-  %995 = zext i1 %994 to i64
-  store <2 x i64> %989, ptr %990, align 8
-  %996 = sub nsw i64 %979, %970
-  %997 = shl nuw i64 %995, %996
-  %998 = or i64 %997, %977
-  %999 = icmp samesign ugt i64 %978, 1
-  br i1 %999, label %976, label %847
-1000:
-  %1001 = load i64, ptr %53, align 8
-  %1002 = load i64, ptr %74, align 8
-  %1003 = load i64, ptr %13, align 8
-  %1004 = icmp eq i64 %1003, 1
-  br i1 %1004, label %1005, label %1008
-1005:
-  %1006 = load i64, ptr %75, align 8
-  %1007 = sub nsw i64 64, %1006
-  br label %1008
-1008:
-  %1009 = phi i64 [ %1007, %1005 ], [ 63, %1000 ]
-  %1010 = sub i64 %457, %700
-  %1011 = icmp slt i64 %1010, 1
-  br i1 %1011, label %1012, label %1077
-1012:
-  %1013 = icmp sgt i64 %455, 0
-  br i1 %1013, label %1112, label %1903
-1014:
-  %1015 = icmp eq i64 %1191, 0
-  br i1 %1015, label %1074, label %1016
-1016:
-  %1017 = phi i64 [ %1072, %1016 ], [ %1151, %1014 ]
-  %1018 = phi i64 [ %1037, %1016 ], [ %1191, %1014 ]
-  %1019 = tail call i64 @llvm.cttz.i64(i64 %1018, i1 true)
-  %1020 = add nsw i64 %1019, %1153
-  %1021 = mul nsw i64 %1020, 24
-  %1022 = add nsw i64 %1021, %37
-  %1023 = add i64 %1022, 8
-  %1024 = inttoptr i64 %1022 to ptr
-  %1025 = load i64, ptr %1024, align 8
-  %1026 = xor i64 %1025, -2960836687051489901
-  %1027 = inttoptr i64 %1023 to ptr
-  %1028 = load i64, ptr %1027, align 8
-  %1029 = xor i64 %1028, -7046029254386353131
-  %1030 = zext i64 %1026 to i128
-  %1031 = zext i64 %1029 to i128
-  %1032 = mul nuw i128 %1031, %1030
-  %1033 = lshr i128 %1032, 64
-  %1034 = xor i128 %1033, %1032
-  %1035 = trunc i128 %1034 to i64
-  %1036 = add nsw i64 %1018, -1
-  %1037 = and i64 %1036, %1018
-  %1038 = add i64 %1022, 16
-  %1039 = inttoptr i64 %1038 to ptr
-  %1040 = load i64, ptr %1039, align 8
-  %1041 = xor i64 %1040, %1035
-  %1042 = lshr i64 %1041, 32
-  %1043 = xor i64 %1042, %1041
-  %1044 = mul i64 %1043, -2960836687051489901
-  %1045 = lshr i64 %1044, 32
-  %1046 = xor i64 %1045, %1044
-  %1047 = mul i64 %1046, -2960836687051489901
-  %1048 = lshr i64 %1047, 32
-  %1049 = xor i64 %1048, %1047
-  %1050 = or i64 %1049, 4294967296
-  %1051 = shl i64 %1017, 3
-  %1052 = add i64 %1051, %702
-  %1053 = inttoptr i64 %1052 to ptr
-  store i64 %1050, ptr %1053, align 8
-  %1054 = lshr i64 %1050, %1009
-  %1055 = shl nsw i64 %1054, 6
-  %1056 = add nsw i64 %1055, %1002
-  %1057 = inttoptr i64 %1056 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1057, i32 0, i32 3, i32 1)
-  %1058 = mul nsw i64 %1017, 24
-  %1059 = add nsw i64 %1058, %37
-  %1060 = inttoptr i64 %1059 to ptr
-  %1061 = load <2 x i64>, ptr %1024, align 8
-  store <2 x i64> %1061, ptr %1060, align 8
-  %1062 = load i64, ptr %1039, align 8
-  %1063 = add i64 %1059, 16
-  %1064 = inttoptr i64 %1063 to ptr
-  store i64 %1062, ptr %1064, align 8
-  %1065 = shl i64 %1020, 2
-  %1066 = add i64 %1065, %40
-  %1067 = inttoptr i64 %1066 to ptr
-  %1068 = load i32, ptr %1067, align 4
-  %1069 = shl i64 %1017, 2
-  %1070 = add i64 %1069, %40
-  %1071 = inttoptr i64 %1070 to ptr
-  store i32 %1068, ptr %1071, align 4
-  %1072 = add nsw i64 %1017, 1
-  %1073 = icmp eq i64 %1037, 0
-  br i1 %1073, label %1074, label %1016
-1074:
-  %1075 = phi i64 [ %1151, %1014 ], [ %1151, %1150 ], [ %1072, %1016 ]
-  %1076 = icmp samesign ugt i64 %1152, 1
-  br i1 %1076, label %1150, label %1903
-1077:
-  %1078 = phi i64 [ %1099, %1077 ], [ %1010, %1008 ]
-  %1079 = phi i64 [ %1100, %1077 ], [ %700, %1008 ]
-  %1080 = mul nsw i64 %1079, 24
-  %1081 = add nsw i64 %1080, %1001
-  %1082 = add i64 %1081, 16
-  %1083 = inttoptr i64 %1082 to ptr
-  %1084 = load i64, ptr %1083, align 8
-  %1085 = add i64 %1081, 8
-  %1086 = inttoptr i64 %1081 to ptr
-  %1087 = load i64, ptr %1086, align 8
-  %1088 = xor i64 %1087, -2960836687051489901
-  %1089 = inttoptr i64 %1085 to ptr
-  %1090 = load i64, ptr %1089, align 8
-  %1091 = xor i64 %1090, -7046029254386353131
-  %1092 = zext i64 %1088 to i128
-  %1093 = zext i64 %1091 to i128
-  %1094 = mul nuw i128 %1093, %1092
-  %1095 = lshr i128 %1094, 64
-  %1096 = xor i128 %1095, %1094
-  %1097 = trunc i128 %1096 to i64
-  %1098 = xor i64 %1084, %1097
-  %1099 = add nsw i64 %1078, -1
-  %1100 = add i64 %1079, 1
-  %1101 = mul i64 %1098, -2960836687051489901
-  %1102 = lshr i64 %1101, 49
-  %1103 = and i64 %1102, %705
-  %1104 = mul nuw nsw i64 %1103, 24
-  %1105 = add nsw i64 %1104, %704
-  %1106 = inttoptr i64 %1105 to ptr
-  %1107 = load <2 x i64>, ptr %1086, align 8
-  store <2 x i64> %1107, ptr %1106, align 8
-  %1108 = load i64, ptr %1083, align 8
-  %1109 = add i64 %1105, 16
-  %1110 = inttoptr i64 %1109 to ptr
-  store i64 %1108, ptr %1110, align 8
-  %1111 = icmp samesign ugt i64 %1078, 1
-  br i1 %1111, label %1077, label %1012
-1112:
-  %1113 = phi i64 [ %1133, %1112 ], [ 0, %1012 ]
-  %1114 = mul nuw nsw i64 %1113, 24
-  %1115 = add nsw i64 %1114, %37
-  %1116 = add i64 %1115, 16
-  %1117 = inttoptr i64 %1116 to ptr
-  %1118 = load i64, ptr %1117, align 8
-  %1119 = add i64 %1115, 8
-  %1120 = inttoptr i64 %1115 to ptr
-  %1121 = load i64, ptr %1120, align 8
-  %1122 = xor i64 %1121, -2960836687051489901
-  %1123 = inttoptr i64 %1119 to ptr
-  %1124 = load i64, ptr %1123, align 8
-  %1125 = xor i64 %1124, -7046029254386353131
-  %1126 = zext i64 %1122 to i128
-  %1127 = zext i64 %1125 to i128
-  %1128 = mul nuw i128 %1127, %1126
-  %1129 = lshr i128 %1128, 64
-  %1130 = xor i128 %1129, %1128
-  %1131 = trunc i128 %1130 to i64
-  %1132 = xor i64 %1118, %1131
-  %1133 = add nuw nsw i64 %1113, 1
-  %1134 = mul i64 %1132, -2960836687051489901
-  %1135 = lshr i64 %1134, 49
-  %1136 = and i64 %1135, %705
-  %1137 = mul nuw nsw i64 %1136, 24
-  %1138 = add nsw i64 %1137, %704
-  %1139 = shl i64 %1113, 3
-  %1140 = add i64 %1139, %703
-  %1141 = inttoptr i64 %1140 to ptr
-  store i64 %1138, ptr %1141, align 8
-  %1142 = icmp eq i64 %455, %1133
-  br i1 %1142, label %1143, label %1112
-1143:
-  %1144 = urem i64 %455, 60
-  %1145 = icmp ne i64 %1144, 0
-  %1146 = udiv i64 %455, 60
-  %1147 = zext i1 %1145 to i64
-  %1148 = add nuw nsw i64 %1146, %1147
-  %1149 = icmp eq i64 %1148, 0
-  br i1 %1149, label %1903, label %1150
-1150:
-  %1151 = phi i64 [ %1075, %1074 ], [ 0, %1143 ]
-  %1152 = phi i64 [ %1154, %1074 ], [ %1148, %1143 ]
-  %1153 = phi i64 [ %1155, %1074 ], [ 0, %1143 ]
-  %1154 = add nsw i64 %1152, -1
-  %1155 = add i64 %1153, 60
-  %1156 = tail call i64 @llvm.smin.i64(i64 %1155, i64 %455)
-  %1157 = sub i64 %1156, %1153
-  %1158 = icmp slt i64 %1157, 1
-  br i1 %1158, label %1074, label %1159
-1159:
-  %1160 = phi i64 [ %1191, %1159 ], [ 0, %1150 ]
-  %1161 = phi i64 [ %1163, %1159 ], [ %1157, %1150 ]
-  %1162 = phi i64 [ %1164, %1159 ], [ %1153, %1150 ]
-  %1163 = add nsw i64 %1161, -1
-  %1164 = add i64 %1162, 1
-  %1165 = shl i64 %1162, 3
-  %1166 = add i64 %1165, %703
-  %1167 = inttoptr i64 %1166 to ptr
-  %1168 = load i64, ptr %1167, align 8
-  %1169 = mul nsw i64 %1162, 24
-  %1170 = add nsw i64 %1169, %37
-  %1171 = inttoptr i64 %1170 to ptr
-  %1172 = load <2 x i64>, ptr %1171, align 8
-  %1173 = inttoptr i64 %1168 to ptr
-  %1174 = load <2 x i64>, ptr %1173, align 8
-  %1175 = icmp ne <2 x i64> %1172, %1174
-  %1176 = bitcast <2 x i1> %1175 to i2
-  %1177 = add i64 %1170, 16
-  %1178 = inttoptr i64 %1177 to ptr
-  %1179 = load i64, ptr %1178, align 8
-  %1180 = add i64 %1168, 16
-  %1181 = inttoptr i64 %1180 to ptr
-  %1182 = load i64, ptr %1181, align 8
-  %1183 = icmp ne i64 %1179, %1182
-  %1184 = zext i1 %1183 to i2
-  %1185 = or i2 %1184, %1176
-  %1186 = icmp ne i2 %1185, 0
-  %1187 = zext i1 %1186 to i64
-  store <2 x i64> %1172, ptr %1173, align 8
-  %1188 = load i64, ptr %1178, align 8
-  store i64 %1188, ptr %1181, align 8
-  %1189 = sub nsw i64 %1162, %1153
-  %1190 = shl nuw i64 %1187, %1189
-  %1191 = or i64 %1190, %1160
-  %1192 = icmp samesign ugt i64 %1161, 1
-  br i1 %1192, label %1159, label %1014
-1193:
-  %1194 = load i64, ptr %53, align 8
-  %1195 = load i64, ptr %74, align 8
-  %1196 = load i64, ptr %13, align 8
-  %1197 = icmp eq i64 %1196, 1
-  br i1 %1197, label %1198, label %1201
-1198:
-  %1199 = load i64, ptr %75, align 8
-  %1200 = sub nsw i64 64, %1199
-  br label %1201
-1201:
-  %1202 = phi i64 [ %1200, %1198 ], [ 63, %1193 ]
-  %1203 = sub i64 %457, %700
-  %1204 = icmp slt i64 %1203, 1
-  br i1 %1204, label %1241, label %1353
-1205:
-  %1206 = add nsw i64 %1354, -1
-  %1207 = add i64 %1355, 1
-  %1208 = mul i64 %1239, -2960836687051489901
-  %1209 = lshr i64 %1208, 49
-  %1210 = and i64 %1209, %705
-  %1211 = shl nuw nsw i64 %1210, 5
-  %1212 = add nsw i64 %1211, %704
-  %1213 = inttoptr i64 %1212 to ptr
-  %1214 = inttoptr i64 %1357 to ptr
-  %1215 = load <4 x i64>, ptr %1214, align 8
-  store <4 x i64> %1215, ptr %1213, align 8
-  %1216 = icmp sgt i64 %1354, 1
-  br i1 %1216, label %1353, label %1241
-1217:
-  %1218 = phi i64 [ -7046029254386353131, %1353 ], [ %1239, %1217 ]
-  %1219 = phi i64 [ 2, %1353 ], [ %1221, %1217 ]
-  %1220 = phi i64 [ 0, %1353 ], [ %1222, %1217 ]
-  %1221 = add nsw i64 %1219, -1
-  %1222 = add nuw nsw i64 %1220, 2
-  %1223 = shl i64 %1220, 3
-  %1224 = add i64 %1223, %1357
-  %1225 = inttoptr i64 %1224 to ptr
-  %1226 = load i64, ptr %1225, align 8
-  %1227 = xor i64 %1226, -2960836687051489901
-  %1228 = add i64 %1358, %1223
-  %1229 = inttoptr i64 %1228 to ptr
-  %1230 = load i64, ptr %1229, align 8
-  %1231 = add nuw nsw i64 %1220, -7046029254386353131
-  %1232 = xor i64 %1230, %1231
-  %1233 = zext i64 %1227 to i128
-  %1234 = zext i64 %1232 to i128
-  %1235 = mul nuw i128 %1234, %1233
-  %1236 = lshr i128 %1235, 64
-  %1237 = xor i128 %1236, %1235
-  %1238 = trunc i128 %1237 to i64
-  %1239 = xor i64 %1218, %1238
-  %1240 = icmp samesign ugt i64 %1219, 1
-  br i1 %1240, label %1217, label %1205
-1241:
-  %1242 = icmp sgt i64 %455, 0
-  br i1 %1242, label %1359, label %1903
-1243:
-  %1244 = add nuw nsw i64 %1360, 1
-  %1245 = mul i64 %1276, -2960836687051489901
-  %1246 = lshr i64 %1245, 49
-  %1247 = and i64 %1246, %705
-  %1248 = shl nuw nsw i64 %1247, 5
-  %1249 = add nsw i64 %1248, %704
-  %1250 = shl i64 %1360, 3
-  %1251 = add i64 %1250, %703
-  %1252 = inttoptr i64 %1251 to ptr
-  store i64 %1249, ptr %1252, align 8
-  %1253 = icmp eq i64 %455, %1244
-  br i1 %1253, label %1278, label %1359
-1254:
-  %1255 = phi i64 [ -7046029254386353131, %1359 ], [ %1276, %1254 ]
-  %1256 = phi i64 [ 2, %1359 ], [ %1258, %1254 ]
-  %1257 = phi i64 [ 0, %1359 ], [ %1259, %1254 ]
-  %1258 = add nsw i64 %1256, -1
-  %1259 = add nuw nsw i64 %1257, 2
-  %1260 = shl i64 %1257, 3
-  %1261 = add i64 %1260, %1362
-  %1262 = inttoptr i64 %1261 to ptr
-  %1263 = load i64, ptr %1262, align 8
-  %1264 = xor i64 %1263, -2960836687051489901
-  %1265 = add i64 %1363, %1260
-  %1266 = inttoptr i64 %1265 to ptr
-  %1267 = load i64, ptr %1266, align 8
-  %1268 = add nuw nsw i64 %1257, -7046029254386353131
-  %1269 = xor i64 %1267, %1268
-  %1270 = zext i64 %1264 to i128
-  %1271 = zext i64 %1269 to i128
-  %1272 = mul nuw i128 %1271, %1270
-  %1273 = lshr i128 %1272, 64
-  %1274 = xor i128 %1273, %1272
-  %1275 = trunc i128 %1274 to i64
-  %1276 = xor i64 %1255, %1275
-  %1277 = icmp samesign ugt i64 %1256, 1
-  br i1 %1277, label %1254, label %1243
-1278:
-  %1279 = urem i64 %455, 60
-  %1280 = icmp ne i64 %1279, 0
-  %1281 = udiv i64 %455, 60
-  %1282 = zext i1 %1280 to i64
-  %1283 = add nuw nsw i64 %1281, %1282
-  %1284 = icmp eq i64 %1283, 0
-  br i1 %1284, label %1903, label %1364
-1285:
-  %1286 = icmp eq i64 %1395, 0
-  br i1 %1286, label %1350, label %1287
-1287:
-  %1288 = phi i64 [ %1326, %1295 ], [ %1365, %1285 ]
-  %1289 = phi i64 [ %1297, %1295 ], [ %1395, %1285 ]
-  %1290 = tail call i64 @llvm.cttz.i64(i64 %1289, i1 true)
-  %1291 = add nsw i64 %1290, %1367
-  %1292 = shl nsw i64 %1291, 5
-  %1293 = add nsw i64 %1292, %37
-  %1294 = add i64 %1293, 8
-  br label %1328
-1295:
-  %1296 = add nsw i64 %1289, -1
-  %1297 = and i64 %1296, %1289
-  %1298 = lshr i64 %1348, 32
-  %1299 = xor i64 %1298, %1348
-  %1300 = mul i64 %1299, -2960836687051489901
-  %1301 = lshr i64 %1300, 32
-  %1302 = xor i64 %1301, %1300
-  %1303 = mul i64 %1302, -2960836687051489901
-  %1304 = lshr i64 %1303, 32
-  %1305 = xor i64 %1304, %1303
-  %1306 = or i64 %1305, 4294967296
-  %1307 = shl i64 %1288, 3
-  %1308 = add i64 %1307, %702
-  %1309 = inttoptr i64 %1308 to ptr
-  store i64 %1306, ptr %1309, align 8
-  %1310 = lshr i64 %1306, %1202
-  %1311 = shl nsw i64 %1310, 6
-  %1312 = add nsw i64 %1311, %1195
-  %1313 = inttoptr i64 %1312 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1313, i32 0, i32 3, i32 1)
-  %1314 = shl nsw i64 %1288, 5
-  %1315 = add nsw i64 %1314, %37
-  %1316 = inttoptr i64 %1315 to ptr
-  %1317 = inttoptr i64 %1293 to ptr
-  %1318 = load <4 x i64>, ptr %1317, align 8
-  store <4 x i64> %1318, ptr %1316, align 8
-  %1319 = shl i64 %1291, 2
-  %1320 = add i64 %1319, %40
-  %1321 = inttoptr i64 %1320 to ptr
-  %1322 = load i32, ptr %1321, align 4
-  %1323 = shl i64 %1288, 2
-  %1324 = add i64 %1323, %40
-  %1325 = inttoptr i64 %1324 to ptr
-  store i32 %1322, ptr %1325, align 4
-  %1326 = add nsw i64 %1288, 1
-  %1327 = icmp eq i64 %1297, 0
-  br i1 %1327, label %1350, label %1287
-1328:
-  %1329 = phi i64 [ -7046029254386353131, %1287 ], [ %1348, %1328 ]
-  %1330 = phi i64 [ 2, %1287 ], [ %1332, %1328 ]
-  %1331 = phi i64 [ 0, %1287 ], [ %1333, %1328 ]
-  %1332 = add nsw i64 %1330, -1
-  %1333 = add nuw nsw i64 %1331, 2
-  %1334 = shl i64 %1331, 3
-  %1335 = add i64 %1334, %1293
-  %1336 = inttoptr i64 %1335 to ptr
-  %1337 = load i64, ptr %1336, align 8
-  %1338 = xor i64 %1337, -2960836687051489901
-  %1339 = add i64 %1294, %1334
-  %1340 = inttoptr i64 %1339 to ptr
-  %1341 = load i64, ptr %1340, align 8
-  %1342 = xor i64 %1341, %1329
-  %1343 = zext i64 %1338 to i128
-  %1344 = zext i64 %1342 to i128
-  %1345 = mul nuw i128 %1344, %1343
-  %1346 = lshr i128 %1345, 64
-  %1347 = xor i128 %1346, %1345
-  %1348 = trunc i128 %1347 to i64
-  %1349 = icmp samesign ugt i64 %1330, 1
-  br i1 %1349, label %1328, label %1295
-1350:
-  %1351 = phi i64 [ %1365, %1285 ], [ %1365, %1364 ], [ %1326, %1295 ]
-  %1352 = icmp sgt i64 %1366, 1
-  br i1 %1352, label %1364, label %1903
-1353:
-  %1354 = phi i64 [ %1206, %1205 ], [ %1203, %1201 ]
-  %1355 = phi i64 [ %1207, %1205 ], [ %700, %1201 ]
-  %1356 = shl nsw i64 %1355, 5
-  %1357 = add nsw i64 %1356, %1194
-  %1358 = add i64 %1357, 8
-  br label %1217
-1359:
-  %1360 = phi i64 [ %1244, %1243 ], [ 0, %1241 ]
-  %1361 = shl nsw i64 %1360, 5
-  %1362 = add nsw i64 %1361, %37
-  %1363 = add i64 %1362, 8
-  br label %1254
-1364:
-  %1365 = phi i64 [ %1351, %1350 ], [ 0, %1278 ]
-  %1366 = phi i64 [ %1368, %1350 ], [ %1283, %1278 ]
-  %1367 = phi i64 [ %1369, %1350 ], [ 0, %1278 ]
-  %1368 = add nsw i64 %1366, -1
-  %1369 = add i64 %1367, 60
-  %1370 = tail call i64 @llvm.smin.i64(i64 %1369, i64 %455)
-  %1371 = sub i64 %1370, %1367
-  %1372 = icmp slt i64 %1371, 1
-  br i1 %1372, label %1350, label %1373
-1373:
-  %1374 = phi i64 [ %1395, %1373 ], [ 0, %1364 ]
-  %1375 = phi i64 [ %1377, %1373 ], [ %1371, %1364 ]
-  %1376 = phi i64 [ %1378, %1373 ], [ %1367, %1364 ]
-  %1377 = add nsw i64 %1375, -1
-  %1378 = add i64 %1376, 1
-  %1379 = shl i64 %1376, 3
-  %1380 = add i64 %1379, %703
-  %1381 = inttoptr i64 %1380 to ptr
-  %1382 = load i64, ptr %1381, align 8
-  %1383 = shl nsw i64 %1376, 5
-  %1384 = add nsw i64 %1383, %37
-  %1385 = inttoptr i64 %1384 to ptr
-  %1386 = load <4 x i64>, ptr %1385, align 8
-  %1387 = inttoptr i64 %1382 to ptr
-  %1388 = load <4 x i64>, ptr %1387, align 8
-  %1389 = icmp ne <4 x i64> %1386, %1388
-  %1390 = bitcast <4 x i1> %1389 to i4
-  %1391 = icmp ne i4 %1390, 0
-  %1392 = zext i1 %1391 to i64
-  store <4 x i64> %1386, ptr %1387, align 8
-  %1393 = sub nsw i64 %1376, %1367
-  %1394 = shl nuw i64 %1392, %1393
-  %1395 = or i64 %1394, %1374
-  %1396 = icmp samesign ugt i64 %1375, 1
-  br i1 %1396, label %1373, label %1285
-1397:
-  %1398 = shl i64 %701, 3
-  %1399 = load i64, ptr %53, align 8
-  %1400 = load i64, ptr %74, align 8
-  %1401 = load i64, ptr %13, align 8
-  %1402 = icmp eq i64 %1401, 1
-  br i1 %1402, label %1403, label %1406
-1403:
-  %1404 = load i64, ptr %75, align 8
-  %1405 = sub nsw i64 64, %1404
-  br label %1406
-1406:
-  %1407 = phi i64 [ %1405, %1403 ], [ 63, %1397 ]
-  %1408 = sub i64 %457, %700
-  %1409 = icmp slt i64 %1408, 1
-  br i1 %1409, label %1468, label %1410
-1410:
-  %1411 = and i64 %701, 1
-  %1412 = icmp eq i64 %1411, 0
-  %1413 = add nsw i64 %1398, -8
-  %1414 = icmp slt i64 %701, 2
-  %1415 = add nsw i64 %701, -1
-  %1416 = and i64 %1415, -9223372036854775807
-  %1417 = icmp eq i64 %1416, 1
-  %1418 = lshr i64 %1415, 1
-  %1419 = zext i1 %1417 to i64
-  %1420 = add nuw nsw i64 %1418, %1419
-  %1421 = icmp sgt i64 %701, 3
-  %1422 = and i64 %701, 2
-  %1423 = icmp eq i64 %1422, 0
-  br label %1777
-1424:
-  %1425 = add i64 %1413, %1783
-  %1426 = inttoptr i64 %1425 to ptr
-  %1427 = load i64, ptr %1426, align 8
-  br label %1428
-1428:
-  %1429 = phi i64 [ %1427, %1424 ], [ -7046029254386353131, %1777 ]
-  br i1 %1414, label %1430, label %1442
-1430:
-  %1431 = mul i64 %1429, -2960836687051489901
-  %1432 = lshr i64 %1431, 49
-  %1433 = and i64 %1432, %705
-  %1434 = mul i64 %1433, %1398
-  %1435 = add nsw i64 %1434, %704
-  br label %1795
-1436:
-  %1437 = mul i64 %1466, -2960836687051489901
-  %1438 = lshr i64 %1437, 49
-  %1439 = and i64 %1438, %705
-  %1440 = mul i64 %1439, %1398
-  %1441 = add nsw i64 %1440, %704
-  br i1 %1421, label %1784, label %1795
-1442:
-  %1443 = add i64 %1783, 8
-  br label %1444
-1444:
-  %1445 = phi i64 [ %1429, %1442 ], [ %1466, %1444 ]
-  %1446 = phi i64 [ %1420, %1442 ], [ %1448, %1444 ]
-  %1447 = phi i64 [ 0, %1442 ], [ %1449, %1444 ]
-  %1448 = add nsw i64 %1446, -1
-  %1449 = add nuw i64 %1447, 2
-  %1450 = shl i64 %1447, 3
-  %1451 = add i64 %1450, %1783
-  %1452 = inttoptr i64 %1451 to ptr
-  %1453 = load i64, ptr %1452, align 8
-  %1454 = xor i64 %1453, -2960836687051489901
-  %1455 = add i64 %1443, %1450
-  %1456 = inttoptr i64 %1455 to ptr
-  %1457 = load i64, ptr %1456, align 8
-  %1458 = add i64 %1447, -7046029254386353131
-  %1459 = xor i64 %1457, %1458
-  %1460 = zext i64 %1454 to i128
-  %1461 = zext i64 %1459 to i128
-  %1462 = mul nuw i128 %1461, %1460
-  %1463 = lshr i128 %1462, 64
-  %1464 = xor i128 %1463, %1462
-  %1465 = trunc i128 %1464 to i64
-  %1466 = xor i64 %1445, %1465
-  %1467 = icmp sgt i64 %1446, 1
-  br i1 %1467, label %1444, label %1436
-1468:
-  %1469 = icmp sgt i64 %455, 0
-  br i1 %1469, label %1470, label %1903
-1470:
-  %1471 = and i64 %701, 1
-  %1472 = icmp eq i64 %1471, 0
-  %1473 = add nsw i64 %1398, -8
-  %1474 = icmp slt i64 %701, 2
-  %1475 = add nsw i64 %701, -1
-  %1476 = and i64 %1475, -9223372036854775807
-  %1477 = icmp eq i64 %1476, 1
-  %1478 = lshr i64 %1475, 1
-  %1479 = zext i1 %1477 to i64
-  %1480 = add nuw nsw i64 %1478, %1479
-  %1481 = icmp eq i64 %1480, 0
-  %1482 = select i1 %1474, i1 true, i1 %1481
-  br label %1817
-1483:
-  %1484 = add i64 %1821, %1473
-  %1485 = inttoptr i64 %1484 to ptr
-  %1486 = load i64, ptr %1485, align 8
-  br label %1487
-1487:
-  %1488 = phi i64 [ %1486, %1483 ], [ -7046029254386353131, %1817 ]
-  br i1 %1482, label %1489, label %1500
-1489:
-  %1490 = phi i64 [ %1488, %1487 ], [ %1524, %1502 ]
-  %1491 = mul i64 %1490, -2960836687051489901
-  %1492 = lshr i64 %1491, 49
-  %1493 = and i64 %1492, %705
-  %1494 = mul i64 %1493, %1398
-  %1495 = add nsw i64 %1494, %704
-  %1496 = shl i64 %1818, 3
-  %1497 = add i64 %1496, %703
-  %1498 = inttoptr i64 %1497 to ptr
-  store i64 %1495, ptr %1498, align 8
-  %1499 = icmp eq i64 %1819, %455
-  br i1 %1499, label %1526, label %1817
-1500:
-  %1501 = add i64 %1821, 8
-  br label %1502
-1502:
-  %1503 = phi i64 [ %1488, %1500 ], [ %1524, %1502 ]
-  %1504 = phi i64 [ %1480, %1500 ], [ %1506, %1502 ]
-  %1505 = phi i64 [ 0, %1500 ], [ %1507, %1502 ]
-  %1506 = add nsw i64 %1504, -1
-  %1507 = add nuw i64 %1505, 2
-  %1508 = shl i64 %1505, 3
-  %1509 = add i64 %1508, %1821
-  %1510 = inttoptr i64 %1509 to ptr
-  %1511 = load i64, ptr %1510, align 8
-  %1512 = xor i64 %1511, -2960836687051489901
-  %1513 = add i64 %1501, %1508
-  %1514 = inttoptr i64 %1513 to ptr
-  %1515 = load i64, ptr %1514, align 8
-  %1516 = add i64 %1505, -7046029254386353131
-  %1517 = xor i64 %1515, %1516
-  %1518 = zext i64 %1512 to i128
-  %1519 = zext i64 %1517 to i128
-  %1520 = mul nuw i128 %1519, %1518
-  %1521 = lshr i128 %1520, 64
-  %1522 = xor i128 %1521, %1520
-  %1523 = trunc i128 %1522 to i64
-  %1524 = xor i64 %1503, %1523
-  %1525 = icmp sgt i64 %1504, 1
-  br i1 %1525, label %1502, label %1489
-1526:
-  %1527 = urem i64 %455, 60
-  %1528 = icmp ne i64 %1527, 0
-  %1529 = udiv i64 %455, 60
-  %1530 = zext i1 %1528 to i64
-  %1531 = add nuw nsw i64 %1529, %1530
-  %1532 = icmp eq i64 %1531, 0
-  br i1 %1532, label %1903, label %1822
-1533:
-  %1534 = phi i64 [ 0, %1822 ], [ %1775, %1774 ]
-  %1535 = phi i64 [ %1531, %1822 ], [ %1537, %1774 ]
-  %1536 = phi i64 [ 0, %1822 ], [ %1538, %1774 ]
-  %1537 = add nsw i64 %1535, -1
-  %1538 = add i64 %1536, 60
-  %1539 = tail call i64 @llvm.smin.i64(i64 %1538, i64 %455)
-  %1540 = sub i64 %1539, %1536
-  %1541 = icmp slt i64 %1540, 1
-  br i1 %1541, label %1774, label %1839
+705:
+  %706 = load i64, ptr %53, align 8
+  %707 = load i64, ptr %74, align 8
+  %708 = load i64, ptr %13, align 8
+  %709 = icmp eq i64 %708, 1
+  br i1 %709, label %710, label %713
+710:
+  %711 = load i64, ptr %75, align 8
+  %712 = sub nsw i64 64, %711
+  br label %713
+713:
+  %714 = phi i64 [ %712, %710 ], [ 63, %705 ]
+  %715 = sub i64 %456, %699
+  %716 = icmp slt i64 %715, 1
+  br i1 %716, label %717, label %764
+717:
+  %718 = icmp sgt i64 %454, 0
+  br i1 %718, label %780, label %1902
+719:
+  %720 = icmp eq i64 %830, 0
+  br i1 %720, label %761, label %721
+721:
+  %722 = phi i64 [ %759, %721 ], [ %803, %719 ]
+  %723 = phi i64 [ %727, %721 ], [ %830, %719 ]
+  %724 = tail call i64 @llvm.cttz.i64(i64 %723, i1 true)
+  %725 = add nsw i64 %724, %805
+  %726 = add nsw i64 %723, -1
+  %727 = and i64 %726, %723
+  %728 = shl nsw i64 %725, 3
+  %729 = add nsw i64 %728, %37
+  %730 = inttoptr i64 %729 to ptr
+  %731 = load i64, ptr %730, align 8
+  %732 = xor i64 %731, -7046029254386353131
+  %733 = lshr i64 %732, 32
+  %734 = xor i64 %733, %732
+  %735 = mul i64 %734, -2960836687051489901
+  %736 = lshr i64 %735, 32
+  %737 = xor i64 %736, %735
+  %738 = mul i64 %737, -2960836687051489901
+  %739 = lshr i64 %738, 32
+  %740 = xor i64 %739, %738
+  %741 = or i64 %740, 4294967296
+  %742 = shl i64 %722, 3
+  %743 = add i64 %742, %701
+  %744 = inttoptr i64 %743 to ptr
+  store i64 %741, ptr %744, align 8
+  %745 = lshr i64 %741, %714
+  %746 = shl nsw i64 %745, 6
+  %747 = add nsw i64 %746, %707
+  %748 = inttoptr i64 %747 to ptr
+  tail call void @llvm.prefetch.p0(ptr %748, i32 0, i32 3, i32 1)
+  %749 = add nsw i64 %742, %37
+  %750 = load i64, ptr %730, align 8
+  %751 = inttoptr i64 %749 to ptr
+  store i64 %750, ptr %751, align 8
+  %752 = shl i64 %725, 2
+  %753 = add i64 %752, %40
+  %754 = inttoptr i64 %753 to ptr
+  %755 = load i32, ptr %754, align 4
+  %756 = shl i64 %722, 2
+  %757 = add i64 %756, %40
+  %758 = inttoptr i64 %757 to ptr
+  store i32 %755, ptr %758, align 4
+  %759 = add nsw i64 %722, 1
+  %760 = icmp eq i64 %727, 0
+  br i1 %760, label %761, label %721
+761:
+  %762 = phi i64 [ %803, %719 ], [ %803, %802 ], [ %759, %721 ]
+  %763 = icmp samesign ugt i64 %804, 1
+  br i1 %763, label %802, label %1902
+764:
+  %765 = phi i64 [ %767, %764 ], [ %715, %713 ]
+  %766 = phi i64 [ %768, %764 ], [ %699, %713 ]
+  %767 = add nsw i64 %765, -1
+  %768 = add i64 %766, 1
+  %769 = shl nsw i64 %766, 3
+  %770 = add nsw i64 %769, %706
+  %771 = inttoptr i64 %770 to ptr
+  %772 = load i64, ptr %771, align 8
+  %773 = mul i64 %772, -2960836687051489901
+  %774 = lshr i64 %773, 49
+  %775 = and i64 %774, %704
+  %776 = shl nuw nsw i64 %775, 3
+  %777 = add nsw i64 %776, %703
+  %778 = inttoptr i64 %777 to ptr
+  store i64 %772, ptr %778, align 8
+  %779 = icmp samesign ugt i64 %765, 1
+  br i1 %779, label %764, label %717
+780:
+  %781 = phi i64 [ %782, %780 ], [ 0, %717 ]
+  %782 = add nuw nsw i64 %781, 1
+  %783 = shl i64 %781, 3
+  %784 = add nsw i64 %783, %37
+  %785 = inttoptr i64 %784 to ptr
+  %786 = load i64, ptr %785, align 8
+  %787 = mul i64 %786, -2960836687051489901
+  %788 = lshr i64 %787, 49
+  %789 = and i64 %788, %704
+  %790 = shl nuw nsw i64 %789, 3
+  %791 = add nsw i64 %790, %703
+  %792 = add i64 %783, %702
+  %793 = inttoptr i64 %792 to ptr
+  store i64 %791, ptr %793, align 8
+  %794 = icmp eq i64 %454, %782
+  br i1 %794, label %795, label %780
+795:
+  %796 = urem i64 %454, 60
+  %797 = icmp ne i64 %796, 0
+  %798 = udiv i64 %454, 60
+  %799 = zext i1 %797 to i64
+  %800 = add nuw nsw i64 %798, %799
+  %801 = icmp eq i64 %800, 0
+  br i1 %801, label %1902, label %802
+802:
+  %803 = phi i64 [ %762, %761 ], [ 0, %795 ]
+  %804 = phi i64 [ %806, %761 ], [ %800, %795 ]
+  %805 = phi i64 [ %807, %761 ], [ 0, %795 ]
+  %806 = add nsw i64 %804, -1
+  %807 = add i64 %805, 60
+  %808 = tail call i64 @llvm.smin.i64(i64 %807, i64 %454)
+  %809 = sub i64 %808, %805
+  %810 = icmp slt i64 %809, 1
+  br i1 %810, label %761, label %811
+811:
+  %812 = phi i64 [ %830, %811 ], [ 0, %802 ]
+  %813 = phi i64 [ %815, %811 ], [ %809, %802 ]
+  %814 = phi i64 [ %816, %811 ], [ %805, %802 ]
+  %815 = add nsw i64 %813, -1
+  %816 = add i64 %814, 1
+  %817 = shl i64 %814, 3
+  %818 = add i64 %817, %702
+  %819 = inttoptr i64 %818 to ptr
+  %820 = load i64, ptr %819, align 8
+  %821 = add nsw i64 %817, %37
+  %822 = inttoptr i64 %821 to ptr
+  %823 = load i64, ptr %822, align 8
+  %824 = inttoptr i64 %820 to ptr
+  %825 = load i64, ptr %824, align 8
+  %826 = icmp ne i64 %823, %825
+  %827 = zext i1 %826 to i64
+  store i64 %823, ptr %824, align 8
+  %828 = sub nsw i64 %814, %805
+  %829 = shl nuw i64 %827, %828
+  %830 = or i64 %829, %812
+  %831 = icmp samesign ugt i64 %813, 1
+  br i1 %831, label %811, label %719
+832:
+  %833 = load i64, ptr %53, align 8
+  %834 = load i64, ptr %74, align 8
+  %835 = load i64, ptr %13, align 8
+  %836 = icmp eq i64 %835, 1
+  br i1 %836, label %837, label %840
+837:
+  %838 = load i64, ptr %75, align 8
+  %839 = sub nsw i64 64, %838
+  br label %840
+840:
+  %841 = phi i64 [ %839, %837 ], [ 63, %832 ]
+  %842 = sub i64 %456, %699
+  %843 = icmp slt i64 %842, 1
+  br i1 %843, label %844, label %902
+844:
+  %845 = icmp sgt i64 %454, 0
+  br i1 %845, label %931, label %1902
+846:
+  %847 = icmp eq i64 %997, 0
+  br i1 %847, label %899, label %848
+848:
+  %849 = phi i64 [ %897, %848 ], [ %967, %846 ]
+  %850 = phi i64 [ %869, %848 ], [ %997, %846 ]
+  %851 = tail call i64 @llvm.cttz.i64(i64 %850, i1 true)
+  %852 = add nsw i64 %851, %969
+  %853 = shl nsw i64 %852, 4
+  %854 = add nsw i64 %853, %37
+  %855 = add i64 %854, 8
+  %856 = inttoptr i64 %854 to ptr
+  %857 = load i64, ptr %856, align 8
+  %858 = xor i64 %857, -2960836687051489901
+  %859 = inttoptr i64 %855 to ptr
+  %860 = load i64, ptr %859, align 8
+  %861 = xor i64 %860, -7046029254386353131
+  %862 = zext i64 %858 to i128
+  %863 = zext i64 %861 to i128
+  %864 = mul nuw i128 %863, %862
+  %865 = lshr i128 %864, 64
+  %866 = xor i128 %865, %864
+  %867 = trunc i128 %866 to i64
+  %868 = add nsw i64 %850, -1
+  %869 = and i64 %868, %850
+  %870 = lshr i64 %867, 32
+  %871 = xor i64 %870, %867
+  %872 = mul i64 %871, -2960836687051489901
+  %873 = lshr i64 %872, 32
+  %874 = xor i64 %873, %872
+  %875 = mul i64 %874, -2960836687051489901
+  %876 = lshr i64 %875, 32
+  %877 = xor i64 %876, %875
+  %878 = or i64 %877, 4294967296
+  %879 = shl i64 %849, 3
+  %880 = add i64 %879, %701
+  %881 = inttoptr i64 %880 to ptr
+  store i64 %878, ptr %881, align 8
+  %882 = lshr i64 %878, %841
+  %883 = shl nsw i64 %882, 6
+  %884 = add nsw i64 %883, %834
+  %885 = inttoptr i64 %884 to ptr
+  tail call void @llvm.prefetch.p0(ptr %885, i32 0, i32 3, i32 1)
+  %886 = shl nsw i64 %849, 4
+  %887 = add nsw i64 %886, %37
+  %888 = inttoptr i64 %887 to ptr
+  %889 = load <2 x i64>, ptr %856, align 8
+  store <2 x i64> %889, ptr %888, align 8
+  %890 = shl i64 %852, 2
+  %891 = add i64 %890, %40
+  %892 = inttoptr i64 %891 to ptr
+  %893 = load i32, ptr %892, align 4
+  %894 = shl i64 %849, 2
+  %895 = add i64 %894, %40
+  %896 = inttoptr i64 %895 to ptr
+  store i32 %893, ptr %896, align 4
+  %897 = add nsw i64 %849, 1
+  %898 = icmp eq i64 %869, 0
+  br i1 %898, label %899, label %848
+899:
+  %900 = phi i64 [ %967, %846 ], [ %967, %966 ], [ %897, %848 ]
+  %901 = icmp samesign ugt i64 %968, 1
+  br i1 %901, label %966, label %1902
+902:
+  %903 = phi i64 [ %921, %902 ], [ %842, %840 ]
+  %904 = phi i64 [ %922, %902 ], [ %699, %840 ]
+  %905 = shl nsw i64 %904, 4
+  %906 = add nsw i64 %905, %833
+  %907 = add i64 %906, 8
+  %908 = inttoptr i64 %906 to ptr
+  %909 = load i64, ptr %908, align 8
+  %910 = xor i64 %909, -2960836687051489901
+  %911 = inttoptr i64 %907 to ptr
+  %912 = load i64, ptr %911, align 8
+  %913 = xor i64 %912, -7046029254386353131
+  %914 = zext i64 %910 to i128
+  %915 = zext i64 %913 to i128
+  %916 = mul nuw i128 %915, %914
+  %917 = lshr i128 %916, 64
+  %918 = xor i128 %917, %916
+  %919 = trunc i128 %918 to i64
+  %920 = xor i64 %919, -7046029254386353131
+  %921 = add nsw i64 %903, -1
+  %922 = add i64 %904, 1
+  %923 = mul i64 %920, -2960836687051489901
+  %924 = lshr i64 %923, 49
+  %925 = and i64 %924, %704
+  %926 = shl nuw nsw i64 %925, 4
+  %927 = add nsw i64 %926, %703
+  %928 = inttoptr i64 %927 to ptr
+  %929 = load <2 x i64>, ptr %908, align 8
+  store <2 x i64> %929, ptr %928, align 8
+  %930 = icmp samesign ugt i64 %903, 1
+  br i1 %930, label %902, label %844
+931:
+  %932 = phi i64 [ %949, %931 ], [ 0, %844 ]
+  %933 = shl nsw i64 %932, 4
+  %934 = add nsw i64 %933, %37
+  %935 = add i64 %934, 8
+  %936 = inttoptr i64 %934 to ptr
+  %937 = load i64, ptr %936, align 8
+  %938 = xor i64 %937, -2960836687051489901
+  %939 = inttoptr i64 %935 to ptr
+  %940 = load i64, ptr %939, align 8
+  %941 = xor i64 %940, -7046029254386353131
+  %942 = zext i64 %938 to i128
+  %943 = zext i64 %941 to i128
+  %944 = mul nuw i128 %943, %942
+  %945 = lshr i128 %944, 64
+  %946 = xor i128 %945, %944
+  %947 = trunc i128 %946 to i64
+  %948 = xor i64 %947, -7046029254386353131
+  %949 = add nuw nsw i64 %932, 1
+  %950 = mul i64 %948, -2960836687051489901
+  %951 = lshr i64 %950, 49
+  %952 = and i64 %951, %704
+  %953 = shl nuw nsw i64 %952, 4
+  %954 = add nsw i64 %953, %703
+  %955 = shl i64 %932, 3
+  %956 = add i64 %955, %702
+  %957 = inttoptr i64 %956 to ptr
+  store i64 %954, ptr %957, align 8
+  %958 = icmp eq i64 %454, %949
+  br i1 %958, label %959, label %931
+959:
+  %960 = urem i64 %454, 60
+  %961 = icmp ne i64 %960, 0
+  %962 = udiv i64 %454, 60
+  %963 = zext i1 %961 to i64
+  %964 = add nuw nsw i64 %962, %963
+  %965 = icmp eq i64 %964, 0
+  br i1 %965, label %1902, label %966
+966:
+  %967 = phi i64 [ %900, %899 ], [ 0, %959 ]
+  %968 = phi i64 [ %970, %899 ], [ %964, %959 ]
+  %969 = phi i64 [ %971, %899 ], [ 0, %959 ]
+  %970 = add nsw i64 %968, -1
+  %971 = add i64 %969, 60
+  %972 = tail call i64 @llvm.smin.i64(i64 %971, i64 %454)
+  %973 = sub i64 %972, %969
+  %974 = icmp slt i64 %973, 1
+  br i1 %974, label %899, label %975
+975:
+  %976 = phi i64 [ %997, %975 ], [ 0, %966 ]
+  %977 = phi i64 [ %979, %975 ], [ %973, %966 ]
+  %978 = phi i64 [ %980, %975 ], [ %969, %966 ]
+  %979 = add nsw i64 %977, -1
+  %980 = add i64 %978, 1
+  %981 = shl i64 %978, 3
+  %982 = add i64 %981, %702
+  %983 = inttoptr i64 %982 to ptr
+  %984 = load i64, ptr %983, align 8
+  %985 = shl nsw i64 %978, 4
+  %986 = add nsw i64 %985, %37
+  %987 = inttoptr i64 %986 to ptr
+  %988 = load <2 x i64>, ptr %987, align 8
+  %989 = inttoptr i64 %984 to ptr
+  %990 = load <2 x i64>, ptr %989, align 8
+  %991 = icmp ne <2 x i64> %988, %990
+  %992 = bitcast <2 x i1> %991 to i2
+  %993 = icmp ne i2 %992, 0
+  %994 = zext i1 %993 to i64
+  store <2 x i64> %988, ptr %989, align 8
+  %995 = sub nsw i64 %978, %969
+  %996 = shl nuw i64 %994, %995
+  %997 = or i64 %996, %976
+  %998 = icmp samesign ugt i64 %977, 1
+  br i1 %998, label %975, label %846
+999:
+  %1000 = load i64, ptr %53, align 8
+  %1001 = load i64, ptr %74, align 8
+  %1002 = load i64, ptr %13, align 8
+  %1003 = icmp eq i64 %1002, 1
+  br i1 %1003, label %1004, label %1007
+1004:
+  %1005 = load i64, ptr %75, align 8
+  %1006 = sub nsw i64 64, %1005
+  br label %1007
+1007:
+  %1008 = phi i64 [ %1006, %1004 ], [ 63, %999 ]
+  %1009 = sub i64 %456, %699
+  %1010 = icmp slt i64 %1009, 1
+  br i1 %1010, label %1011, label %1076
+1011:
+  %1012 = icmp sgt i64 %454, 0
+  br i1 %1012, label %1111, label %1902
+1013:
+  %1014 = icmp eq i64 %1190, 0
+  br i1 %1014, label %1073, label %1015
+1015:
+  %1016 = phi i64 [ %1071, %1015 ], [ %1150, %1013 ]
+  %1017 = phi i64 [ %1036, %1015 ], [ %1190, %1013 ]
+  %1018 = tail call i64 @llvm.cttz.i64(i64 %1017, i1 true)
+  %1019 = add nsw i64 %1018, %1152
+  %1020 = mul nsw i64 %1019, 24
+  %1021 = add nsw i64 %1020, %37
+  %1022 = add i64 %1021, 8
+  %1023 = inttoptr i64 %1021 to ptr
+  %1024 = load i64, ptr %1023, align 8
+  %1025 = xor i64 %1024, -2960836687051489901
+  %1026 = inttoptr i64 %1022 to ptr
+  %1027 = load i64, ptr %1026, align 8
+  %1028 = xor i64 %1027, -7046029254386353131
+  %1029 = zext i64 %1025 to i128
+  %1030 = zext i64 %1028 to i128
+  %1031 = mul nuw i128 %1030, %1029
+  %1032 = lshr i128 %1031, 64
+  %1033 = xor i128 %1032, %1031
+  %1034 = trunc i128 %1033 to i64
+  %1035 = add nsw i64 %1017, -1
+  %1036 = and i64 %1035, %1017
+  %1037 = add i64 %1021, 16
+  %1038 = inttoptr i64 %1037 to ptr
+  %1039 = load i64, ptr %1038, align 8
+  %1040 = xor i64 %1039, %1034
+  %1041 = lshr i64 %1040, 32
+  %1042 = xor i64 %1041, %1040
+  %1043 = mul i64 %1042, -2960836687051489901
+  %1044 = lshr i64 %1043, 32
+  %1045 = xor i64 %1044, %1043
+  %1046 = mul i64 %1045, -2960836687051489901
+  %1047 = lshr i64 %1046, 32
+  %1048 = xor i64 %1047, %1046
+  %1049 = or i64 %1048, 4294967296
+  %1050 = shl i64 %1016, 3
+  %1051 = add i64 %1050, %701
+  %1052 = inttoptr i64 %1051 to ptr
+  store i64 %1049, ptr %1052, align 8
+  %1053 = lshr i64 %1049, %1008
+  %1054 = shl nsw i64 %1053, 6
+  %1055 = add nsw i64 %1054, %1001
+  %1056 = inttoptr i64 %1055 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1056, i32 0, i32 3, i32 1)
+  %1057 = mul nsw i64 %1016, 24
+  %1058 = add nsw i64 %1057, %37
+  %1059 = inttoptr i64 %1058 to ptr
+  %1060 = load <2 x i64>, ptr %1023, align 8
+  store <2 x i64> %1060, ptr %1059, align 8
+  %1061 = load i64, ptr %1038, align 8
+  %1062 = add i64 %1058, 16
+  %1063 = inttoptr i64 %1062 to ptr
+  store i64 %1061, ptr %1063, align 8
+  %1064 = shl i64 %1019, 2
+  %1065 = add i64 %1064, %40
+  %1066 = inttoptr i64 %1065 to ptr
+  %1067 = load i32, ptr %1066, align 4
+  %1068 = shl i64 %1016, 2
+  %1069 = add i64 %1068, %40
+  %1070 = inttoptr i64 %1069 to ptr
+  store i32 %1067, ptr %1070, align 4
+  %1071 = add nsw i64 %1016, 1
+  %1072 = icmp eq i64 %1036, 0
+  br i1 %1072, label %1073, label %1015
+1073:
+  %1074 = phi i64 [ %1150, %1013 ], [ %1150, %1149 ], [ %1071, %1015 ]
+  %1075 = icmp samesign ugt i64 %1151, 1
+  br i1 %1075, label %1149, label %1902
+1076:
+  %1077 = phi i64 [ %1098, %1076 ], [ %1009, %1007 ]
+  %1078 = phi i64 [ %1099, %1076 ], [ %699, %1007 ]
+  %1079 = mul nsw i64 %1078, 24
+  %1080 = add nsw i64 %1079, %1000
+  %1081 = add i64 %1080, 16
+  %1082 = inttoptr i64 %1081 to ptr
+  %1083 = load i64, ptr %1082, align 8
+  %1084 = add i64 %1080, 8
+  %1085 = inttoptr i64 %1080 to ptr
+  %1086 = load i64, ptr %1085, align 8
+  %1087 = xor i64 %1086, -2960836687051489901
+  %1088 = inttoptr i64 %1084 to ptr
+  %1089 = load i64, ptr %1088, align 8
+  %1090 = xor i64 %1089, -7046029254386353131
+  %1091 = zext i64 %1087 to i128
+  %1092 = zext i64 %1090 to i128
+  %1093 = mul nuw i128 %1092, %1091
+  %1094 = lshr i128 %1093, 64
+  %1095 = xor i128 %1094, %1093
+  %1096 = trunc i128 %1095 to i64
+  %1097 = xor i64 %1083, %1096
+  %1098 = add nsw i64 %1077, -1
+  %1099 = add i64 %1078, 1
+  %1100 = mul i64 %1097, -2960836687051489901
+  %1101 = lshr i64 %1100, 49
+  %1102 = and i64 %1101, %704
+  %1103 = mul nuw nsw i64 %1102, 24
+  %1104 = add nsw i64 %1103, %703
+  %1105 = inttoptr i64 %1104 to ptr
+  %1106 = load <2 x i64>, ptr %1085, align 8
+  store <2 x i64> %1106, ptr %1105, align 8
+  %1107 = load i64, ptr %1082, align 8
+  %1108 = add i64 %1104, 16
+  %1109 = inttoptr i64 %1108 to ptr
+  store i64 %1107, ptr %1109, align 8
+  %1110 = icmp samesign ugt i64 %1077, 1
+  br i1 %1110, label %1076, label %1011
+1111:
+  %1112 = phi i64 [ %1132, %1111 ], [ 0, %1011 ]
+  %1113 = mul nuw nsw i64 %1112, 24
+  %1114 = add nsw i64 %1113, %37
+  %1115 = add i64 %1114, 16
+  %1116 = inttoptr i64 %1115 to ptr
+  %1117 = load i64, ptr %1116, align 8
+  %1118 = add i64 %1114, 8
+  %1119 = inttoptr i64 %1114 to ptr
+  %1120 = load i64, ptr %1119, align 8
+  %1121 = xor i64 %1120, -2960836687051489901
+  %1122 = inttoptr i64 %1118 to ptr
+  %1123 = load i64, ptr %1122, align 8
+  %1124 = xor i64 %1123, -7046029254386353131
+  %1125 = zext i64 %1121 to i128
+  %1126 = zext i64 %1124 to i128
+  %1127 = mul nuw i128 %1126, %1125
+  %1128 = lshr i128 %1127, 64
+  %1129 = xor i128 %1128, %1127
+  %1130 = trunc i128 %1129 to i64
+  %1131 = xor i64 %1117, %1130
+  %1132 = add nuw nsw i64 %1112, 1
+  %1133 = mul i64 %1131, -2960836687051489901
+  %1134 = lshr i64 %1133, 49
+  %1135 = and i64 %1134, %704
+  %1136 = mul nuw nsw i64 %1135, 24
+  %1137 = add nsw i64 %1136, %703
+  %1138 = shl i64 %1112, 3
+  %1139 = add i64 %1138, %702
+  %1140 = inttoptr i64 %1139 to ptr
+  store i64 %1137, ptr %1140, align 8
+  %1141 = icmp eq i64 %454, %1132
+  br i1 %1141, label %1142, label %1111
+1142:
+  %1143 = urem i64 %454, 60
+  %1144 = icmp ne i64 %1143, 0
+  %1145 = udiv i64 %454, 60
+  %1146 = zext i1 %1144 to i64
+  %1147 = add nuw nsw i64 %1145, %1146
+  %1148 = icmp eq i64 %1147, 0
+  br i1 %1148, label %1902, label %1149
+1149:
+  %1150 = phi i64 [ %1074, %1073 ], [ 0, %1142 ]
+  %1151 = phi i64 [ %1153, %1073 ], [ %1147, %1142 ]
+  %1152 = phi i64 [ %1154, %1073 ], [ 0, %1142 ]
+  %1153 = add nsw i64 %1151, -1
+  %1154 = add i64 %1152, 60
+  %1155 = tail call i64 @llvm.smin.i64(i64 %1154, i64 %454)
+  %1156 = sub i64 %1155, %1152
+  %1157 = icmp slt i64 %1156, 1
+  br i1 %1157, label %1073, label %1158
+1158:
+  %1159 = phi i64 [ %1190, %1158 ], [ 0, %1149 ]
+  %1160 = phi i64 [ %1162, %1158 ], [ %1156, %1149 ]
+  %1161 = phi i64 [ %1163, %1158 ], [ %1152, %1149 ]
+  %1162 = add nsw i64 %1160, -1
+  %1163 = add i64 %1161, 1
+  %1164 = shl i64 %1161, 3
+  %1165 = add i64 %1164, %702
+  %1166 = inttoptr i64 %1165 to ptr
+  %1167 = load i64, ptr %1166, align 8
+  %1168 = mul nsw i64 %1161, 24
+  %1169 = add nsw i64 %1168, %37
+  %1170 = inttoptr i64 %1169 to ptr
+  %1171 = load <2 x i64>, ptr %1170, align 8
+  %1172 = inttoptr i64 %1167 to ptr
+  %1173 = load <2 x i64>, ptr %1172, align 8
+  %1174 = icmp ne <2 x i64> %1171, %1173
+  %1175 = bitcast <2 x i1> %1174 to i2
+  %1176 = add i64 %1169, 16
+  %1177 = inttoptr i64 %1176 to ptr
+  %1178 = load i64, ptr %1177, align 8
+  %1179 = add i64 %1167, 16
+  %1180 = inttoptr i64 %1179 to ptr
+  %1181 = load i64, ptr %1180, align 8
+  %1182 = icmp ne i64 %1178, %1181
+  %1183 = zext i1 %1182 to i2
+  %1184 = or i2 %1183, %1175
+  %1185 = icmp ne i2 %1184, 0
+  %1186 = zext i1 %1185 to i64
+  store <2 x i64> %1171, ptr %1172, align 8
+  %1187 = load i64, ptr %1177, align 8
+  store i64 %1187, ptr %1180, align 8
+  %1188 = sub nsw i64 %1161, %1152
+  %1189 = shl nuw i64 %1186, %1188
+  %1190 = or i64 %1189, %1159
+  %1191 = icmp samesign ugt i64 %1160, 1
+  br i1 %1191, label %1158, label %1013
+1192:
+  %1193 = load i64, ptr %53, align 8
+  %1194 = load i64, ptr %74, align 8
+  %1195 = load i64, ptr %13, align 8
+  %1196 = icmp eq i64 %1195, 1
+  br i1 %1196, label %1197, label %1200
+1197:
+  %1198 = load i64, ptr %75, align 8
+  %1199 = sub nsw i64 64, %1198
+  br label %1200
+1200:
+  %1201 = phi i64 [ %1199, %1197 ], [ 63, %1192 ]
+  %1202 = sub i64 %456, %699
+  %1203 = icmp slt i64 %1202, 1
+  br i1 %1203, label %1240, label %1352
+1204:
+  %1205 = add nsw i64 %1353, -1
+  %1206 = add i64 %1354, 1
+  %1207 = mul i64 %1238, -2960836687051489901
+  %1208 = lshr i64 %1207, 49
+  %1209 = and i64 %1208, %704
+  %1210 = shl nuw nsw i64 %1209, 5
+  %1211 = add nsw i64 %1210, %703
+  %1212 = inttoptr i64 %1211 to ptr
+  %1213 = inttoptr i64 %1356 to ptr
+  %1214 = load <4 x i64>, ptr %1213, align 8
+  store <4 x i64> %1214, ptr %1212, align 8
+  %1215 = icmp sgt i64 %1353, 1
+  br i1 %1215, label %1352, label %1240
+1216:
+  %1217 = phi i64 [ -7046029254386353131, %1352 ], [ %1238, %1216 ]
+  %1218 = phi i64 [ 2, %1352 ], [ %1220, %1216 ]
+  %1219 = phi i64 [ 0, %1352 ], [ %1221, %1216 ]
+  %1220 = add nsw i64 %1218, -1
+  %1221 = add nuw nsw i64 %1219, 2
+  %1222 = shl i64 %1219, 3
+  %1223 = add i64 %1222, %1356
+  %1224 = inttoptr i64 %1223 to ptr
+  %1225 = load i64, ptr %1224, align 8
+  %1226 = xor i64 %1225, -2960836687051489901
+  %1227 = add i64 %1357, %1222
+  %1228 = inttoptr i64 %1227 to ptr
+  %1229 = load i64, ptr %1228, align 8
+  %1230 = add nuw nsw i64 %1219, -7046029254386353131
+  %1231 = xor i64 %1229, %1230
+  %1232 = zext i64 %1226 to i128
+  %1233 = zext i64 %1231 to i128
+  %1234 = mul nuw i128 %1233, %1232
+  %1235 = lshr i128 %1234, 64
+  %1236 = xor i128 %1235, %1234
+  %1237 = trunc i128 %1236 to i64
+  %1238 = xor i64 %1217, %1237
+  %1239 = icmp samesign ugt i64 %1218, 1
+  br i1 %1239, label %1216, label %1204
+1240:
+  %1241 = icmp sgt i64 %454, 0
+  br i1 %1241, label %1358, label %1902
+1242:
+  %1243 = add nuw nsw i64 %1359, 1
+  %1244 = mul i64 %1275, -2960836687051489901
+  %1245 = lshr i64 %1244, 49
+  %1246 = and i64 %1245, %704
+  %1247 = shl nuw nsw i64 %1246, 5
+  %1248 = add nsw i64 %1247, %703
+  %1249 = shl i64 %1359, 3
+  %1250 = add i64 %1249, %702
+  %1251 = inttoptr i64 %1250 to ptr
+  store i64 %1248, ptr %1251, align 8
+  %1252 = icmp eq i64 %454, %1243
+  br i1 %1252, label %1277, label %1358
+1253:
+  %1254 = phi i64 [ -7046029254386353131, %1358 ], [ %1275, %1253 ]
+  %1255 = phi i64 [ 2, %1358 ], [ %1257, %1253 ]
+  %1256 = phi i64 [ 0, %1358 ], [ %1258, %1253 ]
+  %1257 = add nsw i64 %1255, -1
+  %1258 = add nuw nsw i64 %1256, 2
+  %1259 = shl i64 %1256, 3
+  %1260 = add i64 %1259, %1361
+  %1261 = inttoptr i64 %1260 to ptr
+  %1262 = load i64, ptr %1261, align 8
+  %1263 = xor i64 %1262, -2960836687051489901
+  %1264 = add i64 %1362, %1259
+  %1265 = inttoptr i64 %1264 to ptr
+  %1266 = load i64, ptr %1265, align 8
+  %1267 = add nuw nsw i64 %1256, -7046029254386353131
+  %1268 = xor i64 %1266, %1267
+  %1269 = zext i64 %1263 to i128
+  %1270 = zext i64 %1268 to i128
+  %1271 = mul nuw i128 %1270, %1269
+  %1272 = lshr i128 %1271, 64
+  %1273 = xor i128 %1272, %1271
+  %1274 = trunc i128 %1273 to i64
+  %1275 = xor i64 %1254, %1274
+  %1276 = icmp samesign ugt i64 %1255, 1
+  br i1 %1276, label %1253, label %1242
+1277:
+  %1278 = urem i64 %454, 60
+  %1279 = icmp ne i64 %1278, 0
+  %1280 = udiv i64 %454, 60
+  %1281 = zext i1 %1279 to i64
+  %1282 = add nuw nsw i64 %1280, %1281
+  %1283 = icmp eq i64 %1282, 0
+  br i1 %1283, label %1902, label %1363
+1284:
+  %1285 = icmp eq i64 %1394, 0
+  br i1 %1285, label %1349, label %1286
+1286:
+  %1287 = phi i64 [ %1325, %1294 ], [ %1364, %1284 ]
+  %1288 = phi i64 [ %1296, %1294 ], [ %1394, %1284 ]
+  %1289 = tail call i64 @llvm.cttz.i64(i64 %1288, i1 true)
+  %1290 = add nsw i64 %1289, %1366
+  %1291 = shl nsw i64 %1290, 5
+  %1292 = add nsw i64 %1291, %37
+  %1293 = add i64 %1292, 8
+  br label %1327
+1294:
+  %1295 = add nsw i64 %1288, -1
+  %1296 = and i64 %1295, %1288
+  %1297 = lshr i64 %1347, 32
+  %1298 = xor i64 %1297, %1347
+  %1299 = mul i64 %1298, -2960836687051489901
+  %1300 = lshr i64 %1299, 32
+  %1301 = xor i64 %1300, %1299
+  %1302 = mul i64 %1301, -2960836687051489901
+  %1303 = lshr i64 %1302, 32
+  %1304 = xor i64 %1303, %1302
+  %1305 = or i64 %1304, 4294967296
+  %1306 = shl i64 %1287, 3
+  %1307 = add i64 %1306, %701
+  %1308 = inttoptr i64 %1307 to ptr
+  store i64 %1305, ptr %1308, align 8
+  %1309 = lshr i64 %1305, %1201
+  %1310 = shl nsw i64 %1309, 6
+  %1311 = add nsw i64 %1310, %1194
+  %1312 = inttoptr i64 %1311 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1312, i32 0, i32 3, i32 1)
+  %1313 = shl nsw i64 %1287, 5
+  %1314 = add nsw i64 %1313, %37
+  %1315 = inttoptr i64 %1314 to ptr
+  %1316 = inttoptr i64 %1292 to ptr
+  %1317 = load <4 x i64>, ptr %1316, align 8
+  store <4 x i64> %1317, ptr %1315, align 8
+  %1318 = shl i64 %1290, 2
+  %1319 = add i64 %1318, %40
+  %1320 = inttoptr i64 %1319 to ptr
+  %1321 = load i32, ptr %1320, align 4
+  %1322 = shl i64 %1287, 2
+  %1323 = add i64 %1322, %40
+  %1324 = inttoptr i64 %1323 to ptr
+  store i32 %1321, ptr %1324, align 4
+  %1325 = add nsw i64 %1287, 1
+  %1326 = icmp eq i64 %1296, 0
+  br i1 %1326, label %1349, label %1286
+1327:
+  %1328 = phi i64 [ -7046029254386353131, %1286 ], [ %1347, %1327 ]
+  %1329 = phi i64 [ 2, %1286 ], [ %1331, %1327 ]
+  %1330 = phi i64 [ 0, %1286 ], [ %1332, %1327 ]
+  %1331 = add nsw i64 %1329, -1
+  %1332 = add nuw nsw i64 %1330, 2
+  %1333 = shl i64 %1330, 3
+  %1334 = add i64 %1333, %1292
+  %1335 = inttoptr i64 %1334 to ptr
+  %1336 = load i64, ptr %1335, align 8
+  %1337 = xor i64 %1336, -2960836687051489901
+  %1338 = add i64 %1293, %1333
+  %1339 = inttoptr i64 %1338 to ptr
+  %1340 = load i64, ptr %1339, align 8
+  %1341 = xor i64 %1340, %1328
+  %1342 = zext i64 %1337 to i128
+  %1343 = zext i64 %1341 to i128
+  %1344 = mul nuw i128 %1343, %1342
+  %1345 = lshr i128 %1344, 64
+  %1346 = xor i128 %1345, %1344
+  %1347 = trunc i128 %1346 to i64
+  %1348 = icmp samesign ugt i64 %1329, 1
+  br i1 %1348, label %1327, label %1294
+1349:
+  %1350 = phi i64 [ %1364, %1284 ], [ %1364, %1363 ], [ %1325, %1294 ]
+  %1351 = icmp sgt i64 %1365, 1
+  br i1 %1351, label %1363, label %1902
+1352:
+  %1353 = phi i64 [ %1205, %1204 ], [ %1202, %1200 ]
+  %1354 = phi i64 [ %1206, %1204 ], [ %699, %1200 ]
+  %1355 = shl nsw i64 %1354, 5
+  %1356 = add nsw i64 %1355, %1193
+  %1357 = add i64 %1356, 8
+  br label %1216
+1358:
+  %1359 = phi i64 [ %1243, %1242 ], [ 0, %1240 ]
+  %1360 = shl nsw i64 %1359, 5
+  %1361 = add nsw i64 %1360, %37
+  %1362 = add i64 %1361, 8
+  br label %1253
+1363:
+  %1364 = phi i64 [ %1350, %1349 ], [ 0, %1277 ]
+  %1365 = phi i64 [ %1367, %1349 ], [ %1282, %1277 ]
+  %1366 = phi i64 [ %1368, %1349 ], [ 0, %1277 ]
+  %1367 = add nsw i64 %1365, -1
+  %1368 = add i64 %1366, 60
+  %1369 = tail call i64 @llvm.smin.i64(i64 %1368, i64 %454)
+  %1370 = sub i64 %1369, %1366
+  %1371 = icmp slt i64 %1370, 1
+  br i1 %1371, label %1349, label %1372
+1372:
+  %1373 = phi i64 [ %1394, %1372 ], [ 0, %1363 ]
+  %1374 = phi i64 [ %1376, %1372 ], [ %1370, %1363 ]
+  %1375 = phi i64 [ %1377, %1372 ], [ %1366, %1363 ]
+  %1376 = add nsw i64 %1374, -1
+  %1377 = add i64 %1375, 1
+  %1378 = shl i64 %1375, 3
+  %1379 = add i64 %1378, %702
+  %1380 = inttoptr i64 %1379 to ptr
+  %1381 = load i64, ptr %1380, align 8
+  %1382 = shl nsw i64 %1375, 5
+  %1383 = add nsw i64 %1382, %37
+  %1384 = inttoptr i64 %1383 to ptr
+  %1385 = load <4 x i64>, ptr %1384, align 8
+  %1386 = inttoptr i64 %1381 to ptr
+  %1387 = load <4 x i64>, ptr %1386, align 8
+  %1388 = icmp ne <4 x i64> %1385, %1387
+  %1389 = bitcast <4 x i1> %1388 to i4
+  %1390 = icmp ne i4 %1389, 0
+  %1391 = zext i1 %1390 to i64
+  store <4 x i64> %1385, ptr %1386, align 8
+  %1392 = sub nsw i64 %1375, %1366
+  %1393 = shl nuw i64 %1391, %1392
+  %1394 = or i64 %1393, %1373
+  %1395 = icmp samesign ugt i64 %1374, 1
+  br i1 %1395, label %1372, label %1284
+1396:
+  %1397 = shl i64 %700, 3
+  %1398 = load i64, ptr %53, align 8
+  %1399 = load i64, ptr %74, align 8
+  %1400 = load i64, ptr %13, align 8
+  %1401 = icmp eq i64 %1400, 1
+  br i1 %1401, label %1402, label %1405
+1402:
+  %1403 = load i64, ptr %75, align 8
+  %1404 = sub nsw i64 64, %1403
+  br label %1405
+1405:
+  %1406 = phi i64 [ %1404, %1402 ], [ 63, %1396 ]
+  %1407 = sub i64 %456, %699
+  %1408 = icmp slt i64 %1407, 1
+  br i1 %1408, label %1467, label %1409
+1409:
+  %1410 = and i64 %700, 1
+  %1411 = icmp eq i64 %1410, 0
+  %1412 = add nsw i64 %1397, -8
+  %1413 = icmp slt i64 %700, 2
+  %1414 = add nsw i64 %700, -1
+  %1415 = and i64 %1414, -9223372036854775807
+  %1416 = icmp eq i64 %1415, 1
+  %1417 = lshr i64 %1414, 1
+  %1418 = zext i1 %1416 to i64
+  %1419 = add nuw nsw i64 %1417, %1418
+  %1420 = icmp sgt i64 %700, 3
+  %1421 = and i64 %700, 2
+  %1422 = icmp eq i64 %1421, 0
+  br label %1776
+1423:
+  %1424 = add i64 %1412, %1782
+  %1425 = inttoptr i64 %1424 to ptr
+  %1426 = load i64, ptr %1425, align 8
+  br label %1427
+1427:
+  %1428 = phi i64 [ %1426, %1423 ], [ -7046029254386353131, %1776 ]
+  br i1 %1413, label %1429, label %1441
+1429:
+  %1430 = mul i64 %1428, -2960836687051489901
+  %1431 = lshr i64 %1430, 49
+  %1432 = and i64 %1431, %704
+  %1433 = mul i64 %1432, %1397
+  %1434 = add nsw i64 %1433, %703
+  br label %1794
+1435:
+  %1436 = mul i64 %1465, -2960836687051489901
+  %1437 = lshr i64 %1436, 49
+  %1438 = and i64 %1437, %704
+  %1439 = mul i64 %1438, %1397
+  %1440 = add nsw i64 %1439, %703
+  br i1 %1420, label %1783, label %1794
+1441:
+  %1442 = add i64 %1782, 8
+  br label %1443
+1443:
+  %1444 = phi i64 [ %1428, %1441 ], [ %1465, %1443 ]
+  %1445 = phi i64 [ %1419, %1441 ], [ %1447, %1443 ]
+  %1446 = phi i64 [ 0, %1441 ], [ %1448, %1443 ]
+  %1447 = add nsw i64 %1445, -1
+  %1448 = add nuw i64 %1446, 2
+  %1449 = shl i64 %1446, 3
+  %1450 = add i64 %1449, %1782
+  %1451 = inttoptr i64 %1450 to ptr
+  %1452 = load i64, ptr %1451, align 8
+  %1453 = xor i64 %1452, -2960836687051489901
+  %1454 = add i64 %1442, %1449
+  %1455 = inttoptr i64 %1454 to ptr
+  %1456 = load i64, ptr %1455, align 8
+  %1457 = add i64 %1446, -7046029254386353131
+  %1458 = xor i64 %1456, %1457
+  %1459 = zext i64 %1453 to i128
+  %1460 = zext i64 %1458 to i128
+  %1461 = mul nuw i128 %1460, %1459
+  %1462 = lshr i128 %1461, 64
+  %1463 = xor i128 %1462, %1461
+  %1464 = trunc i128 %1463 to i64
+  %1465 = xor i64 %1444, %1464
+  %1466 = icmp sgt i64 %1445, 1
+  br i1 %1466, label %1443, label %1435
+1467:
+  %1468 = icmp sgt i64 %454, 0
+  br i1 %1468, label %1469, label %1902
+1469:
+  %1470 = and i64 %700, 1
+  %1471 = icmp eq i64 %1470, 0
+  %1472 = add nsw i64 %1397, -8
+  %1473 = icmp slt i64 %700, 2
+  %1474 = add nsw i64 %700, -1
+  %1475 = and i64 %1474, -9223372036854775807
+  %1476 = icmp eq i64 %1475, 1
+  %1477 = lshr i64 %1474, 1
+  %1478 = zext i1 %1476 to i64
+  %1479 = add nuw nsw i64 %1477, %1478
+  %1480 = icmp eq i64 %1479, 0
+  %1481 = select i1 %1473, i1 true, i1 %1480
+  br label %1816
+1482:
+  %1483 = add i64 %1820, %1472
+  %1484 = inttoptr i64 %1483 to ptr
+  %1485 = load i64, ptr %1484, align 8
+  br label %1486
+1486:
+  %1487 = phi i64 [ %1485, %1482 ], [ -7046029254386353131, %1816 ]
+  br i1 %1481, label %1488, label %1499
+1488:
+  %1489 = phi i64 [ %1487, %1486 ], [ %1523, %1501 ]
+  %1490 = mul i64 %1489, -2960836687051489901
+  %1491 = lshr i64 %1490, 49
+  %1492 = and i64 %1491, %704
+  %1493 = mul i64 %1492, %1397
+  %1494 = add nsw i64 %1493, %703
+  %1495 = shl i64 %1817, 3
+  %1496 = add i64 %1495, %702
+  %1497 = inttoptr i64 %1496 to ptr
+  store i64 %1494, ptr %1497, align 8
+  %1498 = icmp eq i64 %1818, %454
+  br i1 %1498, label %1525, label %1816
+1499:
+  %1500 = add i64 %1820, 8
+  br label %1501
+1501:
+  %1502 = phi i64 [ %1487, %1499 ], [ %1523, %1501 ]
+  %1503 = phi i64 [ %1479, %1499 ], [ %1505, %1501 ]
+  %1504 = phi i64 [ 0, %1499 ], [ %1506, %1501 ]
+  %1505 = add nsw i64 %1503, -1
+  %1506 = add nuw i64 %1504, 2
+  %1507 = shl i64 %1504, 3
+  %1508 = add i64 %1507, %1820
+  %1509 = inttoptr i64 %1508 to ptr
+  %1510 = load i64, ptr %1509, align 8
+  %1511 = xor i64 %1510, -2960836687051489901
+  %1512 = add i64 %1500, %1507
+  %1513 = inttoptr i64 %1512 to ptr
+  %1514 = load i64, ptr %1513, align 8
+  %1515 = add i64 %1504, -7046029254386353131
+  %1516 = xor i64 %1514, %1515
+  %1517 = zext i64 %1511 to i128
+  %1518 = zext i64 %1516 to i128
+  %1519 = mul nuw i128 %1518, %1517
+  %1520 = lshr i128 %1519, 64
+  %1521 = xor i128 %1520, %1519
+  %1522 = trunc i128 %1521 to i64
+  %1523 = xor i64 %1502, %1522
+  %1524 = icmp sgt i64 %1503, 1
+  br i1 %1524, label %1501, label %1488
+1525:
+  %1526 = urem i64 %454, 60
+  %1527 = icmp ne i64 %1526, 0
+  %1528 = udiv i64 %454, 60
+  %1529 = zext i1 %1527 to i64
+  %1530 = add nuw nsw i64 %1528, %1529
+  %1531 = icmp eq i64 %1530, 0
+  br i1 %1531, label %1902, label %1821
+1532:
+  %1533 = phi i64 [ 0, %1821 ], [ %1774, %1773 ]
+  %1534 = phi i64 [ %1530, %1821 ], [ %1536, %1773 ]
+  %1535 = phi i64 [ 0, %1821 ], [ %1537, %1773 ]
+  %1536 = add nsw i64 %1534, -1
+  %1537 = add i64 %1535, 60
+  %1538 = tail call i64 @llvm.smin.i64(i64 %1537, i64 %454)
+  %1539 = sub i64 %1538, %1535
+  %1540 = icmp slt i64 %1539, 1
+  br i1 %1540, label %1773, label %1838
+1541:
+  br i1 %1826, label %1597, label %1542
 1542:
-  br i1 %1827, label %1598, label %1543
-1543:
-  %1544 = phi i64 [ %1574, %1543 ], [ 0, %1542 ]
-  %1545 = phi i64 [ %1573, %1543 ], [ 0, %1542 ]
-  %1546 = shl nsw i64 %1544, 3
-  %1547 = add nsw i64 %1546, %1850
-  %1548 = add nsw i64 %1546, %1848
-  %1549 = inttoptr i64 %1547 to ptr
-  %1550 = load <4 x i64>, ptr %1549, align 8
-  %1551 = add i64 %1547, 32
-  %1552 = inttoptr i64 %1551 to ptr
-  %1553 = load <4 x i64>, ptr %1552, align 8
-  %1554 = add i64 %1547, 64
-  %1555 = inttoptr i64 %1554 to ptr
-  %1556 = load <4 x i64>, ptr %1555, align 8
-  %1557 = inttoptr i64 %1548 to ptr
-  %1558 = load <4 x i64>, ptr %1557, align 8
-  %1559 = add i64 %1548, 32
-  %1560 = inttoptr i64 %1559 to ptr
-  %1561 = load <4 x i64>, ptr %1560, align 8
-  %1562 = add i64 %1548, 64
-  %1563 = inttoptr i64 %1562 to ptr
-  %1564 = load <4 x i64>, ptr %1563, align 8
-  %1565 = icmp ne <4 x i64> %1550, %1558
-  %1566 = icmp ne <4 x i64> %1553, %1561
-  %1567 = or <4 x i1> %1565, %1566
-  %1568 = icmp ne <4 x i64> %1556, %1564
-  %1569 = or <4 x i1> %1567, %1568
-  %1570 = bitcast <4 x i1> %1569 to i4
-  %1571 = icmp ne i4 %1570, 0
-  %1572 = zext i1 %1571 to i64
-  %1573 = or i64 %1545, %1572
-  %1574 = add nuw nsw i64 %1544, 12
-  %1575 = icmp slt i64 %1574, %1826
-  br i1 %1575, label %1543, label %1598
+  %1543 = phi i64 [ %1573, %1542 ], [ 0, %1541 ]
+  %1544 = phi i64 [ %1572, %1542 ], [ 0, %1541 ]
+  %1545 = shl nsw i64 %1543, 3
+  %1546 = add nsw i64 %1545, %1849
+  %1547 = add nsw i64 %1545, %1847
+  %1548 = inttoptr i64 %1546 to ptr
+  %1549 = load <4 x i64>, ptr %1548, align 8
+  %1550 = add i64 %1546, 32
+  %1551 = inttoptr i64 %1550 to ptr
+  %1552 = load <4 x i64>, ptr %1551, align 8
+  %1553 = add i64 %1546, 64
+  %1554 = inttoptr i64 %1553 to ptr
+  %1555 = load <4 x i64>, ptr %1554, align 8
+  %1556 = inttoptr i64 %1547 to ptr
+  %1557 = load <4 x i64>, ptr %1556, align 8
+  %1558 = add i64 %1547, 32
+  %1559 = inttoptr i64 %1558 to ptr
+  %1560 = load <4 x i64>, ptr %1559, align 8
+  %1561 = add i64 %1547, 64
+  %1562 = inttoptr i64 %1561 to ptr
+  %1563 = load <4 x i64>, ptr %1562, align 8
+  %1564 = icmp ne <4 x i64> %1549, %1557
+  %1565 = icmp ne <4 x i64> %1552, %1560
+  %1566 = or <4 x i1> %1564, %1565
+  %1567 = icmp ne <4 x i64> %1555, %1563
+  %1568 = or <4 x i1> %1566, %1567
+  %1569 = bitcast <4 x i1> %1568 to i4
+  %1570 = icmp ne i4 %1569, 0
+  %1571 = zext i1 %1570 to i64
+  %1572 = or i64 %1544, %1571
+  %1573 = add nuw nsw i64 %1543, 12
+  %1574 = icmp slt i64 %1573, %1825
+  br i1 %1574, label %1542, label %1597
+1575:
+  br i1 %1824, label %1584, label %1576
 1576:
-  br i1 %1825, label %1585, label %1577
-1577:
-  %1578 = inttoptr i64 %1850 to ptr
-  %1579 = load <2 x i64>, ptr %1578, align 8
-  %1580 = inttoptr i64 %1848 to ptr
-  %1581 = load <2 x i64>, ptr %1580, align 8
-  %1582 = icmp ne <2 x i64> %1579, %1581
-  %1583 = bitcast <2 x i1> %1582 to i2
-  %1584 = zext i2 %1583 to i64
-  br label %1585
-1585:
-  %1586 = phi i64 [ 16, %1577 ], [ 0, %1576 ]
-  %1587 = phi i64 [ %1584, %1577 ], [ 0, %1576 ]
-  br i1 %1472, label %1639, label %1588
-1588:
-  %1589 = add i64 %1586, %1850
-  %1590 = inttoptr i64 %1589 to ptr
-  %1591 = load i64, ptr %1590, align 8
-  %1592 = add i64 %1586, %1848
-  %1593 = inttoptr i64 %1592 to ptr
-  %1594 = load i64, ptr %1593, align 8
-  %1595 = icmp ne i64 %1591, %1594
-  %1596 = zext i1 %1595 to i64
-  %1597 = or i64 %1587, %1596
-  br label %1639
-1598:
-  %1599 = phi i64 [ 0, %1542 ], [ %1573, %1543 ]
-  %1600 = add nsw i64 %1850, %1828
-  %1601 = add nsw i64 %1848, %1828
-  %1602 = inttoptr i64 %1600 to ptr
-  %1603 = load <4 x i64>, ptr %1602, align 8
-  %1604 = add i64 %1600, %1832
-  %1605 = inttoptr i64 %1604 to ptr
-  %1606 = load <4 x i64>, ptr %1605, align 8
-  %1607 = add i64 %1600, %1833
-  %1608 = inttoptr i64 %1607 to ptr
-  %1609 = load <4 x i64>, ptr %1608, align 8
-  %1610 = inttoptr i64 %1601 to ptr
-  %1611 = load <4 x i64>, ptr %1610, align 8
-  %1612 = add i64 %1601, %1832
-  %1613 = inttoptr i64 %1612 to ptr
-  %1614 = load <4 x i64>, ptr %1613, align 8
-  %1615 = add i64 %1601, %1833
-  %1616 = inttoptr i64 %1615 to ptr
-  %1617 = load <4 x i64>, ptr %1616, align 8
-  br label %1618
-1618:
-  %1619 = phi i64 [ 0, %1598 ], [ %1626, %1618 ]
-  %1620 = shl nsw i64 %1619, 3
-  %1621 = add nsw i64 %1620, %1850
-  %1622 = add nsw i64 %1620, %1848
-  %1623 = inttoptr i64 %1622 to ptr
-  %1624 = inttoptr i64 %1621 to ptr
-  %1625 = load <4 x i64>, ptr %1624, align 8
-  store <4 x i64> %1625, ptr %1623, align 8
-  %1626 = add nuw nsw i64 %1619, 4
-  %1627 = add nuw nsw i64 %1619, 8
-  %1628 = icmp sgt i64 %1627, %701
-  br i1 %1628, label %1629, label %1618
-1629:
-  %1630 = icmp ne <4 x i64> %1603, %1611
-  %1631 = icmp ne <4 x i64> %1606, %1614
-  %1632 = or <4 x i1> %1630, %1631
-  %1633 = icmp ne <4 x i64> %1609, %1617
-  %1634 = or <4 x i1> %1632, %1633
-  %1635 = bitcast <4 x i1> %1634 to i4
-  %1636 = icmp ne i4 %1635, 0
-  %1637 = zext i1 %1636 to i64
-  %1638 = or i64 %1599, %1637
-  br label %1639
-1639:
-  %1640 = phi i64 [ %1597, %1588 ], [ %1587, %1585 ], [ %1638, %1629 ]
-  %1641 = phi i64 [ 0, %1588 ], [ 0, %1585 ], [ %1626, %1629 ]
-  %1642 = icmp ne i64 %1640, 0
-  %1643 = zext i1 %1642 to i64
-  br i1 %1825, label %1652, label %1644
-1644:
-  %1645 = shl nsw i64 %1641, 3
-  %1646 = add nsw i64 %1645, %1850
-  %1647 = add nsw i64 %1645, %1848
-  %1648 = inttoptr i64 %1647 to ptr
-  %1649 = inttoptr i64 %1646 to ptr
-  %1650 = load <2 x i64>, ptr %1649, align 8
-  store <2 x i64> %1650, ptr %1648, align 8
-  %1651 = add nsw i64 %1641, 2
-  br label %1652
-1652:
-  %1653 = phi i64 [ %1651, %1644 ], [ %1641, %1639 ]
-  br i1 %1472, label %1661, label %1654
-1654:
-  %1655 = shl i64 %1653, 3
-  %1656 = add i64 %1655, %1850
-  %1657 = inttoptr i64 %1656 to ptr
-  %1658 = load i64, ptr %1657, align 8
-  %1659 = add i64 %1655, %1848
-  %1660 = inttoptr i64 %1659 to ptr
-  store i64 %1658, ptr %1660, align 8
-  br label %1661
-1661:
-  %1662 = sub nsw i64 %1842, %1536
-  %1663 = shl nuw i64 %1643, %1662
-  %1664 = or i64 %1663, %1840
-  %1665 = icmp samesign ugt i64 %1841, 1
-  br i1 %1665, label %1839, label %1666
-1666:
-  %1667 = icmp eq i64 %1664, 0
-  br i1 %1667, label %1774, label %1668
-1668:
-  %1669 = phi i64 [ %1901, %1893 ], [ %1534, %1666 ]
-  %1670 = phi i64 [ %1674, %1893 ], [ %1664, %1666 ]
-  %1671 = tail call i64 @llvm.cttz.i64(i64 %1670, i1 true)
-  %1672 = add nsw i64 %1671, %1536
-  %1673 = add nsw i64 %1670, -1
-  %1674 = and i64 %1673, %1670
-  %1675 = mul nsw i64 %1672, %1398
-  %1676 = add nsw i64 %1675, %37
-  br i1 %1834, label %1678, label %1677
+  %1577 = inttoptr i64 %1849 to ptr
+  %1578 = load <2 x i64>, ptr %1577, align 8
+  %1579 = inttoptr i64 %1847 to ptr
+  %1580 = load <2 x i64>, ptr %1579, align 8
+  %1581 = icmp ne <2 x i64> %1578, %1580
+  %1582 = bitcast <2 x i1> %1581 to i2
+  %1583 = zext i2 %1582 to i64
+  br label %1584
+1584:
+  %1585 = phi i64 [ 16, %1576 ], [ 0, %1575 ]
+  %1586 = phi i64 [ %1583, %1576 ], [ 0, %1575 ]
+  br i1 %1471, label %1638, label %1587
+1587:
+  %1588 = add i64 %1585, %1849
+  %1589 = inttoptr i64 %1588 to ptr
+  %1590 = load i64, ptr %1589, align 8
+  %1591 = add i64 %1585, %1847
+  %1592 = inttoptr i64 %1591 to ptr
+  %1593 = load i64, ptr %1592, align 8
+  %1594 = icmp ne i64 %1590, %1593
+  %1595 = zext i1 %1594 to i64
+  %1596 = or i64 %1586, %1595
+  br label %1638
+1597:
+  %1598 = phi i64 [ 0, %1541 ], [ %1572, %1542 ]
+  %1599 = add nsw i64 %1849, %1827
+  %1600 = add nsw i64 %1847, %1827
+  %1601 = inttoptr i64 %1599 to ptr
+  %1602 = load <4 x i64>, ptr %1601, align 8
+  %1603 = add i64 %1599, %1831
+  %1604 = inttoptr i64 %1603 to ptr
+  %1605 = load <4 x i64>, ptr %1604, align 8
+  %1606 = add i64 %1599, %1832
+  %1607 = inttoptr i64 %1606 to ptr
+  %1608 = load <4 x i64>, ptr %1607, align 8
+  %1609 = inttoptr i64 %1600 to ptr
+  %1610 = load <4 x i64>, ptr %1609, align 8
+  %1611 = add i64 %1600, %1831
+  %1612 = inttoptr i64 %1611 to ptr
+  %1613 = load <4 x i64>, ptr %1612, align 8
+  %1614 = add i64 %1600, %1832
+  %1615 = inttoptr i64 %1614 to ptr
+  %1616 = load <4 x i64>, ptr %1615, align 8
+  br label %1617
+1617:
+  %1618 = phi i64 [ 0, %1597 ], [ %1625, %1617 ]
+  %1619 = shl nsw i64 %1618, 3
+  %1620 = add nsw i64 %1619, %1849
+  %1621 = add nsw i64 %1619, %1847
+  %1622 = inttoptr i64 %1621 to ptr
+  %1623 = inttoptr i64 %1620 to ptr
+  %1624 = load <4 x i64>, ptr %1623, align 8
+  store <4 x i64> %1624, ptr %1622, align 8
+  %1625 = add nuw nsw i64 %1618, 4
+  %1626 = add nuw nsw i64 %1618, 8
+  %1627 = icmp sgt i64 %1626, %700
+  br i1 %1627, label %1628, label %1617
+1628:
+  %1629 = icmp ne <4 x i64> %1602, %1610
+  %1630 = icmp ne <4 x i64> %1605, %1613
+  %1631 = or <4 x i1> %1629, %1630
+  %1632 = icmp ne <4 x i64> %1608, %1616
+  %1633 = or <4 x i1> %1631, %1632
+  %1634 = bitcast <4 x i1> %1633 to i4
+  %1635 = icmp ne i4 %1634, 0
+  %1636 = zext i1 %1635 to i64
+  %1637 = or i64 %1598, %1636
+  br label %1638
+1638:
+  %1639 = phi i64 [ %1596, %1587 ], [ %1586, %1584 ], [ %1637, %1628 ]
+  %1640 = phi i64 [ 0, %1587 ], [ 0, %1584 ], [ %1625, %1628 ]
+  %1641 = icmp ne i64 %1639, 0
+  %1642 = zext i1 %1641 to i64
+  br i1 %1824, label %1651, label %1643
+1643:
+  %1644 = shl nsw i64 %1640, 3
+  %1645 = add nsw i64 %1644, %1849
+  %1646 = add nsw i64 %1644, %1847
+  %1647 = inttoptr i64 %1646 to ptr
+  %1648 = inttoptr i64 %1645 to ptr
+  %1649 = load <2 x i64>, ptr %1648, align 8
+  store <2 x i64> %1649, ptr %1647, align 8
+  %1650 = add nsw i64 %1640, 2
+  br label %1651
+1651:
+  %1652 = phi i64 [ %1650, %1643 ], [ %1640, %1638 ]
+  br i1 %1471, label %1660, label %1653
+1653:
+  %1654 = shl i64 %1652, 3
+  %1655 = add i64 %1654, %1849
+  %1656 = inttoptr i64 %1655 to ptr
+  %1657 = load i64, ptr %1656, align 8
+  %1658 = add i64 %1654, %1847
+  %1659 = inttoptr i64 %1658 to ptr
+  store i64 %1657, ptr %1659, align 8
+  br label %1660
+1660:
+  %1661 = sub nsw i64 %1841, %1535
+  %1662 = shl nuw i64 %1642, %1661
+  %1663 = or i64 %1662, %1839
+  %1664 = icmp samesign ugt i64 %1840, 1
+  br i1 %1664, label %1838, label %1665
+1665:
+  %1666 = icmp eq i64 %1663, 0
+  br i1 %1666, label %1773, label %1667
+1667:
+  %1668 = phi i64 [ %1900, %1892 ], [ %1533, %1665 ]
+  %1669 = phi i64 [ %1673, %1892 ], [ %1663, %1665 ]
+  %1670 = tail call i64 @llvm.cttz.i64(i64 %1669, i1 true)
+  %1671 = add nsw i64 %1670, %1535
+  %1672 = add nsw i64 %1669, -1
+  %1673 = and i64 %1672, %1669
+  %1674 = mul nsw i64 %1671, %1397
+  %1675 = add nsw i64 %1674, %37
+  br i1 %1833, label %1677, label %1676
+1676:
+  br i1 %1471, label %1763, label %1758
 1677:
-  br i1 %1472, label %1764, label %1759
+  br i1 %1826, label %1720, label %1678
 1678:
-  br i1 %1827, label %1721, label %1679
-1679:
-  %1680 = phi i64 [ %1719, %1679 ], [ 0, %1678 ]
-  %1681 = phi i64 [ %1718, %1679 ], [ -7046029254386353131, %1678 ]
-  %1682 = shl nsw i64 %1680, 3
-  %1683 = add nsw i64 %1682, %1676
-  %1684 = inttoptr i64 %1683 to ptr
-  %1685 = load <8 x i32>, ptr %1684, align 8
-  %1686 = add i64 %1683, 32
-  %1687 = inttoptr i64 %1686 to ptr
-  %1688 = load <8 x i32>, ptr %1687, align 8
-  %1689 = add i64 %1683, 64
-  %1690 = inttoptr i64 %1689 to ptr
-  %1691 = load <8 x i32>, ptr %1690, align 8
-  %1692 = add <8 x i32> %1685, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %1693 = bitcast <8 x i32> %1692 to <4 x i64>
-  %1694 = bitcast <8 x i32> %1692 to <4 x i64>
-  %1695 = and <4 x i64> %1694, splat (i64 4294967295)
-  %1696 = lshr <4 x i64> %1693, splat (i64 32)
-  %1697 = mul nuw <4 x i64> %1695, %1696
-  %1698 = add <8 x i32> %1688, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %1699 = bitcast <8 x i32> %1698 to <4 x i64>
-  %1700 = bitcast <8 x i32> %1698 to <4 x i64>
-  %1701 = and <4 x i64> %1700, splat (i64 4294967295)
-  %1702 = lshr <4 x i64> %1699, splat (i64 32)
-  %1703 = mul nuw <4 x i64> %1701, %1702
-  %1704 = add <8 x i32> %1691, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %1705 = bitcast <8 x i32> %1704 to <4 x i64>
-  %1706 = bitcast <8 x i32> %1704 to <4 x i64>
-  %1707 = and <4 x i64> %1706, splat (i64 4294967295)
-  %1708 = lshr <4 x i64> %1705, splat (i64 32)
-  %1709 = mul nuw <4 x i64> %1707, %1708
-  %1710 = add <4 x i64> %1703, %1697
-  %1711 = add <4 x i64> %1710, %1709
-  %1712 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %1711)
-  %1713 = xor i64 %1712, %1681
-  %1714 = zext i64 %1713 to i128
-  %1715 = mul nuw i128 %1714, 15485907386658061715
-  %1716 = lshr i128 %1715, 64
-  %1717 = xor i128 %1716, %1715
-  %1718 = trunc i128 %1717 to i64
-  %1719 = add nuw nsw i64 %1680, 12
-  %1720 = icmp slt i64 %1719, %1826
-  br i1 %1720, label %1679, label %1721
-1721:
-  %1722 = phi i64 [ -7046029254386353131, %1678 ], [ %1718, %1679 ]
-  %1723 = add nsw i64 %1676, %1828
-  %1724 = inttoptr i64 %1723 to ptr
-  %1725 = load <8 x i32>, ptr %1724, align 8
-  %1726 = add i64 %1837, %1723
-  %1727 = inttoptr i64 %1726 to ptr
-  %1728 = load <8 x i32>, ptr %1727, align 8
-  %1729 = add i64 %1838, %1676
-  %1730 = inttoptr i64 %1729 to ptr
-  %1731 = load <8 x i32>, ptr %1730, align 8
-  %1732 = add <8 x i32> %1725, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %1733 = bitcast <8 x i32> %1732 to <4 x i64>
-  %1734 = bitcast <8 x i32> %1732 to <4 x i64>
-  %1735 = and <4 x i64> %1734, splat (i64 4294967295)
-  %1736 = lshr <4 x i64> %1733, splat (i64 32)
-  %1737 = mul nuw <4 x i64> %1735, %1736
-  %1738 = add <8 x i32> %1728, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %1739 = bitcast <8 x i32> %1738 to <4 x i64>
-  %1740 = bitcast <8 x i32> %1738 to <4 x i64>
-  %1741 = and <4 x i64> %1740, splat (i64 4294967295)
-  %1742 = lshr <4 x i64> %1739, splat (i64 32)
-  %1743 = mul nuw <4 x i64> %1741, %1742
-  %1744 = add <8 x i32> %1731, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %1745 = bitcast <8 x i32> %1744 to <4 x i64>
-  %1746 = bitcast <8 x i32> %1744 to <4 x i64>
-  %1747 = and <4 x i64> %1746, splat (i64 4294967295)
-  %1748 = lshr <4 x i64> %1745, splat (i64 32)
-  %1749 = mul nuw <4 x i64> %1747, %1748
-  %1750 = add <4 x i64> %1743, %1737
-  %1751 = add <4 x i64> %1750, %1749
-  %1752 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %1751)
-  %1753 = xor i64 %1752, %1722
-  %1754 = zext i64 %1753 to i128
-  %1755 = mul nuw i128 %1754, 15485907386658061715
-  %1756 = lshr i128 %1755, 64
-  %1757 = xor i128 %1756, %1755
-  %1758 = trunc i128 %1757 to i64
-  br label %1851
-1759:
-  %1760 = add i64 %1676, %1473
-  %1761 = inttoptr i64 %1760 to ptr
-  %1762 = load i64, ptr %1761, align 8
-  %1763 = xor i64 %1762, -7046029254386353131
-  br label %1764
-1764:
-  %1765 = phi i64 [ %1763, %1759 ], [ -7046029254386353131, %1677 ]
-  %1766 = lshr i64 %1765, 32
-  %1767 = xor i64 %1766, %1765
-  %1768 = mul i64 %1767, -2960836687051489901
-  %1769 = lshr i64 %1768, 32
-  %1770 = xor i64 %1769, %1768
-  %1771 = mul i64 %1770, -2960836687051489901
-  %1772 = lshr i64 %1771, 32
-  %1773 = xor i64 %1772, %1771
-  br label %1851
-1774:
-  %1775 = phi i64 [ %1534, %1666 ], [ %1534, %1533 ], [ %1901, %1893 ]
-  %1776 = icmp sgt i64 %1535, 1
-  br i1 %1776, label %1533, label %1903
-1777:
-  %1778 = phi i64 [ %1408, %1410 ], [ %1780, %1815 ]
-  %1779 = phi i64 [ %700, %1410 ], [ %1781, %1815 ]
-  %1780 = add nsw i64 %1778, -1
-  %1781 = add i64 %1779, 1
-  %1782 = mul nsw i64 %1779, %1398
-  %1783 = add nsw i64 %1782, %1399
-  br i1 %1412, label %1428, label %1424
-1784:
-  %1785 = phi i64 [ %1792, %1784 ], [ 0, %1436 ]
-  %1786 = shl nsw i64 %1785, 3
-  %1787 = add nsw i64 %1786, %1783
-  %1788 = add nsw i64 %1786, %1441
-  %1789 = inttoptr i64 %1788 to ptr
-  %1790 = inttoptr i64 %1787 to ptr
-  %1791 = load <4 x i64>, ptr %1790, align 8
-  store <4 x i64> %1791, ptr %1789, align 8
-  %1792 = add nuw nsw i64 %1785, 4
-  %1793 = add nuw nsw i64 %1785, 8
-  %1794 = icmp sgt i64 %1793, %701
-  br i1 %1794, label %1795, label %1784
-1795:
-  %1796 = phi i64 [ %1441, %1436 ], [ %1435, %1430 ], [ %1441, %1784 ]
-  %1797 = phi i64 [ 0, %1436 ], [ 0, %1430 ], [ %1792, %1784 ]
-  br i1 %1423, label %1806, label %1798
-1798:
-  %1799 = shl nsw i64 %1797, 3
-  %1800 = add nsw i64 %1799, %1783
-  %1801 = add nsw i64 %1799, %1796
-  %1802 = inttoptr i64 %1801 to ptr
-  %1803 = inttoptr i64 %1800 to ptr
-  %1804 = load <2 x i64>, ptr %1803, align 8
-  store <2 x i64> %1804, ptr %1802, align 8
-  %1805 = add nsw i64 %1797, 2
-  br label %1806
-1806:
-  %1807 = phi i64 [ %1805, %1798 ], [ %1797, %1795 ]
-  br i1 %1412, label %1815, label %1808
-1808:
-  %1809 = shl i64 %1807, 3
-  %1810 = add i64 %1809, %1783
-  %1811 = inttoptr i64 %1810 to ptr
-  %1812 = load i64, ptr %1811, align 8
-  %1813 = add i64 %1809, %1796
-  %1814 = inttoptr i64 %1813 to ptr
-  store i64 %1812, ptr %1814, align 8
-  br label %1815
-1815:
-  %1816 = icmp samesign ugt i64 %1778, 1
-  br i1 %1816, label %1777, label %1468
-1817:
-  %1818 = phi i64 [ 0, %1470 ], [ %1819, %1489 ]
-  %1819 = add nuw nsw i64 %1818, 1
-  %1820 = mul nsw i64 %1818, %1398
-  %1821 = add nsw i64 %1820, %37
-  br i1 %1472, label %1487, label %1483
-1822:
-  %1823 = icmp sgt i64 %701, 3
-  %1824 = and i64 %701, 2
-  %1825 = icmp eq i64 %1824, 0
-  %1826 = tail call i64 @llvm.usub.sat.i64(i64 %701, i64 12)
-  %1827 = icmp ult i64 %701, 13
-  %1828 = shl nsw i64 %1826, 3
-  %1829 = sub nsw i64 %701, %1826
-  %1830 = add nsw i64 %1829, -4
-  %1831 = shl i64 %1830, 2
-  %1832 = and i64 %1831, -8
-  %1833 = shl i64 %1830, 3
-  %1834 = icmp sgt i64 %701, 4
-  %1835 = shl i64 %1829, 2
-  %1836 = and i64 %1835, -8
-  %1837 = add i64 %1836, -16
-  %1838 = add i64 %1398, -32
-  br label %1533
-1839:
-  %1840 = phi i64 [ %1664, %1661 ], [ 0, %1533 ]
-  %1841 = phi i64 [ %1843, %1661 ], [ %1540, %1533 ]
-  %1842 = phi i64 [ %1844, %1661 ], [ %1536, %1533 ]
-  %1843 = add nsw i64 %1841, -1
-  %1844 = add i64 %1842, 1
-  %1845 = shl i64 %1842, 3
-  %1846 = add i64 %1845, %703
-  %1847 = inttoptr i64 %1846 to ptr
-  %1848 = load i64, ptr %1847, align 8
-  %1849 = mul nsw i64 %1842, %1398
-  %1850 = add nsw i64 %1849, %37
-  br i1 %1823, label %1542, label %1576
-1851:
-  %1852 = phi i64 [ %1758, %1721 ], [ %1773, %1764 ]
-  %1853 = or i64 %1852, 4294967296
-  %1854 = shl i64 %1669, 3
-  %1855 = add i64 %1854, %702
-  %1856 = inttoptr i64 %1855 to ptr
-  store i64 %1853, ptr %1856, align 8
-  %1857 = lshr i64 %1853, %1407
-  %1858 = shl nsw i64 %1857, 6
-  %1859 = add nsw i64 %1858, %1400
-  %1860 = inttoptr i64 %1859 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1860, i32 0, i32 3, i32 1)
-  %1861 = mul nsw i64 %1669, %1398
-  %1862 = add nsw i64 %1861, %37
-  br i1 %1823, label %1863, label %1874
-1863:
-  %1864 = phi i64 [ %1871, %1863 ], [ 0, %1851 ]
-  %1865 = shl nsw i64 %1864, 3
-  %1866 = add nsw i64 %1865, %1676
-  %1867 = add nsw i64 %1865, %1862
-  %1868 = inttoptr i64 %1867 to ptr
-  %1869 = inttoptr i64 %1866 to ptr
-  %1870 = load <4 x i64>, ptr %1869, align 8
-  store <4 x i64> %1870, ptr %1868, align 8
-  %1871 = add nuw nsw i64 %1864, 4
-  %1872 = add nuw nsw i64 %1864, 8
-  %1873 = icmp sgt i64 %1872, %701
-  br i1 %1873, label %1874, label %1863
-1874:
-  %1875 = phi i64 [ 0, %1851 ], [ %1871, %1863 ]
-  br i1 %1825, label %1884, label %1876
-1876:
-  %1877 = shl nsw i64 %1875, 3
-  %1878 = add nsw i64 %1877, %1676
-  %1879 = add nsw i64 %1877, %1862
-  %1880 = inttoptr i64 %1879 to ptr
-  %1881 = inttoptr i64 %1878 to ptr
-  %1882 = load <2 x i64>, ptr %1881, align 8
-  store <2 x i64> %1882, ptr %1880, align 8
-  %1883 = add nsw i64 %1875, 2
-  br label %1884
-1884:
-  %1885 = phi i64 [ %1883, %1876 ], [ %1875, %1874 ]
-  br i1 %1472, label %1893, label %1886
-1886:
-  %1887 = shl i64 %1885, 3
-  %1888 = add i64 %1887, %1676
-  %1889 = inttoptr i64 %1888 to ptr
-  %1890 = load i64, ptr %1889, align 8
-  %1891 = add i64 %1887, %1862
-  %1892 = inttoptr i64 %1891 to ptr
-  store i64 %1890, ptr %1892, align 8
-  br label %1893
-1893:
-  %1894 = shl i64 %1672, 2
-  %1895 = add i64 %1894, %40
-  %1896 = inttoptr i64 %1895 to ptr
-  %1897 = load i32, ptr %1896, align 4
-  %1898 = shl i64 %1669, 2
-  %1899 = add i64 %1898, %40
-  %1900 = inttoptr i64 %1899 to ptr
-  store i32 %1897, ptr %1900, align 4
-  %1901 = add nsw i64 %1669, 1
-  %1902 = icmp eq i64 %1674, 0
-  br i1 %1902, label %1774, label %1668
-1903:
-  %1904 = phi i64 [ 0, %1468 ], [ %1075, %1074 ], [ %455, %468 ], [ %901, %900 ], [ %455, %680 ], [ 0, %796 ], [ 0, %718 ], [ 0, %960 ], [ 0, %845 ], [ 0, %1143 ], [ 0, %1012 ], [ 0, %1278 ], [ 0, %1241 ], [ %455, %474 ], [ 0, %1526 ], [ %1775, %1774 ], [ %763, %762 ], [ %1351, %1350 ]
-  br i1 %50, label %1905, label %2007
-1905:
-  %1906 = load i64, ptr %0, align 8
-  %1907 = load i64, ptr %71, align 8
-  %1908 = load i64, ptr %32, align 8
-  %1909 = load i64, ptr %13, align 8
-  %1910 = load i64, ptr %11, align 8
-  %1911 = mul nsw i64 %1910, 24
-  %1912 = add nsw i64 %1911, %1908
-  %1913 = inttoptr i64 %1912 to ptr
-  %1914 = load i64, ptr %1913, align 8
-  %1915 = add i64 %1912, 8
-  %1916 = inttoptr i64 %1915 to ptr
-  %1917 = load i64, ptr %1916, align 8
-  %1918 = icmp slt i64 %1904, 1
-  %1919 = add i64 %1912, 16
-  %1920 = inttoptr i64 %1919 to ptr
-  br i1 %1918, label %2005, label %1921
-1921:
-  %1922 = shl nsw i64 %1906, 3
-  %1923 = icmp sgt i64 %1906, 3
-  %1924 = and i64 %1906, 2
-  %1925 = icmp eq i64 %1924, 0
-  %1926 = and i64 %1906, 1
-  %1927 = icmp eq i64 %1926, 0
-  br label %1928
-1928:
-  %1929 = phi i64 [ 0, %1921 ], [ %1930, %1992 ]
-  %1930 = add nuw nsw i64 %1929, 1
-  %1931 = shl i64 %1929, 3
-  %1932 = add i64 %1931, %1907
-  %1933 = inttoptr i64 %1932 to ptr
-  %1934 = load i64, ptr %1933, align 8
-  %1935 = and i64 %1934, 4294967295
-  %1936 = mul i64 %1935, %1909
-  %1937 = lshr i64 %1936, 32
-  %1938 = mul nuw nsw i64 %1937, 24
-  %1939 = add nsw i64 %1938, %1908
-  %1940 = add i64 %1939, 16
-  %1941 = inttoptr i64 %1940 to ptr
-  %1942 = load i64, ptr %1941, align 8
-  %1943 = load i64, ptr %1920, align 8
-  %1944 = shl i64 %1943, 3
-  %1945 = add i64 %1944, %1907
-  %1946 = inttoptr i64 %1945 to ptr
-  store i64 %1934, ptr %1946, align 8
-  %1947 = load i64, ptr %75, align 8
-  %1948 = sub nsw i64 64, %1947
-  %1949 = lshr i64 %1934, %1948
-  %1950 = shl nsw i64 %1949, 6
-  %1951 = load i64, ptr %74, align 8
-  %1952 = icmp eq i64 %1937, %1910
-  %1953 = select i1 %1952, i64 %1950, i64 0
-  %1954 = add nsw i64 %1953, %1951
-  %1955 = inttoptr i64 %1954 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1955, i32 0, i32 3, i32 1)
-  %1956 = mul nsw i64 %1931, %1906
-  %1957 = add nsw i64 %1956, %1914
-  %1958 = inttoptr i64 %1939 to ptr
-  %1959 = load i64, ptr %1958, align 8
-  %1960 = mul nsw i64 %1922, %1942
-  %1961 = add nsw i64 %1959, %1960
-  br i1 %1923, label %1962, label %1973
-1962:
-  %1963 = phi i64 [ %1970, %1962 ], [ 0, %1928 ]
-  %1964 = shl nsw i64 %1963, 3
-  %1965 = add nsw i64 %1964, %1957
-  %1966 = add nsw i64 %1964, %1961
-  %1967 = inttoptr i64 %1966 to ptr
-  %1968 = inttoptr i64 %1965 to ptr
-  %1969 = load <4 x i64>, ptr %1968, align 8
-  store <4 x i64> %1969, ptr %1967, align 8
-  %1970 = add nuw nsw i64 %1963, 4
-  %1971 = add nuw nsw i64 %1963, 8
-  %1972 = icmp sgt i64 %1971, %1906
-  br i1 %1972, label %1973, label %1962
-1973:
-  %1974 = phi i64 [ 0, %1928 ], [ %1970, %1962 ]
-  br i1 %1925, label %1983, label %1975
-1975:
-  %1976 = shl nsw i64 %1974, 3
-  %1977 = add nsw i64 %1976, %1957
-  %1978 = add nsw i64 %1976, %1961
-  %1979 = inttoptr i64 %1978 to ptr
-  %1980 = inttoptr i64 %1977 to ptr
-  %1981 = load <2 x i64>, ptr %1980, align 8
-  store <2 x i64> %1981, ptr %1979, align 8
-  %1982 = add nsw i64 %1974, 2
-  br label %1983
-1983:
-  %1984 = phi i64 [ %1982, %1975 ], [ %1974, %1973 ]
-  br i1 %1927, label %1992, label %1985
-1985:
-  %1986 = shl i64 %1984, 3
-  %1987 = add i64 %1986, %1957
-  %1988 = inttoptr i64 %1987 to ptr
-  %1989 = load i64, ptr %1988, align 8
-  %1990 = add i64 %1986, %1961
-  %1991 = inttoptr i64 %1990 to ptr
-  store i64 %1989, ptr %1991, align 8
-  br label %1992
-1992:
-  %1993 = add i64 %1939, 8
-  %1994 = inttoptr i64 %1993 to ptr
-  %1995 = load i64, ptr %1994, align 8
-  %1996 = shl i64 %1929, 2
-  %1997 = add i64 %1996, %1917
-  %1998 = inttoptr i64 %1997 to ptr
-  %1999 = load i32, ptr %1998, align 4
-  %2000 = shl i64 %1942, 2
-  %2001 = add i64 %1995, %2000
-  %2002 = inttoptr i64 %2001 to ptr
-  store i32 %1999, ptr %2002, align 4
-  %2003 = add nsw i64 %1942, 1
-  store i64 %2003, ptr %1941, align 8
-  %2004 = icmp eq i64 %1930, %1904
-  br i1 %2004, label %2005, label %1928
-2005:
-  %2006 = load i64, ptr %1920, align 8
-  store i64 0, ptr %1920, align 8
-  br label %2007
-2007:
-  %2008 = phi i64 [ %2006, %2005 ], [ %1904, %1903 ]
+  %1679 = phi i64 [ %1718, %1678 ], [ 0, %1677 ]
+  %1680 = phi i64 [ %1717, %1678 ], [ -7046029254386353131, %1677 ]
+  %1681 = shl nsw i64 %1679, 3
+  %1682 = add nsw i64 %1681, %1675
+  %1683 = inttoptr i64 %1682 to ptr
+  %1684 = load <8 x i32>, ptr %1683, align 8
+  %1685 = add i64 %1682, 32
+  %1686 = inttoptr i64 %1685 to ptr
+  %1687 = load <8 x i32>, ptr %1686, align 8
+  %1688 = add i64 %1682, 64
+  %1689 = inttoptr i64 %1688 to ptr
+  %1690 = load <8 x i32>, ptr %1689, align 8
+  %1691 = add <8 x i32> %1684, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %1692 = bitcast <8 x i32> %1691 to <4 x i64>
+  %1693 = bitcast <8 x i32> %1691 to <4 x i64>
+  %1694 = and <4 x i64> %1693, splat (i64 4294967295)
+  %1695 = lshr <4 x i64> %1692, splat (i64 32)
+  %1696 = mul nuw <4 x i64> %1694, %1695
+  %1697 = add <8 x i32> %1687, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %1698 = bitcast <8 x i32> %1697 to <4 x i64>
+  %1699 = bitcast <8 x i32> %1697 to <4 x i64>
+  %1700 = and <4 x i64> %1699, splat (i64 4294967295)
+  %1701 = lshr <4 x i64> %1698, splat (i64 32)
+  %1702 = mul nuw <4 x i64> %1700, %1701
+  %1703 = add <8 x i32> %1690, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %1704 = bitcast <8 x i32> %1703 to <4 x i64>
+  %1705 = bitcast <8 x i32> %1703 to <4 x i64>
+  %1706 = and <4 x i64> %1705, splat (i64 4294967295)
+  %1707 = lshr <4 x i64> %1704, splat (i64 32)
+  %1708 = mul nuw <4 x i64> %1706, %1707
+  %1709 = add <4 x i64> %1702, %1696
+  %1710 = add <4 x i64> %1709, %1708
+  %1711 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %1710)
+  %1712 = xor i64 %1711, %1680
+  %1713 = zext i64 %1712 to i128
+  %1714 = mul nuw i128 %1713, 15485907386658061715
+  %1715 = lshr i128 %1714, 64
+  %1716 = xor i128 %1715, %1714
+  %1717 = trunc i128 %1716 to i64
+  %1718 = add nuw nsw i64 %1679, 12
+  %1719 = icmp slt i64 %1718, %1825
+  br i1 %1719, label %1678, label %1720
+1720:
+  %1721 = phi i64 [ -7046029254386353131, %1677 ], [ %1717, %1678 ]
+  %1722 = add nsw i64 %1675, %1827
+  %1723 = inttoptr i64 %1722 to ptr
+  %1724 = load <8 x i32>, ptr %1723, align 8
+  %1725 = add i64 %1836, %1722
+  %1726 = inttoptr i64 %1725 to ptr
+  %1727 = load <8 x i32>, ptr %1726, align 8
+  %1728 = add i64 %1837, %1675
+  %1729 = inttoptr i64 %1728 to ptr
+  %1730 = load <8 x i32>, ptr %1729, align 8
+  %1731 = add <8 x i32> %1724, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %1732 = bitcast <8 x i32> %1731 to <4 x i64>
+  %1733 = bitcast <8 x i32> %1731 to <4 x i64>
+  %1734 = and <4 x i64> %1733, splat (i64 4294967295)
+  %1735 = lshr <4 x i64> %1732, splat (i64 32)
+  %1736 = mul nuw <4 x i64> %1734, %1735
+  %1737 = add <8 x i32> %1727, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %1738 = bitcast <8 x i32> %1737 to <4 x i64>
+  %1739 = bitcast <8 x i32> %1737 to <4 x i64>
+  %1740 = and <4 x i64> %1739, splat (i64 4294967295)
+  %1741 = lshr <4 x i64> %1738, splat (i64 32)
+  %1742 = mul nuw <4 x i64> %1740, %1741
+  %1743 = add <8 x i32> %1730, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %1744 = bitcast <8 x i32> %1743 to <4 x i64>
+  %1745 = bitcast <8 x i32> %1743 to <4 x i64>
+  %1746 = and <4 x i64> %1745, splat (i64 4294967295)
+  %1747 = lshr <4 x i64> %1744, splat (i64 32)
+  %1748 = mul nuw <4 x i64> %1746, %1747
+  %1749 = add <4 x i64> %1742, %1736
+  %1750 = add <4 x i64> %1749, %1748
+  %1751 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %1750)
+  %1752 = xor i64 %1751, %1721
+  %1753 = zext i64 %1752 to i128
+  %1754 = mul nuw i128 %1753, 15485907386658061715
+  %1755 = lshr i128 %1754, 64
+  %1756 = xor i128 %1755, %1754
+  %1757 = trunc i128 %1756 to i64
+  br label %1850
+1758:
+  %1759 = add i64 %1675, %1472
+  %1760 = inttoptr i64 %1759 to ptr
+  %1761 = load i64, ptr %1760, align 8
+  %1762 = xor i64 %1761, -7046029254386353131
+  br label %1763
+1763:
+  %1764 = phi i64 [ %1762, %1758 ], [ -7046029254386353131, %1676 ]
+  %1765 = lshr i64 %1764, 32
+  %1766 = xor i64 %1765, %1764
+  %1767 = mul i64 %1766, -2960836687051489901
+  %1768 = lshr i64 %1767, 32
+  %1769 = xor i64 %1768, %1767
+  %1770 = mul i64 %1769, -2960836687051489901
+  %1771 = lshr i64 %1770, 32
+  %1772 = xor i64 %1771, %1770
+  br label %1850
+1773:
+  %1774 = phi i64 [ %1533, %1665 ], [ %1533, %1532 ], [ %1900, %1892 ]
+  %1775 = icmp sgt i64 %1534, 1
+  br i1 %1775, label %1532, label %1902
+1776:
+  %1777 = phi i64 [ %1407, %1409 ], [ %1779, %1814 ]
+  %1778 = phi i64 [ %699, %1409 ], [ %1780, %1814 ]
+  %1779 = add nsw i64 %1777, -1
+  %1780 = add i64 %1778, 1
+  %1781 = mul nsw i64 %1778, %1397
+  %1782 = add nsw i64 %1781, %1398
+  br i1 %1411, label %1427, label %1423
+1783:
+  %1784 = phi i64 [ %1791, %1783 ], [ 0, %1435 ]
+  %1785 = shl nsw i64 %1784, 3
+  %1786 = add nsw i64 %1785, %1782
+  %1787 = add nsw i64 %1785, %1440
+  %1788 = inttoptr i64 %1787 to ptr
+  %1789 = inttoptr i64 %1786 to ptr
+  %1790 = load <4 x i64>, ptr %1789, align 8
+  store <4 x i64> %1790, ptr %1788, align 8
+  %1791 = add nuw nsw i64 %1784, 4
+  %1792 = add nuw nsw i64 %1784, 8
+  %1793 = icmp sgt i64 %1792, %700
+  br i1 %1793, label %1794, label %1783
+1794:
+  %1795 = phi i64 [ %1440, %1435 ], [ %1434, %1429 ], [ %1440, %1783 ]
+  %1796 = phi i64 [ 0, %1435 ], [ 0, %1429 ], [ %1791, %1783 ]
+  br i1 %1422, label %1805, label %1797
+1797:
+  %1798 = shl nsw i64 %1796, 3
+  %1799 = add nsw i64 %1798, %1782
+  %1800 = add nsw i64 %1798, %1795
+  %1801 = inttoptr i64 %1800 to ptr
+  %1802 = inttoptr i64 %1799 to ptr
+  %1803 = load <2 x i64>, ptr %1802, align 8
+  store <2 x i64> %1803, ptr %1801, align 8
+  %1804 = add nsw i64 %1796, 2
+  br label %1805
+1805:
+  %1806 = phi i64 [ %1804, %1797 ], [ %1796, %1794 ]
+  br i1 %1411, label %1814, label %1807
+1807:
+  %1808 = shl i64 %1806, 3
+  %1809 = add i64 %1808, %1782
+  %1810 = inttoptr i64 %1809 to ptr
+  %1811 = load i64, ptr %1810, align 8
+  %1812 = add i64 %1808, %1795
+  %1813 = inttoptr i64 %1812 to ptr
+  store i64 %1811, ptr %1813, align 8
+  br label %1814
+1814:
+  %1815 = icmp samesign ugt i64 %1777, 1
+  br i1 %1815, label %1776, label %1467
+1816:
+  %1817 = phi i64 [ 0, %1469 ], [ %1818, %1488 ]
+  %1818 = add nuw nsw i64 %1817, 1
+  %1819 = mul nsw i64 %1817, %1397
+  %1820 = add nsw i64 %1819, %37
+  br i1 %1471, label %1486, label %1482
+1821:
+  %1822 = icmp sgt i64 %700, 3
+  %1823 = and i64 %700, 2
+  %1824 = icmp eq i64 %1823, 0
+  %1825 = tail call i64 @llvm.usub.sat.i64(i64 %700, i64 12)
+  %1826 = icmp ult i64 %700, 13
+  %1827 = shl nsw i64 %1825, 3
+  %1828 = sub nsw i64 %700, %1825
+  %1829 = add nsw i64 %1828, -4
+  %1830 = shl i64 %1829, 2
+  %1831 = and i64 %1830, -8
+  %1832 = shl i64 %1829, 3
+  %1833 = icmp sgt i64 %700, 4
+  %1834 = shl i64 %1828, 2
+  %1835 = and i64 %1834, -8
+  %1836 = add i64 %1835, -16
+  %1837 = add i64 %1397, -32
+  br label %1532
+1838:
+  %1839 = phi i64 [ %1663, %1660 ], [ 0, %1532 ]
+  %1840 = phi i64 [ %1842, %1660 ], [ %1539, %1532 ]
+  %1841 = phi i64 [ %1843, %1660 ], [ %1535, %1532 ]
+  %1842 = add nsw i64 %1840, -1
+  %1843 = add i64 %1841, 1
+  %1844 = shl i64 %1841, 3
+  %1845 = add i64 %1844, %702
+  %1846 = inttoptr i64 %1845 to ptr
+  %1847 = load i64, ptr %1846, align 8
+  %1848 = mul nsw i64 %1841, %1397
+  %1849 = add nsw i64 %1848, %37
+  br i1 %1822, label %1541, label %1575
+1850:
+  %1851 = phi i64 [ %1757, %1720 ], [ %1772, %1763 ]
+  %1852 = or i64 %1851, 4294967296
+  %1853 = shl i64 %1668, 3
+  %1854 = add i64 %1853, %701
+  %1855 = inttoptr i64 %1854 to ptr
+  store i64 %1852, ptr %1855, align 8
+  %1856 = lshr i64 %1852, %1406
+  %1857 = shl nsw i64 %1856, 6
+  %1858 = add nsw i64 %1857, %1399
+  %1859 = inttoptr i64 %1858 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1859, i32 0, i32 3, i32 1)
+  %1860 = mul nsw i64 %1668, %1397
+  %1861 = add nsw i64 %1860, %37
+  br i1 %1822, label %1862, label %1873
+1862:
+  %1863 = phi i64 [ %1870, %1862 ], [ 0, %1850 ]
+  %1864 = shl nsw i64 %1863, 3
+  %1865 = add nsw i64 %1864, %1675
+  %1866 = add nsw i64 %1864, %1861
+  %1867 = inttoptr i64 %1866 to ptr
+  %1868 = inttoptr i64 %1865 to ptr
+  %1869 = load <4 x i64>, ptr %1868, align 8
+  store <4 x i64> %1869, ptr %1867, align 8
+  %1870 = add nuw nsw i64 %1863, 4
+  %1871 = add nuw nsw i64 %1863, 8
+  %1872 = icmp sgt i64 %1871, %700
+  br i1 %1872, label %1873, label %1862
+1873:
+  %1874 = phi i64 [ 0, %1850 ], [ %1870, %1862 ]
+  br i1 %1824, label %1883, label %1875
+1875:
+  %1876 = shl nsw i64 %1874, 3
+  %1877 = add nsw i64 %1876, %1675
+  %1878 = add nsw i64 %1876, %1861
+  %1879 = inttoptr i64 %1878 to ptr
+  %1880 = inttoptr i64 %1877 to ptr
+  %1881 = load <2 x i64>, ptr %1880, align 8
+  store <2 x i64> %1881, ptr %1879, align 8
+  %1882 = add nsw i64 %1874, 2
+  br label %1883
+1883:
+  %1884 = phi i64 [ %1882, %1875 ], [ %1874, %1873 ]
+  br i1 %1471, label %1892, label %1885
+1885:
+  %1886 = shl i64 %1884, 3
+  %1887 = add i64 %1886, %1675
+  %1888 = inttoptr i64 %1887 to ptr
+  %1889 = load i64, ptr %1888, align 8
+  %1890 = add i64 %1886, %1861
+  %1891 = inttoptr i64 %1890 to ptr
+  store i64 %1889, ptr %1891, align 8
+  br label %1892
+1892:
+  %1893 = shl i64 %1671, 2
+  %1894 = add i64 %1893, %40
+  %1895 = inttoptr i64 %1894 to ptr
+  %1896 = load i32, ptr %1895, align 4
+  %1897 = shl i64 %1668, 2
+  %1898 = add i64 %1897, %40
+  %1899 = inttoptr i64 %1898 to ptr
+  store i32 %1896, ptr %1899, align 4
+  %1900 = add nsw i64 %1668, 1
+  %1901 = icmp eq i64 %1673, 0
+  br i1 %1901, label %1773, label %1667
+1902:
+  %1903 = phi i64 [ 0, %1467 ], [ %1074, %1073 ], [ %454, %467 ], [ %900, %899 ], [ %454, %679 ], [ 0, %795 ], [ 0, %717 ], [ 0, %959 ], [ 0, %844 ], [ 0, %1142 ], [ 0, %1011 ], [ 0, %1277 ], [ 0, %1240 ], [ %454, %473 ], [ 0, %1525 ], [ %1774, %1773 ], [ %762, %761 ], [ %1350, %1349 ]
+  br i1 %50, label %1904, label %2006
+1904:
+  %1905 = load i64, ptr %0, align 8
+  %1906 = load i64, ptr %71, align 8
+  %1907 = load i64, ptr %32, align 8
+  %1908 = load i64, ptr %13, align 8
+  %1909 = load i64, ptr %11, align 8
+  %1910 = mul nsw i64 %1909, 24
+  %1911 = add nsw i64 %1910, %1907
+  %1912 = inttoptr i64 %1911 to ptr
+  %1913 = load i64, ptr %1912, align 8
+  %1914 = add i64 %1911, 8
+  %1915 = inttoptr i64 %1914 to ptr
+  %1916 = load i64, ptr %1915, align 8
+  %1917 = icmp slt i64 %1903, 1
+  %1918 = add i64 %1911, 16
+  %1919 = inttoptr i64 %1918 to ptr
+  br i1 %1917, label %2004, label %1920
+1920:
+  %1921 = shl nsw i64 %1905, 3
+  %1922 = icmp sgt i64 %1905, 3
+  %1923 = and i64 %1905, 2
+  %1924 = icmp eq i64 %1923, 0
+  %1925 = and i64 %1905, 1
+  %1926 = icmp eq i64 %1925, 0
+  br label %1927
+1927:
+  %1928 = phi i64 [ 0, %1920 ], [ %1929, %1991 ]
+  %1929 = add nuw nsw i64 %1928, 1
+  %1930 = shl i64 %1928, 3
+  %1931 = add i64 %1930, %1906
+  %1932 = inttoptr i64 %1931 to ptr
+  %1933 = load i64, ptr %1932, align 8
+  %1934 = and i64 %1933, 4294967295
+  %1935 = mul i64 %1934, %1908
+  %1936 = lshr i64 %1935, 32
+  %1937 = mul nuw nsw i64 %1936, 24
+  %1938 = add nsw i64 %1937, %1907
+  %1939 = add i64 %1938, 16
+  %1940 = inttoptr i64 %1939 to ptr
+  %1941 = load i64, ptr %1940, align 8
+  %1942 = load i64, ptr %1919, align 8
+  %1943 = shl i64 %1942, 3
+  %1944 = add i64 %1943, %1906
+  %1945 = inttoptr i64 %1944 to ptr
+  store i64 %1933, ptr %1945, align 8
+  %1946 = load i64, ptr %75, align 8
+  %1947 = sub nsw i64 64, %1946
+  %1948 = lshr i64 %1933, %1947
+  %1949 = shl nsw i64 %1948, 6
+  %1950 = load i64, ptr %74, align 8
+  %1951 = icmp eq i64 %1936, %1909
+  %1952 = select i1 %1951, i64 %1949, i64 0
+  %1953 = add nsw i64 %1952, %1950
+  %1954 = inttoptr i64 %1953 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1954, i32 0, i32 3, i32 1)
+  %1955 = mul nsw i64 %1930, %1905
+  %1956 = add nsw i64 %1955, %1913
+  %1957 = inttoptr i64 %1938 to ptr
+  %1958 = load i64, ptr %1957, align 8
+  %1959 = mul nsw i64 %1921, %1941
+  %1960 = add nsw i64 %1958, %1959
+  br i1 %1922, label %1961, label %1972
+1961:
+  %1962 = phi i64 [ %1969, %1961 ], [ 0, %1927 ]
+  %1963 = shl nsw i64 %1962, 3
+  %1964 = add nsw i64 %1963, %1956
+  %1965 = add nsw i64 %1963, %1960
+  %1966 = inttoptr i64 %1965 to ptr
+  %1967 = inttoptr i64 %1964 to ptr
+  %1968 = load <4 x i64>, ptr %1967, align 8
+  store <4 x i64> %1968, ptr %1966, align 8
+  %1969 = add nuw nsw i64 %1962, 4
+  %1970 = add nuw nsw i64 %1962, 8
+  %1971 = icmp sgt i64 %1970, %1905
+  br i1 %1971, label %1972, label %1961
+1972:
+  %1973 = phi i64 [ 0, %1927 ], [ %1969, %1961 ]
+  br i1 %1924, label %1982, label %1974
+1974:
+  %1975 = shl nsw i64 %1973, 3
+  %1976 = add nsw i64 %1975, %1956
+  %1977 = add nsw i64 %1975, %1960
+  %1978 = inttoptr i64 %1977 to ptr
+  %1979 = inttoptr i64 %1976 to ptr
+  %1980 = load <2 x i64>, ptr %1979, align 8
+  store <2 x i64> %1980, ptr %1978, align 8
+  %1981 = add nsw i64 %1973, 2
+  br label %1982
+1982:
+  %1983 = phi i64 [ %1981, %1974 ], [ %1973, %1972 ]
+  br i1 %1926, label %1991, label %1984
+1984:
+  %1985 = shl i64 %1983, 3
+  %1986 = add i64 %1985, %1956
+  %1987 = inttoptr i64 %1986 to ptr
+  %1988 = load i64, ptr %1987, align 8
+  %1989 = add i64 %1985, %1960
+  %1990 = inttoptr i64 %1989 to ptr
+  store i64 %1988, ptr %1990, align 8
+  br label %1991
+1991:
+  %1992 = add i64 %1938, 8
+  %1993 = inttoptr i64 %1992 to ptr
+  %1994 = load i64, ptr %1993, align 8
+  %1995 = shl i64 %1928, 2
+  %1996 = add i64 %1995, %1916
+  %1997 = inttoptr i64 %1996 to ptr
+  %1998 = load i32, ptr %1997, align 4
+  %1999 = shl i64 %1941, 2
+  %2000 = add i64 %1994, %1999
+  %2001 = inttoptr i64 %2000 to ptr
+  store i32 %1998, ptr %2001, align 4
+  %2002 = add nsw i64 %1941, 1
+  store i64 %2002, ptr %1940, align 8
+  %2003 = icmp eq i64 %1929, %1903
+  br i1 %2003, label %2004, label %1927
+2004:
+  %2005 = load i64, ptr %1919, align 8
+  store i64 0, ptr %1919, align 8
+  br label %2006
+2006:
+  %2007 = phi i64 [ %2005, %2004 ], [ %1903, %1902 ]
   store ptr null, ptr %4, align 8
-  call fastcc void @0(ptr %4, ptr %0, i64 %37, i64 %40, i64 %2008)
-  %2009 = sub nsw i64 %87, %453
-  %2010 = load i64, ptr %77, align 8
-  %2011 = add nsw i64 %2010, %454
-  store i64 %2011, ptr %77, align 8
-  %2012 = load i64, ptr %78, align 8
-  %2013 = icmp eq i64 %2012, 0
-  %2014 = select i1 %2013, i64 %456, i64 6
-  %2015 = icmp eq i64 %2014, 0
-  br i1 %2015, label %85, label %2063
-2016:
-  %2017 = phi i64 [ %2024, %2016 ], [ 0, %372 ]
-  %2018 = shl nsw i64 %2017, 3
-  %2019 = add nsw i64 %2018, %192
-  %2020 = add nsw i64 %2018, %379
-  %2021 = inttoptr i64 %2020 to ptr
-  %2022 = inttoptr i64 %2019 to ptr
-  %2023 = load <4 x i64>, ptr %2022, align 8
-  store <4 x i64> %2023, ptr %2021, align 8
-  %2024 = add nuw nsw i64 %2017, 4
-  %2025 = add nuw nsw i64 %2017, 8
-  %2026 = icmp sgt i64 %2025, %360
-  br i1 %2026, label %2027, label %2016
-2027:
-  %2028 = phi i64 [ 0, %372 ], [ %2024, %2016 ]
-  %2029 = and i64 %360, 2
-  %2030 = icmp eq i64 %2029, 0
-  br i1 %2030, label %2039, label %2031
-2031:
-  %2032 = shl nsw i64 %2028, 3
-  %2033 = add nsw i64 %2032, %192
-  %2034 = add nsw i64 %2032, %379
-  %2035 = inttoptr i64 %2034 to ptr
-  %2036 = inttoptr i64 %2033 to ptr
-  %2037 = load <2 x i64>, ptr %2036, align 8
-  store <2 x i64> %2037, ptr %2035, align 8
-  %2038 = add nsw i64 %2028, 2
-  br label %2039
-2039:
-  %2040 = phi i64 [ %2038, %2031 ], [ %2028, %2027 ]
-  br i1 %362, label %2048, label %2041
-2041:
-  %2042 = shl i64 %2040, 3
-  %2043 = add i64 %2042, %192
-  %2044 = inttoptr i64 %2043 to ptr
-  %2045 = load i64, ptr %2044, align 8
-  %2046 = add i64 %2042, %379
-  %2047 = inttoptr i64 %2046 to ptr
-  store i64 %2045, ptr %2047, align 8
-  br label %2048
-2048:
+  call fastcc void @0(ptr %4, ptr %0, i64 %37, i64 %40, i64 %2007)
+  %2008 = sub nsw i64 %86, %452
+  %2009 = load i64, ptr %76, align 8
+  %2010 = add nsw i64 %2009, %453
+  store i64 %2010, ptr %76, align 8
+  %2011 = load i64, ptr %77, align 8
+  %2012 = icmp eq i64 %2011, 0
+  %2013 = select i1 %2012, i64 %455, i64 6
+  %2014 = icmp eq i64 %2013, 0
+  br i1 %2014, label %84, label %2062
+2015:
+  %2016 = phi i64 [ %2023, %2015 ], [ 0, %371 ]
+  %2017 = shl nsw i64 %2016, 3
+  %2018 = add nsw i64 %2017, %191
+  %2019 = add nsw i64 %2017, %378
+  %2020 = inttoptr i64 %2019 to ptr
+  %2021 = inttoptr i64 %2018 to ptr
+  %2022 = load <4 x i64>, ptr %2021, align 8
+  store <4 x i64> %2022, ptr %2020, align 8
+  %2023 = add nuw nsw i64 %2016, 4
+  %2024 = add nuw nsw i64 %2016, 8
+  %2025 = icmp sgt i64 %2024, %359
+  br i1 %2025, label %2026, label %2015
+2026:
+  %2027 = phi i64 [ 0, %371 ], [ %2023, %2015 ]
+  %2028 = and i64 %359, 2
+  %2029 = icmp eq i64 %2028, 0
+  br i1 %2029, label %2038, label %2030
+2030:
+  %2031 = shl nsw i64 %2027, 3
+  %2032 = add nsw i64 %2031, %191
+  %2033 = add nsw i64 %2031, %378
+  %2034 = inttoptr i64 %2033 to ptr
+  %2035 = inttoptr i64 %2032 to ptr
+  %2036 = load <2 x i64>, ptr %2035, align 8
+  store <2 x i64> %2036, ptr %2034, align 8
+  %2037 = add nsw i64 %2027, 2
+  br label %2038
+2038:
+  %2039 = phi i64 [ %2037, %2030 ], [ %2027, %2026 ]
+  br i1 %361, label %2047, label %2040
+2040:
+  %2041 = shl i64 %2039, 3
+  %2042 = add i64 %2041, %191
+  %2043 = inttoptr i64 %2042 to ptr
+  %2044 = load i64, ptr %2043, align 8
+  %2045 = add i64 %2041, %378
+  %2046 = inttoptr i64 %2045 to ptr
+  store i64 %2044, ptr %2046, align 8
+  br label %2047
+2047:
   store i64 0, ptr %3, align 8
-  call fastcc void @1(ptr %3, ptr nonnull %0, i64 %194, i64 %196)
-  %2049 = load i64, ptr %3, align 8
-  br label %415
-2050:
-  %2051 = add nsw i64 %416, %187
-  %2052 = add nsw i64 %186, 1
-  %2053 = load i64, ptr %46, align 8
-  %2054 = inttoptr i64 %2053 to ptr
-  %2055 = load i64, ptr %2054, align 8
-  %2056 = icmp eq i64 %2055, 0
-  %2057 = icmp slt i64 %2052, %89
-  %2058 = select i1 %2056, i1 %2057, i1 false
-  %2059 = icmp slt i64 %2051, %22
-  %2060 = select i1 %2058, i1 %2059, i1 false
-  %2061 = icmp slt i64 %210, 4096
-  %2062 = select i1 %2060, i1 %2061, i1 false
-  br i1 %2062, label %185, label %444
-2063:
-  %2064 = phi i64 [ %86, %91 ], [ %86, %104 ], [ %86, %100 ], [ %86, %97 ], [ %86, %94 ], [ %457, %2007 ], [ %86, %444 ], [ %86, %142 ], [ %86, %149 ], [ %86, %144 ], [ %86, %174 ]
-  %2065 = phi i64 [ %87, %91 ], [ %87, %104 ], [ %87, %100 ], [ %87, %97 ], [ %87, %94 ], [ %2009, %2007 ], [ %87, %444 ], [ %87, %142 ], [ %87, %149 ], [ %87, %144 ], [ %87, %174 ]
-  %2066 = phi i64 [ 2, %91 ], [ 2, %104 ], [ 2, %100 ], [ 2, %97 ], [ 2, %94 ], [ %2014, %2007 ], [ 1, %444 ], [ 1, %142 ], [ 3, %149 ], [ 1, %144 ], [ 5, %174 ]
-  store i64 %2064, ptr %41, align 8
-  store i64 %2065, ptr %43, align 8
-  ret i64 %2066
+  call fastcc void @1(ptr %3, ptr nonnull %0, i64 %193, i64 %195)
+  %2048 = load i64, ptr %3, align 8
+  br label %414
+2049:
+  %2050 = add nsw i64 %415, %186
+  %2051 = add nsw i64 %185, 1
+  %2052 = load i64, ptr %46, align 8
+  %2053 = inttoptr i64 %2052 to ptr
+  %2054 = load i64, ptr %2053, align 8
+  %2055 = icmp eq i64 %2054, 0
+  %2056 = icmp slt i64 %2051, %88
+  %2057 = select i1 %2055, i1 %2056, i1 false
+  %2058 = icmp slt i64 %2050, %22
+  %2059 = select i1 %2057, i1 %2058, i1 false
+  %2060 = icmp slt i64 %209, 4096
+  %2061 = select i1 %2059, i1 %2060, i1 false
+  br i1 %2061, label %184, label %443
+2062:
+  %2063 = phi i64 [ %85, %90 ], [ %85, %103 ], [ %85, %99 ], [ %85, %96 ], [ %85, %93 ], [ %456, %2006 ], [ %85, %443 ], [ %85, %141 ], [ %85, %148 ], [ %85, %143 ], [ %85, %173 ]
+  %2064 = phi i64 [ %86, %90 ], [ %86, %103 ], [ %86, %99 ], [ %86, %96 ], [ %86, %93 ], [ %2008, %2006 ], [ %86, %443 ], [ %86, %141 ], [ %86, %148 ], [ %86, %143 ], [ %86, %173 ]
+  %2065 = phi i64 [ 2, %90 ], [ 2, %103 ], [ 2, %99 ], [ 2, %96 ], [ 2, %93 ], [ %2013, %2006 ], [ 1, %443 ], [ 1, %141 ], [ 3, %148 ], [ 1, %143 ], [ 5, %173 ]
+  store i64 %2063, ptr %41, align 8
+  store i64 %2064, ptr %43, align 8
+  ret i64 %2065
 }
 define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -5101,280 +5099,286 @@ define i64 @distribute(ptr readonly %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, 
   %8 = load i64, ptr %0, align 8
   %9 = sub i64 %3, %2
   %10 = icmp slt i64 %9, 1
-  br i1 %10, label %253, label %11
+  br i1 %10, label %258, label %11
 11:
   %12 = getelementptr i8, ptr %0, i64 80
-  %13 = shl i64 %8, 3
-  %14 = icmp sgt i64 %8, 4
-  %15 = add nsw i64 %8, -1
-  %16 = icmp slt i64 %8, 2
-  %17 = and i64 %15, -9223372036854775807
-  %18 = icmp eq i64 %17, 1
-  %19 = icmp ugt i64 %15, 1
-  %20 = zext i1 %19 to i64
-  %21 = zext i1 %18 to i64
-  %22 = add nuw nsw i64 %21, %20
-  %23 = and i64 %8, 1
-  %24 = icmp eq i64 %23, 0
-  %25 = shl i64 %15, 3
-  %26 = tail call i64 @llvm.usub.sat.i64(i64 %8, i64 12)
-  %27 = icmp sgt i64 %26, 0
-  %28 = shl nsw i64 %26, 3
-  %29 = sub nsw i64 %8, %26
-  %30 = shl i64 %29, 2
-  %31 = and i64 %30, -8
-  %32 = add i64 %31, -16
-  %33 = add i64 %13, -32
-  %34 = getelementptr i8, ptr %0, i64 272
-  %35 = getelementptr i8, ptr %0, i64 280
-  %36 = getelementptr i8, ptr %0, i64 96
-  %37 = icmp sgt i64 %8, 3
-  %38 = and i64 %8, 2
-  %39 = icmp eq i64 %38, 0
-  %40 = icmp eq i64 %22, 0
-  %41 = select i1 %16, i1 true, i1 %40
-  br label %42
-42:
-  %43 = phi i64 [ %9, %11 ], [ %45, %219 ]
-  %44 = phi i64 [ %2, %11 ], [ %46, %219 ]
-  %45 = add nsw i64 %43, -1
-  %46 = add i64 %44, 1
-  %47 = load i64, ptr %12, align 8
-  %48 = mul nsw i64 %44, %13
-  %49 = add nsw i64 %47, %48
-  br i1 %14, label %50, label %131
-50:
-  br i1 %27, label %51, label %93
-51:
-  %52 = phi i64 [ %91, %51 ], [ 0, %50 ]
-  %53 = phi i64 [ %90, %51 ], [ -7046029254386353131, %50 ]
-  %54 = shl nsw i64 %52, 3
-  %55 = add nsw i64 %54, %49
-  %56 = inttoptr i64 %55 to ptr
-  %57 = load <8 x i32>, ptr %56, align 8
-  %58 = add i64 %55, 32
-  %59 = inttoptr i64 %58 to ptr
-  %60 = load <8 x i32>, ptr %59, align 8
-  %61 = add i64 %55, 64
-  %62 = inttoptr i64 %61 to ptr
-  %63 = load <8 x i32>, ptr %62, align 8
-  %64 = add <8 x i32> %57, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %65 = bitcast <8 x i32> %64 to <4 x i64>
-  %66 = bitcast <8 x i32> %64 to <4 x i64>
-  %67 = and <4 x i64> %66, splat (i64 4294967295)
-  %68 = lshr <4 x i64> %65, splat (i64 32)
-  %69 = mul nuw <4 x i64> %67, %68
-  %70 = add <8 x i32> %60, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %71 = bitcast <8 x i32> %70 to <4 x i64>
-  %72 = bitcast <8 x i32> %70 to <4 x i64>
-  %73 = and <4 x i64> %72, splat (i64 4294967295)
-  %74 = lshr <4 x i64> %71, splat (i64 32)
-  %75 = mul nuw <4 x i64> %73, %74
-  %76 = add <8 x i32> %63, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %77 = bitcast <8 x i32> %76 to <4 x i64>
-  %78 = bitcast <8 x i32> %76 to <4 x i64>
-  %79 = and <4 x i64> %78, splat (i64 4294967295)
-  %80 = lshr <4 x i64> %77, splat (i64 32)
-  %81 = mul nuw <4 x i64> %79, %80
-  %82 = add <4 x i64> %75, %69
-  %83 = add <4 x i64> %82, %81
-  %84 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %83)
-  %85 = xor i64 %84, %53
-  %86 = zext i64 %85 to i128
-  %87 = mul nuw i128 %86, 15485907386658061715
-  %88 = lshr i128 %87, 64
-  %89 = xor i128 %88, %87
-  %90 = trunc i128 %89 to i64
-  %91 = add nuw nsw i64 %52, 12
-  %92 = icmp slt i64 %91, %26
-  br i1 %92, label %51, label %93
-93:
-  %94 = phi i64 [ -7046029254386353131, %50 ], [ %90, %51 ]
-  %95 = add nsw i64 %49, %28
-  %96 = inttoptr i64 %95 to ptr
-  %97 = load <8 x i32>, ptr %96, align 8
-  %98 = add i64 %32, %95
-  %99 = inttoptr i64 %98 to ptr
-  %100 = load <8 x i32>, ptr %99, align 8
-  %101 = add i64 %33, %49
-  %102 = inttoptr i64 %101 to ptr
-  %103 = load <8 x i32>, ptr %102, align 8
-  %104 = add <8 x i32> %97, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %105 = bitcast <8 x i32> %104 to <4 x i64>
-  %106 = bitcast <8 x i32> %104 to <4 x i64>
-  %107 = and <4 x i64> %106, splat (i64 4294967295)
-  %108 = lshr <4 x i64> %105, splat (i64 32)
-  %109 = mul nuw <4 x i64> %107, %108
-  %110 = add <8 x i32> %100, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %111 = bitcast <8 x i32> %110 to <4 x i64>
-  %112 = bitcast <8 x i32> %110 to <4 x i64>
-  %113 = and <4 x i64> %112, splat (i64 4294967295)
-  %114 = lshr <4 x i64> %111, splat (i64 32)
-  %115 = mul nuw <4 x i64> %113, %114
-  %116 = add <8 x i32> %103, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %117 = bitcast <8 x i32> %116 to <4 x i64>
-  %118 = bitcast <8 x i32> %116 to <4 x i64>
-  %119 = and <4 x i64> %118, splat (i64 4294967295)
-  %120 = lshr <4 x i64> %117, splat (i64 32)
-  %121 = mul nuw <4 x i64> %119, %120
-  %122 = add <4 x i64> %115, %109
-  %123 = add <4 x i64> %122, %121
-  %124 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %123)
-  %125 = xor i64 %124, %94
-  %126 = zext i64 %125 to i128
-  %127 = mul nuw i128 %126, 15485907386658061715
-  %128 = lshr i128 %127, 64
-  %129 = xor i128 %128, %127
-  %130 = trunc i128 %129 to i64
-  br label %235
-131:
-  br i1 %41, label %132, label %149
-132:
-  %133 = phi i64 [ -7046029254386353131, %131 ], [ %171, %151 ]
-  br i1 %24, label %139, label %134
-134:
-  %135 = add i64 %49, %25
-  %136 = inttoptr i64 %135 to ptr
-  %137 = load i64, ptr %136, align 8
-  %138 = xor i64 %137, %133
-  br label %139
-139:
-  %140 = phi i64 [ %138, %134 ], [ %133, %132 ]
+  %13 = shl nsw i64 %8, 3
+  %14 = getelementptr i8, ptr %0, i64 400
+  %15 = getelementptr i8, ptr %0, i64 272
+  %16 = getelementptr i8, ptr %0, i64 280
+  %17 = getelementptr i8, ptr %0, i64 96
+  %18 = icmp sgt i64 %8, 3
+  %19 = and i64 %8, 2
+  %20 = icmp eq i64 %19, 0
+  %21 = and i64 %8, 1
+  %22 = icmp eq i64 %21, 0
+  br label %23
+23:
+  %24 = phi i64 [ %9, %11 ], [ %26, %224 ]
+  %25 = phi i64 [ %2, %11 ], [ %27, %224 ]
+  %26 = add nsw i64 %24, -1
+  %27 = add i64 %25, 1
+  %28 = load i64, ptr %12, align 8
+  %29 = mul nsw i64 %25, %13
+  %30 = add nsw i64 %28, %29
+  %31 = load i64, ptr %14, align 8
+  %32 = icmp sgt i64 %31, 4
+  br i1 %32, label %33, label %123
+33:
+  %34 = tail call i64 @llvm.usub.sat.i64(i64 %31, i64 12)
+  %35 = icmp samesign ult i64 %31, 13
+  br i1 %35, label %78, label %36
+36:
+  %37 = phi i64 [ %76, %36 ], [ 0, %33 ]
+  %38 = phi i64 [ %75, %36 ], [ -7046029254386353131, %33 ]
+  %39 = shl nsw i64 %37, 3
+  %40 = add nsw i64 %39, %30
+  %41 = inttoptr i64 %40 to ptr
+  %42 = load <8 x i32>, ptr %41, align 8
+  %43 = add i64 %40, 32
+  %44 = inttoptr i64 %43 to ptr
+  %45 = load <8 x i32>, ptr %44, align 8
+  %46 = add i64 %40, 64
+  %47 = inttoptr i64 %46 to ptr
+  %48 = load <8 x i32>, ptr %47, align 8
+  %49 = add <8 x i32> %42, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %50 = bitcast <8 x i32> %49 to <4 x i64>
+  %51 = bitcast <8 x i32> %49 to <4 x i64>
+  %52 = and <4 x i64> %51, splat (i64 4294967295)
+  %53 = lshr <4 x i64> %50, splat (i64 32)
+  %54 = mul nuw <4 x i64> %52, %53
+  %55 = add <8 x i32> %45, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %56 = bitcast <8 x i32> %55 to <4 x i64>
+  %57 = bitcast <8 x i32> %55 to <4 x i64>
+  %58 = and <4 x i64> %57, splat (i64 4294967295)
+  %59 = lshr <4 x i64> %56, splat (i64 32)
+  %60 = mul nuw <4 x i64> %58, %59
+  %61 = add <8 x i32> %48, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %62 = bitcast <8 x i32> %61 to <4 x i64>
+  %63 = bitcast <8 x i32> %61 to <4 x i64>
+  %64 = and <4 x i64> %63, splat (i64 4294967295)
+  %65 = lshr <4 x i64> %62, splat (i64 32)
+  %66 = mul nuw <4 x i64> %64, %65
+  %67 = add <4 x i64> %60, %54
+  %68 = add <4 x i64> %67, %66
+  %69 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %68)
+  %70 = xor i64 %69, %38
+  %71 = zext i64 %70 to i128
+  %72 = mul nuw i128 %71, 15485907386658061715
+  %73 = lshr i128 %72, 64
+  %74 = xor i128 %73, %72
+  %75 = trunc i128 %74 to i64
+  %76 = add nuw nsw i64 %37, 12
+  %77 = icmp slt i64 %76, %34
+  br i1 %77, label %36, label %78
+78:
+  %79 = phi i64 [ -7046029254386353131, %33 ], [ %75, %36 ]
+  %80 = shl nsw i64 %34, 3
+  %81 = add nsw i64 %80, %30
+  %82 = sub nsw i64 %31, %34
+  %83 = inttoptr i64 %81 to ptr
+  %84 = load <8 x i32>, ptr %83, align 8
+  %85 = shl i64 %82, 2
+  %86 = and i64 %85, -8
+  %87 = add i64 %81, -16
+  %88 = add i64 %87, %86
+  %89 = inttoptr i64 %88 to ptr
+  %90 = load <8 x i32>, ptr %89, align 8
+  %91 = shl i64 %31, 3
+  %92 = add i64 %30, -32
+  %93 = add i64 %92, %91
+  %94 = inttoptr i64 %93 to ptr
+  %95 = load <8 x i32>, ptr %94, align 8
+  %96 = add <8 x i32> %84, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %97 = bitcast <8 x i32> %96 to <4 x i64>
+  %98 = bitcast <8 x i32> %96 to <4 x i64>
+  %99 = and <4 x i64> %98, splat (i64 4294967295)
+  %100 = lshr <4 x i64> %97, splat (i64 32)
+  %101 = mul nuw <4 x i64> %99, %100
+  %102 = add <8 x i32> %90, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %103 = bitcast <8 x i32> %102 to <4 x i64>
+  %104 = bitcast <8 x i32> %102 to <4 x i64>
+  %105 = and <4 x i64> %104, splat (i64 4294967295)
+  %106 = lshr <4 x i64> %103, splat (i64 32)
+  %107 = mul nuw <4 x i64> %105, %106
+  %108 = add <8 x i32> %95, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %109 = bitcast <8 x i32> %108 to <4 x i64>
+  %110 = bitcast <8 x i32> %108 to <4 x i64>
+  %111 = and <4 x i64> %110, splat (i64 4294967295)
+  %112 = lshr <4 x i64> %109, splat (i64 32)
+  %113 = mul nuw <4 x i64> %111, %112
+  %114 = add <4 x i64> %107, %101
+  %115 = add <4 x i64> %114, %113
+  %116 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %115)
+  %117 = xor i64 %116, %79
+  %118 = zext i64 %117 to i128
+  %119 = mul nuw i128 %118, 15485907386658061715
+  %120 = lshr i128 %119, 64
+  %121 = xor i128 %120, %119
+  %122 = trunc i128 %121 to i64
+  br label %240
+123:
+  %124 = add nsw i64 %31, -1
+  %125 = icmp slt i64 %31, 2
+  br i1 %125, label %126, label %146
+126:
+  %127 = phi i64 [ -7046029254386353131, %146 ], [ -7046029254386353131, %123 ], [ %176, %156 ]
+  %128 = and i64 %31, 1
+  %129 = icmp eq i64 %128, 0
+  br i1 %129, label %136, label %130
+130:
+  %131 = shl i64 %124, 3
+  %132 = add i64 %131, %30
+  %133 = inttoptr i64 %132 to ptr
+  %134 = load i64, ptr %133, align 8
+  %135 = xor i64 %134, %127
+  br label %136
+136:
+  %137 = phi i64 [ %135, %130 ], [ %127, %126 ]
+  %138 = lshr i64 %137, 32
+  %139 = xor i64 %138, %137
+  %140 = mul i64 %139, -2960836687051489901
   %141 = lshr i64 %140, 32
   %142 = xor i64 %141, %140
   %143 = mul i64 %142, -2960836687051489901
   %144 = lshr i64 %143, 32
   %145 = xor i64 %144, %143
-  %146 = mul i64 %145, -2960836687051489901
-  %147 = lshr i64 %146, 32
-  %148 = xor i64 %147, %146
-  br label %235
-149:
-  %150 = add i64 %49, 8
-  br label %151
-151:
-  %152 = phi i64 [ -7046029254386353131, %149 ], [ %171, %151 ]
-  %153 = phi i64 [ %22, %149 ], [ %155, %151 ]
-  %154 = phi i64 [ 0, %149 ], [ %156, %151 ]
-  %155 = add nsw i64 %153, -1
-  %156 = add nuw nsw i64 %154, 2
-  %157 = shl i64 %154, 3
-  %158 = add i64 %157, %49
-  %159 = inttoptr i64 %158 to ptr
-  %160 = load i64, ptr %159, align 8
-  %161 = xor i64 %160, -2960836687051489901
-  %162 = add i64 %150, %157
-  %163 = inttoptr i64 %162 to ptr
-  %164 = load i64, ptr %163, align 8
-  %165 = xor i64 %164, %152
-  %166 = zext i64 %161 to i128
-  %167 = zext i64 %165 to i128
-  %168 = mul nuw i128 %167, %166
-  %169 = lshr i128 %168, 64
-  %170 = xor i128 %169, %168
-  %171 = trunc i128 %170 to i64
-  %172 = icmp sgt i64 %153, 1
-  br i1 %172, label %151, label %132
-173:
-  %174 = load i64, ptr %36, align 8
-  %175 = shl i64 %44, 2
-  %176 = add i64 %174, %175
-  %177 = inttoptr i64 %176 to ptr
-  %178 = load i32, ptr %177, align 4
-  %179 = zext i32 %178 to i64
-  %180 = inttoptr i64 %242 to ptr
-  %181 = load i64, ptr %180, align 8
-  %182 = mul nsw i64 %245, %13
-  %183 = add nsw i64 %181, %182
-  br i1 %37, label %184, label %195
-184:
-  %185 = phi i64 [ %192, %184 ], [ 0, %173 ]
-  %186 = shl nsw i64 %185, 3
-  %187 = add nsw i64 %186, %49
-  %188 = add nsw i64 %186, %183
-  %189 = inttoptr i64 %188 to ptr
-  %190 = inttoptr i64 %187 to ptr
-  %191 = load <4 x i64>, ptr %190, align 8
-  store <4 x i64> %191, ptr %189, align 8
-  %192 = add nuw nsw i64 %185, 4
-  %193 = add nuw nsw i64 %185, 8
-  %194 = icmp sgt i64 %193, %8
-  br i1 %194, label %195, label %184
-195:
-  %196 = phi i64 [ 0, %173 ], [ %192, %184 ]
-  br i1 %39, label %205, label %197
-197:
-  %198 = shl nsw i64 %196, 3
-  %199 = add nsw i64 %198, %49
-  %200 = add nsw i64 %198, %183
-  %201 = inttoptr i64 %200 to ptr
-  %202 = inttoptr i64 %199 to ptr
-  %203 = load <2 x i64>, ptr %202, align 8
-  store <2 x i64> %203, ptr %201, align 8
-  %204 = add nsw i64 %196, 2
-  br label %205
-205:
-  %206 = phi i64 [ %204, %197 ], [ %196, %195 ]
-  br i1 %24, label %248, label %207
-207:
-  %208 = shl i64 %206, 3
-  %209 = add i64 %208, %49
-  %210 = inttoptr i64 %209 to ptr
-  %211 = load i64, ptr %210, align 8
-  %212 = add i64 %208, %183
-  %213 = inttoptr i64 %212 to ptr
-  store i64 %211, ptr %213, align 8
-  br label %248
-214:
-  %215 = shl nuw nsw i64 %179, 2
-  %216 = add i64 %215, %6
-  %217 = inttoptr i64 %216 to ptr
-  %218 = load i32, ptr %217, align 4
-  br label %219
+  br label %240
+146:
+  %147 = and i64 %124, -9223372036854775807
+  %148 = icmp eq i64 %147, 1
+  %149 = icmp ne i64 %31, 2
+  %150 = zext i1 %149 to i64
+  %151 = zext i1 %148 to i64
+  %152 = add nuw nsw i64 %151, %150
+  %153 = icmp eq i64 %152, 0
+  br i1 %153, label %126, label %154
+154:
+  %155 = add i64 %30, 8
+  br label %156
+156:
+  %157 = phi i64 [ -7046029254386353131, %154 ], [ %176, %156 ]
+  %158 = phi i64 [ %152, %154 ], [ %160, %156 ]
+  %159 = phi i64 [ 0, %154 ], [ %161, %156 ]
+  %160 = add nsw i64 %158, -1
+  %161 = add nuw nsw i64 %159, 2
+  %162 = shl i64 %159, 3
+  %163 = add i64 %162, %30
+  %164 = inttoptr i64 %163 to ptr
+  %165 = load i64, ptr %164, align 8
+  %166 = xor i64 %165, -2960836687051489901
+  %167 = add i64 %155, %162
+  %168 = inttoptr i64 %167 to ptr
+  %169 = load i64, ptr %168, align 8
+  %170 = xor i64 %169, %157
+  %171 = zext i64 %166 to i128
+  %172 = zext i64 %170 to i128
+  %173 = mul nuw i128 %172, %171
+  %174 = lshr i128 %173, 64
+  %175 = xor i128 %174, %173
+  %176 = trunc i128 %175 to i64
+  %177 = icmp samesign ugt i64 %158, 1
+  br i1 %177, label %156, label %126
+178:
+  %179 = load i64, ptr %17, align 8
+  %180 = shl i64 %25, 2
+  %181 = add i64 %179, %180
+  %182 = inttoptr i64 %181 to ptr
+  %183 = load i32, ptr %182, align 4
+  %184 = zext i32 %183 to i64
+  %185 = inttoptr i64 %247 to ptr
+  %186 = load i64, ptr %185, align 8
+  %187 = mul nsw i64 %250, %13
+  %188 = add nsw i64 %186, %187
+  br i1 %18, label %189, label %200
+189:
+  %190 = phi i64 [ %197, %189 ], [ 0, %178 ]
+  %191 = shl nsw i64 %190, 3
+  %192 = add nsw i64 %191, %30
+  %193 = add nsw i64 %191, %188
+  %194 = inttoptr i64 %193 to ptr
+  %195 = inttoptr i64 %192 to ptr
+  %196 = load <4 x i64>, ptr %195, align 8
+  store <4 x i64> %196, ptr %194, align 8
+  %197 = add nuw nsw i64 %190, 4
+  %198 = add nuw nsw i64 %190, 8
+  %199 = icmp sgt i64 %198, %8
+  br i1 %199, label %200, label %189
+200:
+  %201 = phi i64 [ 0, %178 ], [ %197, %189 ]
+  br i1 %20, label %210, label %202
+202:
+  %203 = shl nsw i64 %201, 3
+  %204 = add nsw i64 %203, %30
+  %205 = add nsw i64 %203, %188
+  %206 = inttoptr i64 %205 to ptr
+  %207 = inttoptr i64 %204 to ptr
+  %208 = load <2 x i64>, ptr %207, align 8
+  store <2 x i64> %208, ptr %206, align 8
+  %209 = add nsw i64 %201, 2
+  br label %210
+210:
+  %211 = phi i64 [ %209, %202 ], [ %201, %200 ]
+  br i1 %22, label %253, label %212
+212:
+  %213 = shl i64 %211, 3
+  %214 = add i64 %213, %30
+  %215 = inttoptr i64 %214 to ptr
+  %216 = load i64, ptr %215, align 8
+  %217 = add i64 %213, %188
+  %218 = inttoptr i64 %217 to ptr
+  store i64 %216, ptr %218, align 8
+  br label %253
 219:
-  %220 = phi i32 [ %218, %214 ], [ -1, %248 ]
-  %221 = shl i64 %245, 2
-  %222 = add i64 %251, %221
-  %223 = inttoptr i64 %222 to ptr
-  store i32 %220, ptr %223, align 4
-  %224 = add nsw i64 %245, 1
-  store i64 %224, ptr %244, align 8
-  %225 = getelementptr i64, ptr %4, i64 %239
-  %226 = load i64, ptr %225, align 8
-  %227 = mul nsw i64 %226, %5
-  %228 = add nsw i64 %227, %239
-  %229 = trunc i64 %228 to i32
-  %230 = add i64 %175, %6
-  %231 = inttoptr i64 %230 to ptr
-  store i32 %229, ptr %231, align 4
-  %232 = load i64, ptr %225, align 8
-  %233 = add nsw i64 %232, 1
-  store i64 %233, ptr %225, align 8
-  %234 = icmp samesign ugt i64 %43, 1
-  br i1 %234, label %42, label %253
-235:
-  %236 = phi i64 [ %130, %93 ], [ %148, %139 ]
-  %237 = and i64 %236, 4294967295
-  %238 = mul i64 %237, %5
-  %239 = lshr i64 %238, 32
-  %240 = load i64, ptr %34, align 8
-  %241 = mul nuw nsw i64 %239, 24
-  %242 = add nsw i64 %241, %240
-  %243 = add i64 %242, 16
-  %244 = inttoptr i64 %243 to ptr
-  %245 = load i64, ptr %244, align 8
-  %246 = load i64, ptr %35, align 8
-  %247 = icmp eq i64 %245, %246
-  br i1 %247, label %253, label %173
-248:
-  %249 = add i64 %242, 8
-  %250 = inttoptr i64 %249 to ptr
-  %251 = load i64, ptr %250, align 8
-  %252 = icmp eq i32 %178, -1
-  br i1 %252, label %219, label %214
+  %220 = shl nuw nsw i64 %184, 2
+  %221 = add i64 %220, %6
+  %222 = inttoptr i64 %221 to ptr
+  %223 = load i32, ptr %222, align 4
+  br label %224
+224:
+  %225 = phi i32 [ %223, %219 ], [ -1, %253 ]
+  %226 = shl i64 %250, 2
+  %227 = add i64 %256, %226
+  %228 = inttoptr i64 %227 to ptr
+  store i32 %225, ptr %228, align 4
+  %229 = add nsw i64 %250, 1
+  store i64 %229, ptr %249, align 8
+  %230 = getelementptr i64, ptr %4, i64 %244
+  %231 = load i64, ptr %230, align 8
+  %232 = mul nsw i64 %231, %5
+  %233 = add nsw i64 %232, %244
+  %234 = trunc i64 %233 to i32
+  %235 = add i64 %180, %6
+  %236 = inttoptr i64 %235 to ptr
+  store i32 %234, ptr %236, align 4
+  %237 = load i64, ptr %230, align 8
+  %238 = add nsw i64 %237, 1
+  store i64 %238, ptr %230, align 8
+  %239 = icmp samesign ugt i64 %24, 1
+  br i1 %239, label %23, label %258
+240:
+  %241 = phi i64 [ %122, %78 ], [ %145, %136 ]
+  %242 = and i64 %241, 4294967295
+  %243 = mul i64 %242, %5
+  %244 = lshr i64 %243, 32
+  %245 = load i64, ptr %15, align 8
+  %246 = mul nuw nsw i64 %244, 24
+  %247 = add nsw i64 %246, %245
+  %248 = add i64 %247, 16
+  %249 = inttoptr i64 %248 to ptr
+  %250 = load i64, ptr %249, align 8
+  %251 = load i64, ptr %16, align 8
+  %252 = icmp eq i64 %250, %251
+  br i1 %252, label %258, label %178
 253:
-  %254 = phi i64 [ %3, %7 ], [ %44, %235 ], [ %3, %219 ]
-  ret i64 %254
+  %254 = add i64 %247, 8
+  %255 = inttoptr i64 %254 to ptr
+  %256 = load i64, ptr %255, align 8
+  %257 = icmp eq i32 %183, -1
+  br i1 %257, label %224, label %219
+258:
+  %259 = phi i64 [ %3, %7 ], [ %25, %240 ], [ %3, %224 ]
+  ret i64 %259
 }
 declare i8 @llvm.cttz.i8(i8, i1 immarg)
 declare i64 @llvm.smax.i64(i64, i64)

@@ -1,0 +1,179 @@
+"""What a term costs, what its value depends on, and which sets are better not listed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from functools import cache
+from itertools import takewhile
+from operator import attrgetter
+
+from spectrace.core.untyped.terms import BINDERS, LITERALS, NAMES, Kind, Term
+
+MAX_KEYS = 7  # of a memo
+MAX_ENTRIES_AS_KEYS = 3  # a term that reads more entries of a variable has it whole as a key
+
+# Costs, in units of about one comparison.
+LOOP_COST = 30
+MAX_COST = 1000
+_COSTS = {
+    **dict.fromkeys((Kind.NOT, Kind.AND, Kind.OR, Kind.IF, Kind.ACTION, Kind.FAIL), 0),
+    **dict.fromkeys((Kind.EQUAL, Kind.EQUIVALENT, Kind.DOMAIN), 1),
+    **dict.fromkeys((Kind.APPLY, Kind.IN), 2),
+    **dict.fromkeys((Kind.EXCEPT, Kind.CUP, Kind.CAP, Kind.DIFFERENCE), 6),
+    **dict.fromkeys((Kind.SET, Kind.TUPLE, Kind.RECORD, Kind.SUBSETEQ), 10),
+    **dict.fromkeys((f"Naturals!{name}" for name in ("+", "-", "*", "<", "<=", "%", r"\div")), 1),
+    **dict.fromkeys(("Integers!-.", "Sequences!Len", "FiniteSets!Cardinality"), 1),
+    **dict.fromkeys(("Sequences!Head", "SequencesExt!Last"), 2),
+    **dict.fromkeys(("Naturals!..", "Sequences!Append", "Sequences!Tail", "TLC!:>"), 6),
+}
+
+_LAZY_FORMS = frozenset(
+    {
+        *(Kind.POWERSET, Kind.FUNCTION_SET, Kind.RECORD_SET, Kind.PRODUCT, Kind.STRING_SET),
+        *("Naturals!Nat", "Integers!Int", "Sequences!Seq"),
+        *("SequencesExt!SeqOf", "SequencesExt!BoundedSeq"),
+    }
+)
+
+Paths = frozenset[Term]
+"""A path is a name, or a path that is applied to a path or a literal, such as `log[i].term`."""
+
+
+def operator_of(term: Term) -> Kind | str:
+    """The kind of a term, or the name of its built-in operator."""
+    return term.data if term.kind is Kind.BUILTIN else term.kind
+
+
+def is_constant(term: Term) -> bool:
+    return not term.free and not term.has_effects
+
+
+def in_order(terms: Iterable[Term]) -> tuple[Term, ...]:
+    return tuple(sorted(terms, key=attrgetter("serial")))
+
+
+class Analysis:
+    """Caches its answers for as long as it lives."""
+
+    def __init__(self) -> None:
+        self.is_lazy = cache(self._is_lazy)
+        self.cost = cache(self._cost)
+        self.is_path = cache(self._is_path)
+        self.reads = cache(self._reads)
+        self.keys = cache(self._keys)
+        self.has_ways = cache(self._has_ways)
+
+    def _is_lazy(self, term: Term) -> bool:
+        """May this set be too large to list, so that membership is decided by its form?"""
+        kind = term.kind
+        if kind in (Kind.CUP, Kind.CAP):
+            return any(map(self.is_lazy, term.operands))
+        if kind in (Kind.DIFFERENCE, Kind.FILTER):
+            return self.is_lazy(term.operands[0])
+        if kind is Kind.IF:
+            return any(map(self.is_lazy, term.operands[1:]))
+        if kind is Kind.UNION and term.operands[0].kind is Kind.SET:
+            return any(map(self.is_lazy, term.operands[0].operands))
+        if kind is Kind.UNION and term.operands[0].kind is Kind.MAP:
+            return self.is_lazy(term.operands[0].operands[1])
+        return operator_of(term) in _LAZY_FORMS
+
+    def _cost(self, term: Term) -> int:
+        """About how long it takes to evaluate a term without memos."""
+        if term.kind in NAMES or is_constant(term):
+            return 0
+        own = _COSTS.get(operator_of(term), LOOP_COST)
+        if term.kind in (Kind.IN, Kind.SUBSETEQ) and self.is_lazy(term.operands[1]):
+            is_simple = term.kind is Kind.IN and not term.operands[1].operands
+            own = own if is_simple else LOOP_COST
+        if term.kind is Kind.EQUAL and are_parallel_tuples(*term.operands):
+            parts = [*term.operands[0].operands, *term.operands[1].operands]
+            return min(MAX_COST, sum(map(self.cost, parts)) + len(parts) // 2)
+        return min(MAX_COST, own + sum(map(self.cost, term.operands)))
+
+    def _has_ways(self, term: Term) -> bool:
+        """Does TLC evaluate this guard differently while some variable has no next value?"""
+        if term.kind in (Kind.OR, Kind.EXISTS, Kind.FORALL, Kind.CALL):
+            return True
+        if term.kind is Kind.IF:
+            return any(map(self.has_ways, term.operands[1:]))
+        return term.kind in (Kind.AND, Kind.ACTION) and any(map(self.has_ways, term.operands))
+
+    def _is_path(self, term: Term) -> bool:
+        if term.kind is not Kind.APPLY:
+            return term.kind in NAMES
+        function, key = term.operands
+        return self.is_path(function) and (key.kind in LITERALS or self.is_path(key))
+
+    def _reads(self, term: Term) -> Paths:
+        """Paths whose values decide the value of a term."""
+        if self.is_path(term):
+            return frozenset((term,))
+        if not term.free:
+            return frozenset()
+        paths = [self.reads(operand) for operand in term.operands]
+        if term.kind in BINDERS:
+            paths[1] = _without_names(paths[1], {term.data})
+        elif term.kind in (Kind.LAMBDA, Kind.ENABLED):
+            paths[0] = _without_names(paths[0], set(term.data))
+        elif term.kind is Kind.CALL:
+            paths.append(term.data.free)
+        elif term.kind is Kind.COMPOSE:
+            return term.free
+        return frozenset().union(*paths)
+
+    def _keys(self, term: Term) -> tuple[Term, ...] | None:
+        """The paths under which a memo keeps the value of a term; None if it can have none."""
+        if term.has_effects:
+            return None
+        paths = self.reads(term)
+        while (fewer := _merge_paths(paths)) != paths:
+            paths = fewer
+        if len(paths) > MAX_KEYS:
+            paths = term.free
+        return in_order(paths) if len(paths) <= MAX_KEYS else None
+
+
+def are_parallel_tuples(left: Term, right: Term) -> bool:
+    """Can these be compared part by part, without building them?"""
+    is_tuple = left.kind is right.kind is Kind.TUPLE
+    return is_tuple and len(left.operands) == len(right.operands)
+
+
+def _without_names(paths: Paths, names: set[Term]) -> Paths:
+    """The longest parts of the paths that mention none of these names."""
+    kept = set()
+    pending = list(paths)
+    while pending:
+        path = pending.pop()
+        if not path.free.isdisjoint(names):
+            pending += path.operands
+        elif path.free:
+            kept.add(path)
+    return frozenset(kept)
+
+
+def _prefixes(path: Term) -> list[Term]:
+    """From its name to the whole path."""
+    return [*_prefixes(path.operands[0]), path] if path.operands else [path]
+
+
+def _merge_paths(paths: Paths) -> Paths:
+    """Replaces paths that begin alike by their common prefix and their remaining indices."""
+    by_name: dict[Term, list[list[Term]]] = {}
+    for path in paths:
+        prefixes = _prefixes(path)
+        by_name.setdefault(prefixes[0], []).append(prefixes)
+    merged = set()
+    for name, chains in by_name.items():
+        groups = [chains]
+        if name.kind is not Kind.BOUND and name not in paths:
+            entries = {chain[1] for chain in chains}
+            if len(entries) <= MAX_ENTRIES_AS_KEYS:
+                groups = [[chain for chain in chains if chain[1] is entry] for entry in entries]
+        for group in groups:
+            common = list(takewhile(lambda level: len(set(level)) == 1, zip(*group, strict=False)))
+            merged.add(common[-1][0])
+            indices = (path.operands[1] for chain in group for path in chain[len(common) :])
+            merged.update(index for index in indices if index.free)
+    return frozenset(merged)

@@ -1,0 +1,173 @@
+"""The calls from machine code to the reference evaluator, for whatever the code leaves open."""
+
+from __future__ import annotations
+
+import ctypes
+import threading
+from collections.abc import Callable
+from contextlib import suppress
+from functools import partial
+
+from spectrace.base.deadline import MemoryLimitExceeded
+from spectrace.core.semantics.meter import Meter, WorkLimitExceeded
+from spectrace.core.untyped.errors import EvaluationError
+from spectrace.core.untyped.evaluator import Evaluator, Step
+from spectrace.core.untyped.terms import Kind, Term
+from spectrace.core.untyped.values import State, Value
+from spectrace.engines.native.ids.heap import STEPS, Context, Heap, NotCompilable, Unrepresentable
+from spectrace.engines.native.ids.units import Mode, Unit, Units, is_in_state
+from spectrace.engines.native.kernels import heap_fields as h
+
+# An error need not be final: the reference evaluator is lazy, and may not need that part of the
+# enclosing unit. But in deep recursion it would be slow to try every one of these.
+MAX_FAILURES = 8
+
+_EVALUATE = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_int64, ctypes.c_int64)
+_EXPAND = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_int64)
+
+
+class _Stopped(Exception):
+    """No more steps are wanted."""
+
+
+class _HaltingMeter(Meter):
+    """Ends an evaluation when the search is halted."""
+
+    def __init__(self, heap: Heap) -> None:
+        super().__init__(float("inf"))
+        self._shared = heap.words
+
+    def spend(self, units: int) -> None:
+        if self._shared[h.HALT]:
+            raise WorkLimitExceeded
+
+
+class Fallback:
+    """Serves the threads of one search, one at a time.
+
+    level: the name that stands for `TLCGet("level")`, if states hold it.
+    """
+
+    def __init__(self, evaluator: Evaluator, heap: Heap, units: Units, level: Term | None) -> None:
+        self.evaluator = evaluator
+        self.contexts: dict[int, Context] = {}
+        """By their addresses."""
+        self.error: BaseException | None = None
+        """What has halted the search, and could not be raised through the machine code."""
+        self.evaluations = 0
+        """The units that the reference evaluator has evaluated."""
+        self.expansions = 0
+        """The states that it has expanded."""
+        self._heap = heap
+        self._units = units
+        self._level = level
+        self.lock = threading.RLock()
+        """Held while the evaluator is used, or values are converted."""
+        self._meter = _HaltingMeter(heap)
+        model = evaluator.model
+        self._variables = len(model.variables)
+        self._actions = {action.term: index for index, action in enumerate(model.actions)}
+        self._callbacks = _EVALUATE(self._evaluate), _EXPAND(self._expand)
+        for field, callback in zip((h.EVALUATE, h.EXPAND), self._callbacks, strict=True):
+            heap.words[field] = ctypes.cast(callback, ctypes.c_void_p).value or 0
+
+    def _evaluate(self, address: int, number: int) -> int:
+        context = self.contexts[address]
+        unit = self._units.by_number[number]
+        is_term = unit.mode in (Mode.VALUE, Mode.REFERENCE)
+        if unit.mode is not Mode.FORMULA and not (is_term and context.failures < MAX_FAILURES):
+            context.words[h.STATUS] = h.DOUBT
+            return 0
+        return self._serve(context, partial(self._evaluate_unit, context, unit))
+
+    def _expand(self, address: int) -> int:
+        context = self.contexts[address]
+        return self._serve(context, partial(self._emit_steps, context))
+
+    def _serve(self, context: Context, work: Callable[[], int]) -> int:
+        try:
+            with self.lock, self._meter.running():
+                return work()
+        except (WorkLimitExceeded, MemoryLimitExceeded):  # the search is halted
+            pass
+        except Unrepresentable:
+            self._halt(NotCompilable("a state holds a set that is infinite or too large to list"))
+        except BaseException as error:
+            self._halt(error)
+        context.words[h.STATUS] = h.FAILED
+        return 0
+
+    def _halt(self, error: BaseException) -> None:
+        self.error = self.error or error
+        self._heap.words[h.HALT] = 1
+        ctypes.c_int64.from_address(self._heap.words[h.SEARCH_HALT]).value = 1
+
+    def _evaluate_unit(self, context: Context, unit: Unit) -> int:
+        self.evaluations += 1
+        is_final = unit.mode is Mode.FORMULA
+        try:
+            value = self.evaluator.evaluate(unit.term, bound=self._read_names(context, unit.term))
+            result = self._heap.encode(value, context)
+        except (EvaluationError, Unrepresentable) as error:
+            if is_final and isinstance(error, Unrepresentable):
+                raise
+            context.failures = 0 if is_final else context.failures + 1
+            context.words[h.STATUS] = h.FAILED if is_final else h.DOUBT
+            return 0
+        context.failures = 0
+        context.words[h.STATUS] = 0
+        return result
+
+    def _read_names(self, context: Context, term: Term) -> dict[Term, Value]:
+        """The values that a term may read. Also tells the evaluator the level."""
+        count = self._variables + 1
+        states = {
+            Kind.VARIABLE: context.read_ids(h.CURRENT, count if self._level else count - 1),
+            Kind.NEXT: context.read_ids(h.NEXT, self._variables),
+        }
+        values = {}
+        for name in term.free:
+            if is_in_state(name):
+                value = states[name.kind][name.data.index]
+            else:
+                value = context.words[self._units.word_of(name)]
+            values[name] = self._heap.decode(value)
+        if self._level:
+            level = self._heap.decode(states[Kind.VARIABLE][-1])
+            self.evaluator.level = values[self._level] = level
+        return values
+
+    def _emit_steps(self, context: Context) -> int:
+        """Emits all steps from the source, or all initial states."""
+        self.expansions += 1
+        context.failures = 0
+        context.words[h.STATUS] = 0
+        try:
+            with suppress(_Stopped):
+                if context.words[h.SOURCE]:
+                    self._emit_successors(context)
+                else:
+                    for state in self.evaluator.iterate_initial_states():
+                        self._emit(context, state)
+        except EvaluationError:
+            context.words[h.STATUS] = h.FAILED
+        return 0
+
+    def _emit_successors(self, context: Context) -> None:
+        evaluator = self.evaluator
+        count = self._variables + bool(self._level)
+        source = [self._heap.decode(value) for value in context.read_ids(h.SOURCE, count)]
+        level = evaluator.level = source.pop() if self._level else evaluator.level
+
+        def visit(step: Step) -> None:
+            context.words[h.ACTION] = self._actions.get(step.term, 0) if step.term else 0
+            self._emit(context, step.state)
+            evaluator.level = level
+
+        evaluator.visit_successors(tuple(source), visit)
+
+    def _emit(self, context: Context, state: State) -> None:
+        context.write_ids(h.SUCCESSOR, [self._heap.encode(value, context) for value in state])
+        STEPS.emit(context.address)
+        if context.words[h.STATUS]:
+            raise _Stopped

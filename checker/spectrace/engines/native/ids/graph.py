@@ -1,0 +1,121 @@
+"""The graph of the stored states, and the values of formulas in it, for temporal properties."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.core.untyped.terms import Term
+from spectrace.core.untyped.values import State
+from spectrace.engines.native.ids.heap import STEPS, NotCompilable, reserve
+from spectrace.engines.native.ids.machine import Machine
+from spectrace.engines.native.ids.search import IdSearch
+from spectrace.engines.native.searching.memory import address_of
+from spectrace.engines.native.searching.partition import Rows
+
+CHUNK = 1 << 16  # states or steps between two chances to optimise the code
+
+Numbers = NDArray[np.int32]
+NO_TARGETS: Numbers = np.zeros(0, np.int32)
+
+
+class IdGraph:
+    """A `StateGraph` (../liveness/graph.py). States are numbered partition by partition.
+
+    state_atoms, action_atoms: formulas without free bound names, each list numbered from 0.
+    max_edges: at least the number of steps within the constraints.
+
+    Everything raises EvaluationError, TimeLimitExceeded, MemoryLimitExceeded, KeyboardInterrupt.
+    """
+
+    def __init__(
+        self,
+        machine: Machine,
+        search: IdSearch,
+        state_atoms: Sequence[Term],
+        action_atoms: Sequence[Term],
+        max_edges: int,
+    ) -> None:
+        self._machine = machine
+        self._search = search
+        self._atoms = [*state_atoms, *action_atoms]
+        self._first_action = len(state_atoms)
+        self._units = machine.add_formulas(self._atoms)
+        partitions = search.partitions
+        self._parts = np.array([address_of(part.p) for part in partitions], np.int64)
+        self._firsts = np.cumsum([0, *(part.count for part in partitions)], dtype=np.int64)
+        initial = zip(self._firsts, search.initial_counts, strict=False)
+        self.initial = np.concatenate([np.arange(n, dtype=np.int32) + int(at) for at, n in initial])
+        self.ends = np.zeros(self._firsts[-1] + 1, np.int64)
+        self.targets = self._collect_edges(max_edges)
+
+    def state(self, number: int) -> State:
+        return self._machine.decode_row(self._row(number))
+
+    def state_truth(self, atom: int, states: Numbers) -> NDArray[np.bool_]:
+        return self._evaluate(atom, states, NO_TARGETS)
+
+    def step_truth(
+        self, atom: int, sources: Numbers, edges: NDArray[np.int64]
+    ) -> NDArray[np.bool_]:
+        return self._evaluate(self._first_action + atom, sources, self.targets[edges])
+
+    def _row(self, number: int) -> Rows:
+        part = int(np.searchsorted(self._firsts, number, side="right")) - 1
+        return np.array(self._search.partitions[part].rows()[number - self._firsts[part]])
+
+    def _collect_edges(self, max_edges: int) -> Numbers:
+        targets = reserve(4 * max_edges + 4).view(np.int32, max_edges + 1)
+        cap = max(part.cap for part in self._search.partitions)
+        buffer = np.zeros((cap, self._machine.words), np.uint64)
+
+        def collect(context: int, first: int, last: int) -> int:
+            ends = self.ends[: last + 1]
+            return STEPS.collect_edges(
+                context, self._parts, self._firsts, buffer, first, ends, targets
+            )
+
+        # The steps were taken before, so they print and write nothing now.
+        fallback = self._machine.fallback
+        evaluator = fallback.evaluator
+        fallback.evaluator = evaluator.copy(quiet=True) if self._machine.has_effects else evaluator
+        try:
+            done = self._run_in_chunks(collect, len(self.ends) - 1)
+        finally:
+            fallback.evaluator = evaluator
+        if done < len(self.ends) - 1:
+            raise NotCompilable("the steps from a state are not the same each time")
+        return targets[: self.ends[-1]]
+
+    def _evaluate(self, atom: int, sources: Numbers, targets: Numbers) -> NDArray[np.bool_]:
+        sources = np.ascontiguousarray(sources, np.int32)
+        results = np.zeros(len(sources), np.bool_)
+
+        def evaluate(context: int, first: int, last: int) -> int:
+            chunks = sources[first:last], targets[first:last], results[first:last]
+            unit = self._units[atom]
+            return first + STEPS.evaluate_formula(context, unit, self._parts, self._firsts, *chunks)
+
+        done = self._run_in_chunks(evaluate, len(sources))
+        if done < len(sources):
+            following = self.state(targets[done]) if len(targets) else None
+            evaluator = self._machine.fallback.evaluator
+            evaluator.holds(self._atoms[atom], self.state(sources[done]), following)
+            raise NotCompilable("a temporal formula does not have the same value each time")
+        return results
+
+    def _run_in_chunks(self, work: Callable[[int, int, int], int], count: int) -> int:
+        """Calls `work(context, first, last)`, which returns how far it got. Returns the same."""
+        done = 0
+        with self._machine.borrow() as context, self._search.halting():
+            for first in range(0, count, CHUNK):
+                last = min(count, first + CHUNK)
+                done = work(context.address, first, last)
+                self._machine.raise_error()
+                self._search.check_halt(True)
+                if done < last:
+                    break
+                self._machine.optimise()
+        return done

@@ -1,0 +1,516 @@
+"""The operators that build sets and functions. The conventions are those of heap_access.py.
+
+`first` is an address on the stack: the operator pops the ids from there on.
+"""
+
+import numpy as np
+from numba import njit
+
+from . import heap_fields as h
+from .heap_store import (
+    cache_entry,
+    check_absent,
+    count_smaller,
+    find_position,
+    first_difference,
+    hash_items,
+    intern,
+    intern_distinct,
+    intern_set,
+    merge_items,
+    push_items,
+    read_cache,
+    register_object,
+    write_cache,
+)
+from .heap_symmetry import canonicalise
+from .heap_values import (
+    domain_of,
+    from_number,
+    is_function,
+    is_sequence,
+    is_set,
+    items_of,
+    length_of,
+    push_id,
+    raise_doubt,
+    to_number,
+)
+from .instructions import get32, load, put32, store
+from .kernel_code import kernel
+from .table import CALLED, INLINED
+
+UNARY = "int64(int64, int64)"
+BINARY = "int64(int64, int64, int64)"
+TERNARY = "int64(int64, int64, int64, int64)"
+
+# Tags in the cache end with the bits 10. `replace` uses those that end with 00, `subsequence` the
+# odd ones, and heap_symmetry.py the first.
+TAGS = [np.int64(4 * number + 2) for number in range(4, 17)]
+INTERVAL, INSERT, REMOVE, UNION, INTERSECTION, DIFFERENCE, APPEND = TAGS[:7]
+CONCATENATE, SINGLETON, OVERRIDE, POWERSET, FUNCTIONS, PAIR = TAGS[7:]
+NO_DOMAIN = np.int64(0)
+STRICT = np.int64(0)
+
+
+@kernel(BINARY)
+def search(c, elements, value):
+    return find_position(c, elements, value)
+
+
+@kernel(TERNARY)
+def canonical(c, state, out, is_exact):
+    return canonicalise(c, state, out, is_exact)
+
+
+@kernel(UNARY)
+def index_objects(c, end):
+    """Enters the objects of a heap that was read from a file, up to the offset `end`.
+
+    Returns 0 if they are malformed.
+    """
+    heap = load(c, h.HEAP)
+    offset = load(heap, h.TOP)
+    while offset < end:
+        address = heap + offset
+        if get32(address, 0) == 0:  # padding
+            offset += 8
+            continue
+        value = offset >> 1
+        n = length_of(c, value)
+        domain = domain_of(c, value) if is_function(value) else NO_DOMAIN
+        if offset + h.ITEMS + 4 * n > end or domain >= value or not is_set(domain):
+            return 0
+        if is_function(value) and length_of(c, domain) != n:
+            return 0
+        for position in range(n):
+            part = get32(address + h.ITEMS, position)
+            if part & 3 == 0 and part >= value:
+                return 0
+        register_object(heap, value, hash_items(address + h.ITEMS, n, domain))
+        offset += h.ITEMS + (4 * n + 7 & -8)
+    store(heap, h.TOP, end)
+    return 1
+
+
+# sets
+
+
+@kernel(BINARY)
+def make_set(c, first, is_lenient):
+    return intern_set(c, first, is_lenient)
+
+
+@kernel(BINARY)
+def make_subset(c, first, whole):
+    """The set of some elements of `whole`, which are on the stack in their order."""
+    if is_set(whole) and load(c, h.STACK) - first == 4 * length_of(c, whole):
+        store(c, h.STACK, first)
+        return whole
+    return intern(c, first, NO_DOMAIN)
+
+
+@njit(**CALLED)
+def make_interval(c, low, high):
+    entry = cache_entry(c, low, high, INTERVAL)
+    result = read_cache(entry, low, high, INTERVAL)
+    if result:
+        return result
+    if low & high & 1 == 0 or to_number(high) - to_number(low) > h.MAX_ITEMS:
+        return raise_doubt(c)
+    first = load(c, h.STACK)
+    for number in range(to_number(low), to_number(high) + 1):
+        push_id(c, from_number(number))
+    return write_cache(c, entry, low, high, INTERVAL, intern(c, first, NO_DOMAIN))
+
+
+@kernel(BINARY)
+def interval(c, low, high):
+    return make_interval(c, low, high)
+
+
+@njit(**CALLED)
+def insert_element(c, elements, value):
+    if not is_set(elements):
+        return raise_doubt(c)
+    if find_position(c, elements, value) >= 0:
+        return elements
+    entry = cache_entry(c, elements, value, INSERT)
+    result = read_cache(entry, elements, value, INSERT)
+    if result:
+        return result
+    items = items_of(c, elements)
+    n = length_of(c, elements)
+    smaller = count_smaller(c, items, n, value)
+    first = load(c, h.STACK)
+    push_items(c, items, smaller)
+    push_id(c, value)
+    push_items(c, items + 4 * smaller, n - smaller)
+    return write_cache(c, entry, elements, value, INSERT, intern(c, first, NO_DOMAIN))
+
+
+@kernel(BINARY)
+def insert(c, elements, value):
+    """The union with one element."""
+    return insert_element(c, elements, value)
+
+
+@kernel(BINARY)
+def remove(c, elements, value):
+    """The set without one element."""
+    entry = cache_entry(c, elements, value, REMOVE)
+    result = read_cache(entry, elements, value, REMOVE)
+    if result:
+        return result
+    if not is_set(elements):
+        return raise_doubt(c)
+    position = find_position(c, elements, value)
+    if position < 0:
+        check_absent(c, elements, value)
+        return elements
+    items = items_of(c, elements)
+    first = load(c, h.STACK)
+    push_items(c, items, position)
+    push_items(c, items + 4 * (position + 1), length_of(c, elements) - position - 1)
+    return write_cache(c, entry, elements, value, REMOVE, intern(c, first, NO_DOMAIN))
+
+
+@njit(**CALLED)
+def unite(c, left, right):
+    if not is_set(left | right):
+        return raise_doubt(c)
+    if length_of(c, left) < length_of(c, right):
+        left, right = right, left
+    if left == right or length_of(c, right) == 0:
+        return left
+    if length_of(c, right) == 1:
+        return insert_element(c, left, get32(items_of(c, right), 0))
+    entry = cache_entry(c, left, right, UNION)
+    result = read_cache(entry, left, right, UNION)
+    if result:
+        return result
+    if length_of(c, left) > h.MAX_ITEMS:
+        return raise_doubt(c)
+    first = load(c, h.STACK)
+    left_end = items_of(c, left) + 4 * length_of(c, left)
+    right_end = items_of(c, right) + 4 * length_of(c, right)
+    end = merge_items(c, items_of(c, left), left_end, items_of(c, right), right_end, first)
+    result = intern_distinct(c, first, first, (end - first) >> 2)
+    return write_cache(c, entry, left, right, UNION, result)
+
+
+@kernel(BINARY)
+def union(c, left, right):
+    return unite(c, left, right)
+
+
+@njit(**CALLED)
+def select_elements(c, left, right, tag):
+    """The intersection or the difference."""
+    entry = cache_entry(c, left, right, tag)
+    result = read_cache(entry, left, right, tag)
+    if result:
+        return result
+    if not is_set(left | right):
+        return raise_doubt(c)
+    first = load(c, h.STACK)
+    for position in range(length_of(c, left)):
+        value = get32(items_of(c, left), position)
+        is_common = find_position(c, right, value) >= 0
+        if not is_common:
+            check_absent(c, right, value)
+        if is_common == (tag == INTERSECTION):
+            push_id(c, value)
+    return write_cache(c, entry, left, right, tag, intern(c, first, NO_DOMAIN))
+
+
+@kernel(BINARY)
+def intersection(c, left, right):
+    return select_elements(c, left, right, INTERSECTION)
+
+
+@kernel(BINARY)
+def difference(c, left, right):
+    return select_elements(c, left, right, DIFFERENCE)
+
+
+@kernel(BINARY)
+def is_subset(c, left, right):
+    if not is_set(left | right):
+        return raise_doubt(c)
+    for position in range(length_of(c, left)):
+        value = get32(items_of(c, left), position)
+        if find_position(c, right, value) < 0:
+            check_absent(c, right, value)
+            return 0
+    return 1
+
+
+@kernel(UNARY)
+def flatten(c, sets):
+    """UNION."""
+    if not is_set(sets):
+        return raise_doubt(c)
+    first = load(c, h.STACK)
+    for position in range(length_of(c, sets)):
+        part = get32(items_of(c, sets), position)
+        if not is_set(part) or load(c, h.STACK) - first > 4 * h.MAX_ITEMS:
+            store(c, h.STACK, first)
+            return raise_doubt(c)
+        push_items(c, items_of(c, part), length_of(c, part))
+    return intern_set(c, first, STRICT)
+
+
+@kernel(UNARY)
+def powerset(c, elements):
+    entry = cache_entry(c, elements, 0, POWERSET)
+    result = read_cache(entry, elements, 0, POWERSET)
+    if result:
+        return result
+    if not is_set(elements):
+        return raise_doubt(c)
+    n = length_of(c, elements)
+    if n > 30 or 1 << n > h.MAX_ITEMS:
+        return raise_doubt(c)
+    first = load(c, h.STACK)
+    # With the first element as the highest bit, the masks of one size descend in TLC's order.
+    for size in range(n + 1):
+        absent = (1 << (n - size)) - 1
+        while absent < 1 << n:
+            subset = load(c, h.STACK)
+            for position in range(n):
+                if absent >> (n - 1 - position) & 1 == 0:
+                    push_id(c, get32(items_of(c, elements), position))
+            push_id(c, intern(c, subset, NO_DOMAIN))
+            if absent == 0:
+                break
+            lowest = absent & -absent  # the next mask with as many bits
+            carried = absent + lowest
+            absent = carried | ((absent ^ carried) >> 2) // lowest
+    return write_cache(c, entry, elements, 0, POWERSET, intern(c, first, NO_DOMAIN))
+
+
+@njit(**CALLED)
+def enumerate_functions(c, first, domain):
+    """All functions on a domain whose values are from the sets on the stack."""
+    n = (load(c, h.STACK) - first) >> 2
+    total = np.int64(1)
+    for position in range(n):
+        choices = get32(first, position)
+        if not is_set(choices):
+            raise_doubt(c)
+            break
+        total = min(total * length_of(c, choices), h.MAX_ITEMS + 1)
+    if total > h.MAX_ITEMS or load(c, h.STATUS):
+        store(c, h.STACK, first)
+        return raise_doubt(c)
+    functions = load(c, h.STACK)
+    for number in range(total):
+        values = load(c, h.STACK)
+        rest = np.uint32(number)
+        for position in range(n - 1, -1, -1):
+            choices = get32(first, position)
+            size = np.uint32(length_of(c, choices))
+            put32(values, position, get32(items_of(c, choices), np.int64(rest % size)))
+            rest = np.uint32(rest // size)
+        store(c, h.STACK, values + 4 * n)
+        push_id(c, intern(c, values, domain))
+    result = intern(c, functions, NO_DOMAIN)
+    store(c, h.STACK, first)
+    return result
+
+
+@kernel(BINARY)
+def product(c, first, domain):
+    return enumerate_functions(c, first, domain)
+
+
+@kernel(BINARY)
+def function_set(c, domain, choices):
+    entry = cache_entry(c, domain, choices, FUNCTIONS)
+    result = read_cache(entry, domain, choices, FUNCTIONS)
+    if result:
+        return result
+    if not is_set(domain | choices):
+        return raise_doubt(c)
+    first = load(c, h.STACK)
+    for _ in range(length_of(c, domain)):
+        push_id(c, choices)
+    return write_cache(c, entry, domain, choices, FUNCTIONS, enumerate_functions(c, first, domain))
+
+
+# functions
+
+
+@njit(**INLINED)
+def intern_function(c, first, domain):
+    if load(c, h.STATUS):  # the values may not match the domain
+        store(c, h.STACK, first)
+        return np.int64(0)
+    return intern(c, first, domain)
+
+
+@kernel(BINARY)
+def make_function(c, first, domain):
+    return intern_function(c, first, domain)
+
+
+@njit(**CALLED)
+def intern_sequence(c, first):
+    n = (load(c, h.STACK) - first) >> 2
+    return intern_function(c, first, make_interval(c, from_number(1), from_number(n)))
+
+
+@kernel(UNARY)
+def make_sequence(c, first):
+    return intern_sequence(c, first)
+
+
+@kernel(BINARY)
+def pair(c, left, right):
+    entry = cache_entry(c, left, right, PAIR)
+    result = read_cache(entry, left, right, PAIR)
+    if result:
+        return result
+    first = load(c, h.STACK)
+    push_id(c, left)
+    push_id(c, right)
+    return write_cache(c, entry, left, right, PAIR, intern_sequence(c, first))
+
+
+@kernel(TERNARY)
+def replace(c, function, position, value):
+    """The function with another value at a position that it has."""
+    items = items_of(c, function)
+    if get32(items, position) == value:
+        return function
+    tag = position << 2
+    entry = cache_entry(c, function, value, tag)
+    result = read_cache(entry, function, value, tag)
+    if result:
+        return result
+    first = load(c, h.STACK)
+    push_items(c, items, length_of(c, function))
+    put32(first, position, value)
+    result = intern_function(c, first, domain_of(c, function))
+    return write_cache(c, entry, function, value, tag, result)
+
+
+@kernel(BINARY)
+def singleton(c, key, value):
+    """key :> value"""
+    entry = cache_entry(c, key, value, SINGLETON)
+    result = read_cache(entry, key, value, SINGLETON)
+    if result:
+        return result
+    first = load(c, h.STACK)
+    push_id(c, key)
+    domain = intern(c, first, NO_DOMAIN)
+    push_id(c, value)
+    return write_cache(c, entry, key, value, SINGLETON, intern_function(c, first, domain))
+
+
+@kernel(BINARY)
+def override(c, left, right):
+    """left @@ right"""
+    entry = cache_entry(c, left, right, OVERRIDE)
+    result = read_cache(entry, left, right, OVERRIDE)
+    if result:
+        return result
+    if not is_function(left) or not is_function(right):
+        return raise_doubt(c)
+    domain = unite(c, domain_of(c, left), domain_of(c, right))
+    if load(c, h.STATUS):
+        return 0
+    first = load(c, h.STACK)
+    in_left = np.int64(0)
+    in_right = np.int64(0)
+    for position in range(length_of(c, domain)):
+        key = get32(items_of(c, domain), position)
+        value = np.int64(0)
+        if has_key_at(c, right, in_right, key):
+            value = get32(items_of(c, right), in_right)
+            in_right += 1
+        if has_key_at(c, left, in_left, key):
+            value = get32(items_of(c, left), in_left)
+            in_left += 1
+        push_id(c, value)
+    return write_cache(c, entry, left, right, OVERRIDE, intern(c, first, domain))
+
+
+@njit(**INLINED)
+def has_key_at(c, function, position, key):
+    keys = items_of(c, domain_of(c, function))
+    return position < length_of(c, function) and get32(keys, position) == key
+
+
+@kernel(UNARY)
+def image(c, function):
+    """The set of the values of a function."""
+    if not is_function(function):
+        return raise_doubt(c)
+    first = load(c, h.STACK)
+    push_items(c, items_of(c, function), length_of(c, function))
+    return intern_set(c, first, STRICT)
+
+
+# sequences
+
+
+@kernel(BINARY)
+def append(c, sequence, value):
+    entry = cache_entry(c, sequence, value, APPEND)
+    result = read_cache(entry, sequence, value, APPEND)
+    if result:
+        return result
+    if not is_sequence(c, sequence):
+        return raise_doubt(c)
+    first = load(c, h.STACK)
+    push_items(c, items_of(c, sequence), length_of(c, sequence))
+    push_id(c, value)
+    return write_cache(c, entry, sequence, value, APPEND, intern_sequence(c, first))
+
+
+@kernel(BINARY)
+def concatenate(c, left, right):
+    entry = cache_entry(c, left, right, CONCATENATE)
+    result = read_cache(entry, left, right, CONCATENATE)
+    if result:
+        return result
+    if not is_sequence(c, left) or not is_sequence(c, right):
+        return raise_doubt(c)
+    if length_of(c, left) + length_of(c, right) > h.MAX_ITEMS:
+        return raise_doubt(c)
+    first = load(c, h.STACK)
+    push_items(c, items_of(c, left), length_of(c, left))
+    push_items(c, items_of(c, right), length_of(c, right))
+    return write_cache(c, entry, left, right, CONCATENATE, intern_sequence(c, first))
+
+
+@kernel(TERNARY)
+def subsequence(c, sequence, low, high):
+    if low & high & 1 == 0:
+        return raise_doubt(c)
+    entry = cache_entry(c, sequence, low, high)
+    result = read_cache(entry, sequence, low, high)
+    if result:
+        return result
+    if not is_sequence(c, sequence):
+        return raise_doubt(c)
+    first = load(c, h.STACK)
+    n = to_number(high) - to_number(low) + 1
+    if n > 0:
+        if to_number(low) < 1 or to_number(high) > length_of(c, sequence):
+            return raise_doubt(c)
+        push_items(c, items_of(c, sequence) + 4 * (to_number(low) - 1), n)
+    return write_cache(c, entry, sequence, low, high, intern_sequence(c, first))
+
+
+@kernel(BINARY)
+def is_prefix(c, left, right):
+    if not is_sequence(c, left) or not is_sequence(c, right):
+        return raise_doubt(c)
+    n = length_of(c, left)
+    if n > length_of(c, right):
+        return 0
+    return np.int64(first_difference(items_of(c, left), items_of(c, right), n) >= n)
