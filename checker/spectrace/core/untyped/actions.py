@@ -10,15 +10,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from spectrace.core.untyped import sets
+from spectrace.core.untyped.closures import FAILURES, Environment, Test, blame_argument, locate
 from spectrace.core.untyped.errors import EvaluationError
-from spectrace.core.untyped.expressions import (
-    FAILURES,
-    Environment,
-    Expressions,
-    Test,
-    blame_argument,
-    locate,
-)
+from spectrace.core.untyped.expressions import Expressions
 from spectrace.core.untyped.operands import equal, expand
 from spectrace.core.untyped.terms import Kind, Term, conjuncts, make
 from spectrace.core.untyped.values import Function, Value

@@ -26,7 +26,7 @@ class EvaluatorOptions:
     seed: int = 0
     """For `RandomElement` and the module Randomization."""
     folder: Path | None = None
-    """What relative paths in the spec start from; by default the working directory."""
+    """Where a relative path leads if the working directory has no such file."""
     quiet: bool = False
     """Skip printing and writing, because this evaluation repeats an earlier one."""
 

@@ -11,10 +11,11 @@ from typing import Any, TypeVar
 from spectrace.base.thread_stack import limit_call_depth
 from spectrace.core.semantics.meter import active_meter
 from spectrace.core.untyped.actions import ACTION, TARGETS, Actions, incomplete_state
+from spectrace.core.untyped.closures import FAILURES, Environment, Test, locate
 from spectrace.core.untyped.context import Context, Statistics
 from spectrace.core.untyped.context import EvaluatorOptions as EvaluatorOptions
 from spectrace.core.untyped.errors import EvaluationError
-from spectrace.core.untyped.expressions import FAILURES, Environment, Expressions, Test, locate
+from spectrace.core.untyped.expressions import Expressions
 from spectrace.core.untyped.model import Model
 from spectrace.core.untyped.operands import settle
 from spectrace.core.untyped.order import Order

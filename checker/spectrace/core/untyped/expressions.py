@@ -15,10 +15,22 @@ from operator import itemgetter
 from typing import Any
 
 from spectrace.core.untyped import operators, sets
+from spectrace.core.untyped.closures import (
+    FAILURES,
+    Code,
+    Environment,
+    Test,
+    blame_argument,
+    delay,
+    locate,
+    memoize,
+    once,
+    strict,
+)
 from spectrace.core.untyped.context import Context
-from spectrace.core.untyped.errors import EvaluationError, MissingValue
+from spectrace.core.untyped.errors import EvaluationError
 from spectrace.core.untyped.library import find_implementation
-from spectrace.core.untyped.operands import as_truth, equal, settle
+from spectrace.core.untyped.operands import as_set, as_truth, equal, settle
 from spectrace.core.untyped.printing import show_briefly
 from spectrace.core.untyped.terms import BINDERS, LITERALS, NAMES, Kind, Term
 from spectrace.core.untyped.values import (
@@ -33,16 +45,8 @@ from spectrace.core.untyped.values import (
     make_function,
 )
 
-Environment = dict[Any, Any]
-Code = Callable[[Environment], Value]
-Test = Callable[[Environment], bool]
-
-FAILURES = (EvaluationError, KeyError)
-"""What a closure raises: reading a name without a value is a KeyError until it is located."""
-
 _MEMO_COST = 24
 """A term with this many operators has a memo. A loop counts as that many."""
-_MEMO_SIZE = 20_000
 _LARGEST_EAGER_FUNCTION = 100_000
 
 _FORMULAS = frozenset(
@@ -76,26 +80,6 @@ _STRICT: dict[Kind, Callable[..., Any]] = {
 """The operators that are functions of the values of all their operands."""
 
 
-def locate(error: Exception, term: Term | None) -> Exception:
-    """Notes that an error happened within a term."""
-    if isinstance(error, KeyError) and error.args and isinstance(error.args[0], Term):
-        error = _missing_value(error.args[0])
-    if isinstance(error, EvaluationError) and term is not None:
-        error.add_term(term)
-    return error
-
-
-def _missing_value(name: Term) -> MissingValue:
-    hint = None
-    if name.kind is Kind.NEXT:
-        hint = f"conjuncts are evaluated in order: put `{name} = ...` before this one"
-    elif name.kind is Kind.VARIABLE:
-        hint = (
-            f"in the initial predicate, put `{name} = ...` before this; a constant reads no state"
-        )
-    return MissingValue(f"{name} has no value here", hint, name)
-
-
 def literal_value(term: Term) -> Value:
     if term.kind is Kind.BOOLEAN:
         return boolean(term.data)
@@ -111,6 +95,8 @@ class Expressions:
         self._action_test = action_test
         self._values: dict[Term, Code] = {}
         self._tests: dict[Term, Test] = {}
+        self._applied: dict[Term, Code] = {}
+        self._bodies: dict[tuple[Term, bool], Code] = {}
         self._costs: dict[Term, int] = {}
 
     def value(self, term: Term) -> Code:
@@ -131,14 +117,32 @@ class Expressions:
             if term.kind in _FORMULAS:
                 test = self._remember(term, self._translate(term))
             else:
-                test = _strict(term, as_truth, [self.value(term)])
+                test = strict(term, as_truth, [self.value(term)])
             self._tests[term] = test
         return test
 
     def item(self, term: Term) -> Code:
         """Like `value`, for a part of a set or a function."""
         code = self.value(term)
-        return code if term.kind in _NEVER_LAZY else _strict(term, settle, [code])
+        return code if term.kind in _NEVER_LAZY else strict(term, settle, [code])
+
+    def applied(self, term: Term) -> Code:
+        """Like `value`, for a function of which only one point is needed.
+
+        So a recursive `f[i] == [j \\in S |-> ...]` may use `f[i][j - 1]`, as in TLC.
+        """
+        if not _may_build_function(term):
+            return self.value(term)
+        code = self._applied.get(term)
+        if code is None:
+            if term.kind is Kind.IF:
+                code = self._conditional(term, self.applied)
+            elif term.kind is Kind.CALL:
+                code = self._call(term, is_applied=True)
+            else:
+                code = self._lazy_function(term)
+            self._applied[term] = code
+        return code
 
     def _translate(self, term: Term) -> Code:
         kind = term.kind
@@ -148,7 +152,7 @@ class Expressions:
             literal = literal_value(term)
             return lambda env: literal
         if kind in _STRICT:
-            return _strict(term, _STRICT[kind], [self.value(part) for part in term.operands])
+            return strict(term, _STRICT[kind], [self.value(part) for part in term.operands])
         if kind in (Kind.ENABLED, Kind.COMPOSE):
             return self._action_test(term)
         translate = getattr(self, f"_translate_{kind.name.lower()}", self._translate_temporal)
@@ -158,7 +162,7 @@ class Expressions:
         if term.has_effects or not (term.operands or term.kind is Kind.BUILTIN):
             return code
         if not term.free:
-            return _once(code)
+            return once(code)
         cost = 1 + sum(self._costs.get(part, 0) for part in term.operands)
         if term.kind in _LOOPS or any(part.kind is Kind.LAMBDA for part in term.operands):
             cost = _MEMO_COST
@@ -166,7 +170,7 @@ class Expressions:
             self._costs[term] = cost
             return code
         self._costs[term] = 3
-        return _memoize(term.free, code)
+        return memoize(term.free, code)
 
     # Logic
 
@@ -205,15 +209,18 @@ class Expressions:
         return lambda env: left(env) == right(env)
 
     def _translate_if(self, term: Term) -> Code:
+        return self._conditional(term, self.value)
+
+    def _conditional(self, term: Term, translate: Callable[[Term], Code]) -> Code:
         condition = self.test(term.operands[0])
-        then, otherwise = map(self.value, term.operands[1:])
+        then, otherwise = map(translate, term.operands[1:])
         return lambda env: then(env) if condition(env) else otherwise(env)
 
     def _translate_fail(self, term: Term) -> Code:
         def fail(*values: Value) -> Value:
             raise EvaluationError(" ".join([term.data, *map(show_briefly, values)]))
 
-        return _strict(term, fail, [self.value(part) for part in term.operands])
+        return strict(term, fail, [self.value(part) for part in term.operands])
 
     def _translate_temporal(self, term: Term) -> Code:
         def fail() -> Value:
@@ -222,7 +229,7 @@ class Expressions:
                 "list it under PROPERTY in the configuration",
             )
 
-        return _strict(term, fail, [])
+        return strict(term, fail, [])
 
     def _translate_action(self, term: Term) -> Code:
         return self.value(term.operands[0])
@@ -266,7 +273,7 @@ class Expressions:
                 )
             return element
 
-        return _strict(term, require_found, [self._search(term, True)])
+        return strict(term, require_found, [self._search(term, True)])
 
     def _over_set(self, term: Term, body: Code, build: Callable[[Value, Any], Value]) -> Code:
         """Calls `build` with the set of a binder, and its body as a function of the element."""
@@ -315,24 +322,35 @@ class Expressions:
 
         return self._over_set(term, self.item(term.operands[1]), build)
 
+    def _lazy_function(self, term: Term) -> Code:
+        """Each point has its own environment, because it may need another point."""
+        keys = strict(term, as_set, [self.value(term.operands[0])])
+        image = self.item(term.operands[1])
+
+        def build(env: Environment) -> Value:
+            outer = env.copy()
+            return LazyFunction(keys(env), lambda key: image(outer | {term.data: key}))
+
+        return build
+
     # Sets and functions
 
     def _translate_set(self, term: Term) -> Code:
-        return _strict(term, lambda *items: frozenset(items), list(map(self.item, term.operands)))
+        return strict(term, lambda *items: frozenset(items), list(map(self.item, term.operands)))
 
     def _translate_tuple(self, term: Term) -> Code:
-        return _strict(term, lambda *items: items, list(map(self.item, term.operands)))
+        return strict(term, lambda *items: items, list(map(self.item, term.operands)))
 
     def _translate_record(self, term: Term) -> Code:
         fields = term.data
         items = list(map(self.item, term.operands))
-        return _strict(term, lambda *values: Function(zip(fields, values, strict=True)), items)
+        return strict(term, lambda *values: Function(zip(fields, values, strict=True)), items)
 
     def _translate_record_set(self, term: Term) -> Code:
         parts = dict(zip(term.data, term.operands, strict=True))
         fields = sorted(parts, key=self.context.order.rank)
         factors = [self.value(parts[field]) for field in fields]
-        return _strict(term, lambda *values: sets.RecordSet(fields, values), factors)
+        return strict(term, lambda *values: sets.RecordSet(fields, values), factors)
 
     def _translate_union(self, term: Term) -> Code:
         """The sets are not put into a set first, which would expand the lazy ones."""
@@ -340,7 +358,7 @@ class Expressions:
         elements = self.context.elements
         if family.kind is Kind.SET:
             parts = list(map(self.value, family.operands))
-            return _strict(term, lambda *values: sets.union(values), parts)
+            return strict(term, lambda *values: sets.union(values), parts)
         if family.kind is Kind.MAP:
             self._costs[family] = _MEMO_COST
             return self._over_set(
@@ -348,10 +366,11 @@ class Expressions:
                 self.value(family.operands[1]),
                 lambda base, image: sets.union([image(element) for element in elements(base)]),
             )
-        return _strict(term, lambda value: sets.union(list(elements(value))), [self.value(family)])
+        return strict(term, lambda value: sets.union(list(elements(value))), [self.value(family)])
 
     def _translate_apply(self, term: Term) -> Code:
-        function_code, key_code = map(self.value, term.operands)
+        function_code = self.applied(term.operands[0])
+        key_code = self.value(term.operands[1])
 
         def apply(env: Environment) -> Value:
             try:
@@ -391,12 +410,12 @@ class Expressions:
         arguments = []
         for position, operand in enumerate(term.operands):
             if position in implementation.delayed:
-                arguments.append(_delay(self.value(operand)))
+                arguments.append(delay(self.value(operand)))
             elif position in implementation.stored:
                 arguments.append(self.item(operand))
             else:
                 arguments.append(self.value(operand))
-        return _strict(term, function, arguments)
+        return strict(term, function, arguments)
 
     _translate_effect = _translate_builtin
 
@@ -437,13 +456,16 @@ class Expressions:
         return bind
 
     def _translate_call(self, term: Term) -> Code:
+        return self._call(term, is_applied=False)
+
+    def _call(self, term: Term, is_applied: bool) -> Code:
         bind = self.bind_arguments(term)
         body = None
 
         def call(env: Environment) -> Value:
             nonlocal body
             if body is None:  # only now, because the body contains calls
-                body = self._function_body(term.data.body)
+                body = self._function_body(term.data.body, is_applied)
             inner, errors = bind(env)
             try:
                 return body(inner)
@@ -452,88 +474,18 @@ class Expressions:
 
         return call
 
-    def _function_body(self, body: Term) -> Code:
+    def _function_body(self, body: Term, is_applied: bool) -> Code:
         """With a memo, so that each point of a recursive function is computed once."""
-        code = self.value(body)
-        if body.free and not body.has_effects and not hasattr(code, "memo"):
-            code = self._values[body] = _memoize(body.free, code)
-        return code
+        is_applied = is_applied and _may_build_function(body)
+        if (body, is_applied) not in self._bodies:
+            code = self.applied(body) if is_applied else self.value(body)
+            if body.free and not body.has_effects and not hasattr(code, "memo"):
+                code = memoize(body.free, code)
+            self._bodies[body, is_applied] = code
+        return self._bodies[body, is_applied]
 
 
-def blame_argument(error: Exception, errors: dict[Term, Exception], call: Term) -> Exception:
-    """The error to report for a call whose body has failed."""
-    error = locate(error, None)
-    if isinstance(error, MissingValue):
-        error = errors.get(error.name, error)
-    return locate(error, call)
-
-
-def _delay(code: Code) -> Code:
-    return lambda env: partial(code, env)
-
-
-def _once(code: Code) -> Code:
-    result = None
-
-    def constant(env: Environment) -> Value:
-        nonlocal result
-        if result is None:
-            result = code(env)
-        return result
-
-    return constant
-
-
-def _memoize(names: frozenset[Term], code: Code) -> Code:
-    read_key = itemgetter(*names)
-    memo: dict[Any, Value] = {}
-
-    def memoized(env: Environment) -> Value:
-        try:
-            key = read_key(env)
-            result = memo.get(key)
-        except FAILURES:  # a name has no value yet, which the term may not need
-            key = None
-            result = None
-        if result is None:
-            result = code(env)
-            if key is not None:
-                if len(memo) >= _MEMO_SIZE:
-                    memo.clear()
-                memo[key] = result
-        return result
-
-    memoized.memo = memo  # type: ignore[attr-defined]
-    return memoized
-
-
-def _strict(term: Term, function: Callable[..., Any], operands: list[Code]) -> Code:
-    """Applies a function to the values of operands. One and two operands are the usual case."""
-    if len(operands) == 1:
-        (only,) = operands
-
-        def unary(env: Environment) -> Any:
-            try:
-                return function(only(env))
-            except FAILURES as error:
-                raise locate(error, term) from None
-
-        return unary
-    if len(operands) == 2:
-        left, right = operands
-
-        def binary(env: Environment) -> Any:
-            try:
-                return function(left(env), right(env))
-            except FAILURES as error:
-                raise locate(error, term) from None
-
-        return binary
-
-    def general(env: Environment) -> Any:
-        try:
-            return function(*[operand(env) for operand in operands])
-        except FAILURES as error:
-            raise locate(error, term) from None
-
-    return general
+def _may_build_function(term: Term) -> bool:
+    if term.kind is Kind.IF:
+        return any(map(_may_build_function, term.operands[1:]))
+    return term.kind in (Kind.FUNCTION, Kind.CALL)

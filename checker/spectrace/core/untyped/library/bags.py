@@ -14,7 +14,7 @@ from spectrace.core.untyped.operands import (
     within_range,
     wrong_operand,
 )
-from spectrace.core.untyped.values import LazySet, Value, boolean, make_function
+from spectrace.core.untyped.values import LazySet, Value, boolean, is_function, make_function
 
 
 def _counts(bag: Value) -> dict[Value, int]:
@@ -46,6 +46,8 @@ define("Bags!(+)")(lambda left, right: _total([*_counts(left).items(), *_counts(
 
 @define("Bags!IsABag")
 def is_bag(bag: Value) -> Value:
+    if not is_function(bag):
+        return boolean(False)
     return boolean(all(type(count) is int and count > 0 for count in as_mapping(bag).values()))
 
 

@@ -45,7 +45,9 @@ for _name in ("IOSerialize", "IODeserialize"):
 def _locate(context: Context, path: Value) -> Path:
     if "\0" in as_string(path):
         raise wrong_operand("the path of a file", path)
-    return (context.options.folder or Path()) / as_string(path)
+    if context.options.folder is None or os.path.exists(path):
+        return Path(path)
+    return context.options.folder / as_string(path)
 
 
 def _read(context: Context, path: Value) -> str:

@@ -57,13 +57,13 @@ def _print(context: Context, *values: Value) -> None:
         options.print("  ".join(show(value, context.order) for value in values))
 
 
-@define("TLC!Print")
+@define("TLC!Print", stored=(0,))
 def print_and_return(context: Context, output: Value, value: Value) -> Value:
     _print(context, output, value)
     return value
 
 
-@define("TLC!PrintT")
+@define("TLC!PrintT", stored=(0,))
 def print_true(context: Context, output: Value) -> Value:
     _print(context, output)
     return TRUE
@@ -128,6 +128,8 @@ def get_register(context: Context, key: Value) -> Value:
         return _FACTS[key](context)
     if key in ("generated", "distinct", "queue", "diameter", "duration"):
         return _statistics(context)[key]
+    if key == "-Dtlc2.tool.impl.Tool.cdot":
+        return "true"  # specs that use `\cdot` assume that it is switched on
     if as_string(key).startswith("-D"):
         return key  # a property of the JVM that is not set
     if key == "spec":
