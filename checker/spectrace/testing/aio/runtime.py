@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import inspect
 from collections.abc import Callable, Hashable, Iterator
 from contextlib import contextmanager, nullcontext, suppress
 from types import CoroutineType
@@ -154,8 +155,9 @@ class Runtime:
     ) -> None:
         result = method(*args, **kwargs)
         if type(result) is CoroutineType:
+            name = self._name_of(result)
             task = self._start(result)
-            self._scheduler.name_task(task, (result.__name__, *args, *kwargs.values()))
+            self._scheduler.name_task(task, name)
             if self._driver.settle:
                 self._run_through_sleeps(task)
             if task.done() and not task.cancelling():
@@ -163,6 +165,17 @@ class Runtime:
         elif self._driver.settle and self._loop.has_ready:
             self._settle()
         self._raise_background_error()
+
+    def _name_of(self, coroutine: CoroutineType[Any, Any, Any]) -> tuple[Any, ...]:
+        """The name of a coroutine that has not started, followed by its arguments."""
+        assert coroutine.cr_frame is not None
+        names, rest, keywords, values = inspect.getargvalues(coroutine.cr_frame)
+        arguments = [values[name] for name in names]
+        if rest:
+            arguments += values[rest]
+        if keywords:
+            arguments += values[keywords].values()
+        return (coroutine.__name__, *(x for x in arguments if x is not self._driver))
 
     def _start(self, coroutine: CoroutineType[Any, Any, Any]) -> asyncio.Task[Any]:
         if not self._driver.event_loop:
