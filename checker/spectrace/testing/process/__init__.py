@@ -1,0 +1,1 @@
+"""Drives a program in any language through lines of JSON."""

@@ -1,0 +1,175 @@
+"""A child process that answers each line on its stdin with a line on its stdout."""
+
+from __future__ import annotations
+
+import os
+import select
+import shlex
+import signal
+import subprocess
+import sys
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from time import monotonic
+
+from spectrace.testing.errors import DriverError
+
+MAX_LINE_BYTES = 16 << 20
+STDERR_BYTES = 4096  # how much of the end of stderr is kept
+STDERR_LINES = 20
+POLL_SECONDS = 0.1
+EXIT_SECONDS = 1.0  # how long a program may take to end after its stdin is closed
+
+# Leads the process group, and kills it when our end of its stdin closes, however we end.
+GUARDIAN = "import os; os.read(0, 1); os.killpg(0, 9)"
+
+
+class NoAnswer(Exception):
+    """The program has ended, or has not answered in time. It is stopped when this is raised."""
+
+    def __init__(self, text: str, is_late: bool) -> None:
+        super().__init__(text)
+        self.is_late = is_late
+
+
+class Child:
+    """Starts a program. `stop` ends it, together with the processes that it has started.
+
+    echo: gets what the program writes to stderr.
+    """
+
+    def __init__(self, command: Sequence[str], echo: Callable[[str], None] | None = None) -> None:
+        self._echo = echo
+        self._output = bytearray()
+        self._errors = b""
+        self.is_stopped = False
+        self._guardian = subprocess.Popen(
+            [sys.executable, "-I", "-S", "-c", GUARDIAN],
+            stdin=subprocess.PIPE,
+            stdout=subprocess.DEVNULL,
+            stderr=subprocess.DEVNULL,
+            process_group=0,
+        )
+        try:
+            self._process = subprocess.Popen(
+                command,
+                stdin=subprocess.PIPE,
+                stdout=subprocess.PIPE,
+                stderr=subprocess.PIPE,
+                process_group=self._guardian.pid,
+            )
+        except (OSError, ValueError) as error:
+            self._guardian.communicate()
+            reason = getattr(error, "strerror", None) or error
+            raise DriverError(
+                f"cannot start `{shlex.join(command)}`: {reason}",
+                "name the program and its arguments as separate words: `-- node driver.js`",
+            ) from None
+        assert self._process.stdin and self._process.stdout and self._process.stderr
+        self._pipes = (self._process.stdin, self._process.stdout, self._process.stderr)
+        self._stdin, self._stdout, self._stderr = (pipe.fileno() for pipe in self._pipes)
+        for pipe in self._pipes:
+            os.set_blocking(pipe.fileno(), False)
+        self._open = [self._stdout, self._stderr]
+
+    def exchange(self, request: bytes, seconds: float | None) -> bytes:
+        """Writes a line, and returns the next line of the program. Raises NoAnswer."""
+        deadline = float("inf") if seconds is None else monotonic() + seconds
+        unwritten = self._write(request + b"\n")
+        while (end := self._output.find(b"\n")) < 0:
+            if len(self._output) > MAX_LINE_BYTES:
+                raise DriverError(f"the program writes a line of over {MAX_LINE_BYTES >> 20} MB")
+            if self._stdout not in self._open:
+                raise self._ended()
+            if monotonic() > deadline:
+                raise self._late()
+            writing = [self._stdin] if unwritten else []
+            readable, writable, _ = select.select(self._open, writing, [], POLL_SECONDS)
+            if writable:
+                unwritten = self._write(unwritten)
+            for pipe in readable:
+                self._read(pipe)
+            # A process that it has started may keep the pipe open.
+            if not readable and self._process.poll() is not None and not self._read(self._stdout):
+                raise self._ended()
+        line = bytes(self._output[:end])
+        del self._output[: end + 1]
+        return line
+
+    def forget_stderr(self) -> None:
+        self._errors = b""
+
+    def _write(self, data: bytes) -> bytes:
+        """Writes as much as the pipe takes, and returns the rest."""
+        try:
+            return data[os.write(self._stdin, data) :]
+        except BlockingIOError:
+            return data
+        except BrokenPipeError:
+            return b""  # reading finds out why
+
+    def _read(self, pipe: int) -> bool:
+        """Reads what has arrived. Was there anything?"""
+        if pipe not in self._open:
+            return False
+        try:
+            data = os.read(pipe, 1 << 16)
+        except BlockingIOError:
+            return False
+        if not data:
+            self._open.remove(pipe)
+        elif pipe == self._stdout:
+            self._output += data
+        else:
+            self._errors = (self._errors + data)[-STDERR_BYTES:]
+            if self._echo:
+                self._echo(data.decode(errors="replace"))
+        return bool(data)
+
+    def _ended(self) -> NoAnswer:
+        try:
+            text = _describe_exit(self._process.wait(EXIT_SECONDS))
+        except subprocess.TimeoutExpired:
+            text = "closes its stdout"
+        return self._give_up(text, is_late=False)
+
+    def _late(self) -> NoAnswer:
+        text = "has not finished its line" if self._output else "does not answer"
+        return self._give_up(text, is_late=True)
+
+    def _give_up(self, text: str, is_late: bool) -> NoAnswer:
+        self._read(self._stderr)
+        self.stop(at_once=True)
+        return NoAnswer(text, is_late)
+
+    def stderr_tail(self) -> str:
+        """The last lines that the program wrote to stderr, as the end of a message."""
+        lines = self._errors.decode(errors="replace").strip().splitlines()[-STDERR_LINES:]
+        if not lines:
+            return ""
+        return "\nits stderr ends with:" + "".join(f"\n    {line}" for line in lines)
+
+    def stop(self, at_once: bool = False) -> None:
+        """Closes the program's stdin, lets it end, and kills what is left."""
+        if self.is_stopped:
+            return
+        self.is_stopped = True
+        try:
+            self._pipes[0].close()
+            if not at_once:
+                with suppress(subprocess.TimeoutExpired):
+                    self._process.wait(EXIT_SECONDS)
+        finally:
+            with suppress(ProcessLookupError, PermissionError):
+                os.killpg(self._guardian.pid, signal.SIGKILL)
+            self._process.kill()  # it may have left the group
+            self._process.wait()
+            self._guardian.communicate()
+            for pipe in self._pipes:
+                pipe.close()
+
+
+def _describe_exit(code: int) -> str:
+    if code >= 0:
+        return f"exits with code {code}"
+    return f"is killed by signal {-code} ({signal.strsignal(-code)})"
