@@ -46,6 +46,8 @@ class Model:
     """In the order of their declarations."""
     strings: tuple[str, ...]
     """Strings, fields and names of model values, in TLC's order. It may contain unused ones."""
+    comparison_order: tuple[int, ...] = ()
+    """The indices of the variables, in the order in which TLC compares permuted states."""
     model_values: tuple[str, ...] = ()
     """In the order of the configuration."""
     constants: tuple[Formula, ...] = ()

@@ -38,7 +38,7 @@ class Overrides:
 
 
 class _ExpandAgainError(Exception):
-    """A parameter of a recursive operator has turned out to be primed."""
+    """An operator has turned out to be recursive, or to prime a parameter while it recurses."""
 
 
 class Expander:
@@ -315,6 +315,10 @@ class Expander:
             return self._calls[key]
         self._entries[definition] += 1
         if self._entries[definition] > MAX_REENTRIES:
+            if arguments and not definition.is_recursive:
+                # A replacement in the configuration has closed a cycle.
+                definition.is_recursive = True
+                raise _ExpandAgainError
             message = f"the expansion of `{definition.name}` does not end"
             hint = (
                 "a replacement in the configuration must not use what it replaces, and a "

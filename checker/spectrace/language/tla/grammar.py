@@ -17,7 +17,11 @@ from spectrace.language.tla import errors
 from spectrace.language.tla.text import STRING, Code, locate_offset
 
 _BRACKETS = {"(": ")", "[": "]", "{": "}", "<<": ">>", "⟨": "⟩"}
-_BRACKET = re.compile(rf'{STRING}|<<|>>|[()\[\]{{}}⟨⟩"]')
+_BRACKET = re.compile(rf'{STRING}|!<<|!>>|<<|>>|[()\[\]{{}}⟨⟩"]')
+# The grammar lacks `I!+` as an operator argument.
+_SELECTED_SYMBOL = re.compile(
+    rb"(?<=[\w)@:]!)(?!<<|>>|[@:](?![@>]))(?:[-+*/^%&|@<>:.#$?=]+|\\[a-z]+)(?= *[,)\n])"
+)
 _HINTS = {
     r"!=": "write `#` or `/=` for inequality",
     r"^\s*\w+(\([\w\s,]*\))?\s*=[^=<>|]": "a definition needs `==`",
@@ -42,7 +46,10 @@ def _load_language() -> tree_sitter.Language:
 
 def parse_tree(code: Code) -> Node:
     """The node of the one module in `code`. Raises SpecErrors."""
-    root = tree_sitter.Parser(_load_language()).parse(code.data).root_node
+    parser = tree_sitter.Parser(_load_language())
+    root = parser.parse(code.data).root_node
+    if root.has_error:
+        root = parser.parse(_SELECTED_SYMBOL.sub(_disguise, code.data)).root_node
     if root.has_error:
         raise _find_unmatched_bracket(code) or _explain(code, root)
     modules = [child for child in root.named_children if child.type == "module"]
@@ -51,6 +58,11 @@ def parse_tree(code: Code) -> Node:
         hint = "a module begins with `---- MODULE Name ----`"
         raise errors.error(errors.SYNTAX, "the module's first line is not valid", location, hint)
     return modules[0]
+
+
+def _disguise(symbol: re.Match[bytes]) -> bytes:
+    """A name in place of a symbol. The reader takes the text of names from `Code.data`."""
+    return b"x" * len(symbol[0])
 
 
 def _find_unmatched_bracket(code: Code) -> SpecErrors | None:

@@ -23,10 +23,19 @@ _HINTS = {
 
 
 class Estimate(NamedTuple):
-    """An expression has at least this level, and those of these parameters and constants."""
+    """An expression has at least this level, and those of these parameters and declarations."""
 
-    level: Level = Level.CONSTANT
+    base: Level = Level.CONSTANT
     names: frozenset[Symbol] = frozenset()
+
+    @property
+    def level(self) -> Level:
+        """Variables count only here, since an INSTANCE may replace them by constants."""
+        if self.base is Level.CONSTANT:
+            for name in self.names:
+                if isinstance(name, syntax.Declaration) and name.is_variable:
+                    return Level.STATE
+        return self.base
 
 
 _CONSTANT = Estimate()
@@ -48,7 +57,7 @@ def _join(estimates: Iterable[Estimate]) -> Estimate:
         if result is _CONSTANT:
             result = estimate
         elif estimate is not _CONSTANT:
-            result = Estimate(max(result.level, estimate.level), result.names | estimate.names)
+            result = Estimate(max(result.base, estimate.base), result.names | estimate.names)
     return result
 
 
@@ -120,7 +129,7 @@ class LevelChecker:
         elif isinstance(expression, syntax.Binding):
             if expression.is_temporal:
                 return _TEMPORAL
-            if estimates[-1].level is Level.TEMPORAL:
+            if estimates[-1].base is Level.TEMPORAL:
                 for domain, estimate in zip(parts[:-1], estimates, strict=False):
                     self.limit(domain, estimate, Level.STATE, "the set of a temporal formula")
         return _join(estimates)
@@ -151,8 +160,6 @@ class LevelChecker:
 
     def estimate_symbol(self, symbol: Symbol) -> Estimate:
         match symbol:
-            case syntax.Declaration(is_variable=True):
-                return Estimate(Level.STATE)
             case syntax.Declaration() | syntax.Parameter():
                 return Estimate(Level.CONSTANT, frozenset([symbol]))
             case syntax.Imported():
@@ -164,7 +171,7 @@ class LevelChecker:
 def _substitute(estimate: Estimate, values: dict[Symbol, Estimate]) -> Estimate:
     if estimate.names.isdisjoint(values):
         return estimate
-    rest = Estimate(estimate.level, estimate.names.difference(values))
+    rest = Estimate(estimate.base, estimate.names.difference(values))
     return _join([rest, *(values[name] for name in estimate.names if name in values)])
 
 

@@ -29,8 +29,8 @@ from spectrace.language.tla.overrides import collect_overrides, find_symbol
 from spectrace.language.tla.parse import parse_expression
 from spectrace.language.tla.primes import StateView
 from spectrace.language.tla.resolve import Resolver
-from spectrace.language.tla.string_order import order_strings
-from spectrace.language.tla.text import Code, locate_offset, make_source, read_source
+from spectrace.language.tla.text import locate_offset, make_source, read_source
+from spectrace.language.tla.tlc_order import order_strings, order_variables
 
 PathName = str | os.PathLike[str]
 
@@ -265,13 +265,16 @@ class LoadedSpec:
         if behavior.next:
             init = _conjoin(self._finish_all(behavior.init))
             relation, actions = formulas.split_actions(behavior.next, self._finish)
-        modules = [code.source for code in self._loader.parsed if isinstance(code, Code)]
+        modules = self._loader.sources
+        positions = {variable.name: variable.index for variable in self._variables}
+        order = order_variables(self._root, self._loader.modules)
         model_values = [atom.data for atom in config.atoms if atom.kind is Kind.MODEL_VALUE]
         return Model(
             name=self._root.name,
             sources=tuple(dict.fromkeys([modules[0], config.source, *modules])),
             variables=self._variables,
-            strings=order_strings(config, self._loader),
+            strings=order_strings(config, self._root, self._loader.modules),
+            comparison_order=tuple(positions[name] for name in order),
             model_values=tuple(dict.fromkeys(model_values)),
             constants=constants,
             assumptions=self._finish_all(assumptions),

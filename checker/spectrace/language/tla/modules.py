@@ -15,7 +15,6 @@ from spectrace.language.tla.parse import parse_module
 from spectrace.language.tla.resolve import Resolver
 from spectrace.language.tla.syntax import Module, Reference, Symbol
 
-SHIPPED_FOLDER = Path(builtins.__file__).parent / "modules"
 # Their files define numbers in terms that no model checker evaluates.
 NUMBER_MODULES = ("Naturals", "Integers", "Reals")
 
@@ -28,10 +27,7 @@ class ModuleLoader:
         self.folders = folders
         self.modules: dict[str, Module] = {}
         """The loaded modules, each after those that it imports."""
-        self.parsed: list[text.Code | str] = []
-        """In the order of reading: the code of each module, or its name if it is built in."""
-        self.finished: list[text.Code | str] = []
-        """The same, in the order of `modules`."""
+        self.sources: list[Source] = []
         self.warnings: list[str] = []
         self.levels = LevelChecker()
         self._open: list[str] = []
@@ -52,15 +48,17 @@ class ModuleLoader:
             raise errors.error(errors.UNKNOWN_MODULE, message, reference.location, hint)
         if name in NUMBER_MODULES:
             return self._load_builtin(reference)
-        if source := self._read(name, self.folders):
+        if source := self._read(name):
             return self._load(source, text.find_first_module(source), reference)
         start = text.find_module(self.root, name)
         if start is not None:
             return self._load(self.root, start, reference)
         if name in builtins.MODULES:
             return self._load_builtin(reference)
-        if source := self._read(name, [SHIPPED_FOLDER]):
-            return self._load(source, text.find_first_module(source), reference)
+        if name == "RealTime":
+            message = "the module RealTime is not supported, as in TLC"
+            hint = "count time in a variable with whole numbers"
+            raise errors.error(errors.UNSUPPORTED, message, reference.location, hint)
         known = [path.stem for folder in self.folders for path in folder.glob("*.tla")]
         hint = f"put {name}.tla beside the spec, or name its folder with --library"
         if suggestion := suggest_name(name, [*known, *sorted(builtins.MODULES)]):
@@ -68,15 +66,15 @@ class ModuleLoader:
         message = f"cannot find the module {name}"
         raise errors.error(errors.UNKNOWN_MODULE, message, reference.location, hint)
 
-    @staticmethod
-    def _read(name: str, folders: Sequence[Path]) -> Source | None:
-        paths = (folder / f"{name}.tla" for folder in folders)
+    def _read(self, name: str) -> Source | None:
+        paths = (folder / f"{name}.tla" for folder in self.folders)
         return next((text.read_source(path) for path in paths if os.path.isfile(path)), None)
 
     def _load(self, source: Source, start: int, wanted: Reference | None) -> Module:
         code = text.Code(source, text.extract_module(source, start))
-        self.parsed.append(code)
+        self.sources.append(source)
         module = parse_module(code)
+        module.code = code.text
         if wanted and module.name != wanted.name:
             assert module.location is not None
             message = f"the module in {wanted.name}.tla is called {module.name}"
@@ -87,7 +85,6 @@ class ModuleLoader:
         self.levels.check_module(module)
         self._open.pop()
         self.modules[module.name] = module
-        self.finished.append(code)
         return module
 
     def _overrides_of(self, name: str) -> dict[str, Symbol]:
@@ -108,12 +105,10 @@ class ModuleLoader:
 
     def _load_builtin(self, reference: Reference) -> Module:
         name = reference.name
-        self.parsed.append(name)
         module = Module(name, None, [], [])
         for builtin in builtins.exported_by(name).values():
             module.exports[builtin.name] = self._native(builtin)
         module.symbols = module.exports
         module.uses_proof_library = not builtins.defined_in(name)
         self.modules[name] = module
-        self.finished.append(name)
         return module

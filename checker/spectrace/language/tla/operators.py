@@ -65,6 +65,19 @@ def _read_table(table: dict[tuple[int, int], str], is_associative: bool) -> dict
 OPERATORS = _read_table(_NOT_ASSOCIATIVE, False) | _read_table(_ASSOCIATIVE, True)
 """By the parser's name."""
 
+SYNONYMS = {
+    "=<": "<=",
+    "\\leq": "<=",
+    "\\geq": ">=",
+    "\\circ": "\\o",
+    "\\oplus": "(+)",
+    "\\ominus": "(-)",
+    "\\odot": "(.)",
+    "\\oslash": "(/)",
+    "\\otimes": "(\\X)",
+}
+"""Other ASCII spellings of the symbols that modules can define."""
+
 PRIMITIVES = {
     **dict.fromkeys(["TRUE", "FALSE", "BOOLEAN", "STRING"], 0),
     **dict.fromkeys(["~", "'", "[]", "<>", "ENABLED", "UNCHANGED"], 1),

@@ -3,19 +3,20 @@
 from __future__ import annotations
 
 from spectrace.base.arguments import suggest_name
-from spectrace.core.untyped.terms import Kind, Term
+from spectrace.core.untyped.terms import FALSE, TRUE, Kind, Term
 from spectrace.language.tla import errors, syntax
 from spectrace.language.tla.config import Assignment, Config, Word
 from spectrace.language.tla.errors import count_arguments
 from spectrace.language.tla.expand import Overrides
 from spectrace.language.tla.modules import ModuleLoader
+from spectrace.language.tla.operators import SYNONYMS
 from spectrace.language.tla.selection import select
 from spectrace.language.tla.syntax import Module, Symbol
 
 
 def find_symbol(module: Module, word: Word) -> Symbol:
     """The symbol that a configuration means by a name. Raises SpecErrors."""
-    first, *rest = word.text.split("!")
+    first, *rest = [SYNONYMS.get(part, part) for part in word.text.split("!")]
     if first not in module.symbols:
         message = f"the module {module.name} does not define `{first}`"
         hint = suggest_name(first, module.symbols) or "define it there, or remove it here"
@@ -50,7 +51,9 @@ def collect_overrides(config: Config, root: Module, loader: ModuleLoader) -> Ove
         replacements = overrides.by_name
         if assignment.module and not isinstance(symbol, syntax.Declaration):
             replacements = overrides.by_module
-        if isinstance(value, Word):
+        if isinstance(value, Word) and value.text in ("TRUE", "FALSE"):
+            replacements[symbol] = {(): TRUE if value.text == "TRUE" else FALSE}
+        elif isinstance(value, Word):
             replacements[symbol] = _find_replacement(symbol, value, root)
         else:
             _check_arguments(symbol, assignment)

@@ -11,7 +11,7 @@ from spectrace.base.source import Source
 from spectrace.core.untyped.terms import Kind, Location, number, string
 from spectrace.language.tla import errors, syntax
 from spectrace.language.tla.grammar import parse_tree
-from spectrace.language.tla.operators import OPERATORS
+from spectrace.language.tla.operators import OPERATORS, SYNONYMS
 from spectrace.language.tla.precedence import Occurrence, Operand, group
 from spectrace.language.tla.syntax import Construct, Expression, Parameter, Reference
 from spectrace.language.tla.text import Code, locate_offset
@@ -248,6 +248,9 @@ class _Reader:
             return syntax.Selector(location, call.name, call.arguments)
         if node.type == "operator_args":
             return syntax.Selector(location, "", self.read_all(_children(node)))
+        if node.type == "identifier_ref":
+            written = self.code.data[node.start_byte : node.end_byte].decode()
+            return syntax.Selector(location, SYNONYMS.get(written, written), [])
         return syntax.Selector(location, _POSITIONS.get(node.type) or _name(node), [])
 
     def read_construct(self, node: Node) -> Expression:

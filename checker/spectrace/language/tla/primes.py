@@ -60,7 +60,12 @@ class StateView:
         if kind is Kind.CALL:
             function = self._translate_function(term.data)
             return make(kind, *operands, data=function, location=term.location)
-        return terms.with_operands(term, operands)
+        result = terms.with_operands(term, operands)
+        is_level = term.data == "TLC!TLCGet" and operands == [terms.string("level")]
+        if kind is Kind.EFFECT and is_level and self.following is None:
+            one = terms.number(1)
+            return make(Kind.BUILTIN, result, one, data="Naturals!+", location=term.location)
+        return result
 
     def _translate_function(self, old: Function) -> Function:
         if old not in self._functions:

@@ -109,6 +109,7 @@ class Resolver:
                 inner = Resolver(unit, self.lookup_module, self.warnings)
                 inner.scope = dict(self.scope)
                 inner.resolve_module()
+                self.module.instantiated += unit.instantiated
                 self.submodules[unit.name] = self.module.submodules[unit.name] = unit
 
     def add(self, symbol: Symbol, is_local: bool = True) -> None:
@@ -167,6 +168,8 @@ class Resolver:
     def resolve_instance(self, instance: Instance, is_local: bool) -> None:
         assert instance.location is not None
         module = instance.module = self.lookup_module(instance.target)
+        if not module.is_nested:
+            self.module.instantiated.append(module.name)
         declarations = {declaration.name: declaration for declaration in module.declarations}
         outer = self.enter(instance.parameters)
         for name, replacement in instance.written:

@@ -246,6 +246,10 @@ class Module:
     """None if it is built in."""
     extends: list[Reference]
     units: list[Unit]
+    code: str = ""
+    """Its text without comments; empty if it is built in or nested."""
+    instantiated: list[str] = field(default_factory=list)
+    """The names of the modules that it instantiates, other than nested ones."""
     symbols: dict[str, Symbol] = field(default_factory=dict)
     """Everything that is in scope at its end."""
     exports: dict[str, Symbol] = field(default_factory=dict)

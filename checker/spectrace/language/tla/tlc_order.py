@@ -1,0 +1,149 @@
+"""TLC's orders of strings and of variables. Both are accidents of its implementation.
+
+CHOOSE and the order of successors depend on the order of strings. With SYMMETRY and a VIEW, the
+number of states depends on both.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator
+
+from spectrace.core.untyped import builtins
+from spectrace.language.tla import syntax
+from spectrace.language.tla.builtin_words import BUILTIN_WORDS
+from spectrace.language.tla.config import Config
+from spectrace.language.tla.parse import unescape
+from spectrace.language.tla.syntax import Module
+from spectrace.language.tla.text import STRING
+
+_TOKEN = re.compile(rf"{STRING}|[WS]F_|\]_|>>_|\\[a-zA-Z]+|(\w+)")
+_STRING = re.compile(STRING)
+_PREDEFINED_WORDS = ("STRING", "FALSE", "TRUE", "BOOLEAN")
+_PREDEFINED_SYMBOLS = 72  # in SANY's table of each module
+
+
+def order_strings(config: Config, root: Module, modules: dict[str, Module]) -> tuple[str, ...]:
+    """TLC orders strings by when it first saw their text.
+
+    That is: the values in the configuration, then the words of the modules as they are parsed,
+    then the string literals as the modules are analysed.
+    """
+    graph = _ImportGraph(modules)
+    texts = [*(atom.data for atom in config.atoms), *_PREDEFINED_WORDS]
+    for name in graph.parsing_order(root.name):
+        if name in modules and modules[name].code:
+            texts += filter(None, _TOKEN.findall(modules[name].code))
+        elif name in builtins.MODULES:
+            texts += [name, *BUILTIN_WORDS.get(name, ("", "", ""))[2].split()]
+            texts += builtins.defined_in(name)
+    for name in graph.analysis_order(root.name, set()):
+        if name in modules:
+            texts += map(unescape, _STRING.findall(modules[name].code))
+    return tuple(dict.fromkeys(texts))
+
+
+class _ImportGraph:
+    """The modules that TLC would read, including those that its own modules import."""
+
+    def __init__(self, modules: dict[str, Module]) -> None:
+        self.modules = modules
+
+    def extended(self, name: str) -> list[str]:
+        if name in self.modules and self.modules[name].code:
+            return [reference.name for reference in self.modules[name].extends]
+        return BUILTIN_WORDS.get(name, ("", "", ""))[0].split()
+
+    def instantiated(self, name: str) -> list[str]:
+        if name in self.modules and self.modules[name].code:
+            return self.modules[name].instantiated
+        return BUILTIN_WORDS.get(name, ("", "", ""))[1].split()
+
+    def exporters(self, module: Module) -> set[str]:
+        """The names of the modules whose definitions a module has by their plain names."""
+        names: set[str] = set()
+        pending = [module.name]
+        while pending:
+            name = pending.pop()
+            if name not in names:
+                names.add(name)
+                pending += self.extended(name)
+                for unit in self.modules[name].units if name in self.modules else ():
+                    if not isinstance(unit, syntax.Instance) or unit.name:
+                        continue
+                    if name == module.name or not unit.is_local:
+                        pending.append(unit.module.name)
+        return names
+
+    def parsing_order(self, root: str) -> list[str]:
+        """SANY follows every EXTENDS that it knows of before the next INSTANCE."""
+        parsed = [root]
+
+        def find_missing(imports: Callable[[str], list[str]]) -> str | None:
+            reachable = self._preorder(root, parsed, set())
+            names = (name for module in reachable for name in imports(module))
+            return next((name for name in names if name not in parsed), None)
+
+        while missing := find_missing(self.extended) or find_missing(self.instantiated):
+            parsed.append(missing)
+        return parsed
+
+    def _preorder(self, name: str, parsed: list[str], seen: set[str]) -> Iterator[str]:
+        if name in parsed and name not in seen:
+            seen.add(name)
+            yield name
+            for imported in self.extended(name) + self.instantiated(name):
+                yield from self._preorder(imported, parsed, seen)
+
+    def analysis_order(self, name: str, seen: set[str]) -> Iterator[str]:
+        if name not in seen:
+            seen.add(name)
+            for imported in self.extended(name) + self.instantiated(name):
+                yield from self.analysis_order(imported, seen)
+            yield name
+
+
+def order_variables(root: Module, modules: dict[str, Module]) -> list[str]:
+    """TLC takes the variables from a Java `Hashtable` of all the root module's symbols."""
+    buckets: dict[int, list[str]] = {}
+    capacity = 11
+
+    def insert(name: str) -> None:
+        buckets.setdefault((_java_hash(name) & 0x7FFFFFFF) % capacity, []).insert(0, name)
+
+    def enumerate_names() -> list[str]:
+        return [name for index in sorted(buckets, reverse=True) for name in buckets[index]]
+
+    graph = _ImportGraph(modules)
+    visible = graph.exporters(root)
+    count = _PREDEFINED_SYMBOLS
+    for symbol in root.symbols.values():
+        count += _count_entries(symbol, visible, graph)
+        while count > capacity * 3 // 4:
+            names = enumerate_names()
+            buckets.clear()
+            capacity = 2 * capacity + 1
+            for name in names:
+                insert(name)
+        if isinstance(symbol, syntax.Declaration) and symbol.is_variable:
+            insert(symbol.name)
+    return enumerate_names()[::-1]
+
+
+def _count_entries(symbol: syntax.Symbol, visible: set[str], graph: _ImportGraph) -> int:
+    """An instance has an entry for each `I!Op`. Built-in modules export more here than in TLC."""
+    original = syntax.original_of(symbol)
+    if isinstance(original, syntax.Native):
+        return int(original.builtin.module in visible)
+    if not isinstance(original, syntax.Instance):
+        return 0 if isinstance(original, syntax.Primitive) else 1
+    inner = graph.exporters(original.module)
+    members = [m for m in original.module.exports.values() if not isinstance(m, syntax.Declaration)]
+    return 1 + sum(_count_entries(member, inner, graph) for member in members)
+
+
+def _java_hash(text: str) -> int:
+    value = 0
+    for character in text:
+        value = (31 * value + ord(character)) & 0xFFFFFFFF
+    return value
