@@ -1,0 +1,317 @@
+"""Checks the temporal properties of a TLA+ model after its search.
+
+TLC looks for cycles in the graph that SYMMETRY has reduced, which can give a wrong verdict. Here
+the states are searched again without it. CONSTRAINT and VIEW are treated as by TLC, and the outcome
+says what that means for the verdict.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack, suppress
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+
+from spectrace.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    enforce_limits,
+    memory_limit,
+    seconds_left,
+)
+from spectrace.base.limits import Limits
+from spectrace.checking.tla.formulas import Translator
+from spectrace.checking.tla.graphs import ModelGraph, PartialGraph, ReferenceGraph, UndefinedAtom
+from spectrace.core.semantics.lasso import Lasso
+from spectrace.core.temporal.evaluation import holds_on_lasso
+from spectrace.core.temporal.formulas import And, Atom, Fair, Formula, operands_of
+from spectrace.core.temporal.tableau import FormulaTooLarge
+from spectrace.core.untyped import model as untyped
+from spectrace.core.untyped.errors import EvaluationError
+from spectrace.core.untyped.evaluator import Evaluator, Step
+from spectrace.core.untyped.symmetry import Canonicalizer
+from spectrace.core.untyped.values import State
+from spectrace.engines.native.liveness.formula_search import FormulaSearch
+from spectrace.engines.python.untyped import UntypedSearchOptions, UntypedSearchResult, search
+from spectrace.engines.untyped_replay import Behaviour, Failure, Inspector, ReplayError
+
+if TYPE_CHECKING:
+    from spectrace.engines.native.ids.run import IdExploration
+
+CONSTRAINT_CAVEAT = (
+    "Temporal properties were checked only on behaviours that never leave the constraints. "
+    "Fairness may leave few of those, or none."
+)
+VIEW_CAVEAT = (
+    "Temporal properties were checked on one state for each value of the VIEW. A violation can be "
+    "missed if they, or the fairness conditions, depend on what it hides."
+)
+VIEW_CYCLE_CAVEAT = "The cycle returns to a state with the same VIEW, not to the same state."
+VIEW_UNKNOWN_CAVEAT = (
+    "{} is violated on the states that the VIEW keeps, but no behaviour was found that confirms "
+    "it. Check it without the VIEW."
+)
+UNDEFINED_CAVEAT = "{}: a condition has no value in some states, but {} does not depend on it."
+SYMMETRY_CAVEAT = "Temporal properties were checked without SYMMETRY, on {:,} states."
+
+
+@dataclass(frozen=True)
+class TemporalOutcome:
+    """With neither `failure` nor `stopped_by`, all temporal properties hold."""
+
+    failure: Failure | None = None
+    """A violation that the reference evaluator has confirmed, or an evaluation error."""
+    stopped_by: str | None = None
+    """The limit that left the verdict unknown, or "view"."""
+    caveats: tuple[str, ...] = ()
+    """Sentences on the scope of the verdict."""
+    reasons: tuple[str, ...] = ()
+    """For a violation, why its behaviour satisfies each fairness condition."""
+
+
+def check_temporal(
+    evaluator: Evaluator,
+    searched: UntypedSearchResult | IdExploration,
+    limits: Limits,
+    threads: int = 1,
+) -> TemporalOutcome:
+    """Checks the temporal properties after a complete search that found no failure.
+
+    Raises BindError for a formula that is not valid, FormulaTooLarge, and ReplayError.
+    """
+    check = _TemporalCheck(evaluator, limits, threads)
+    try:
+        with check.evaluator.session(), check.resources:
+            outcome = check.run(searched)
+    except EvaluationError as error:
+        outcome = TemporalOutcome(Failure("error", formula=check.current, error=error))
+    except _SearchStopped as stopped:
+        outcome = stopped.outcome
+    except TimeLimitExceeded:
+        outcome = TemporalOutcome(stopped_by="time")
+    except (MemoryLimitExceeded, MemoryError):
+        outcome = TemporalOutcome(stopped_by="memory")
+    except KeyboardInterrupt:
+        outcome = TemporalOutcome(stopped_by="interrupt")
+    return replace(outcome, caveats=(*check.caveats, *outcome.caveats))
+
+
+class _SearchStopped(Exception):
+    """The second search did not find all states."""
+
+    def __init__(self, outcome: TemporalOutcome) -> None:
+        super().__init__(outcome)
+        self.outcome = outcome
+
+
+class _TemporalCheck:
+    def __init__(self, evaluator: Evaluator, limits: Limits, threads: int) -> None:
+        self.has_symmetry = evaluator.model.symmetry is not None
+        self.model = replace(
+            evaluator.model,
+            symmetry=None,
+            invariants=(),
+            initial_properties=(),
+            action_properties=(),
+            check_deadlock=False,
+        )
+        options = replace(evaluator.context.options, quiet=True)
+        self.evaluator = Evaluator(self.model, options, evaluator.order)
+        self.evaluator.context.registers = dict(evaluator.context.registers)
+        self.translator = Translator(self.evaluator)
+        self.limits = limits
+        self.threads = threads
+        self.end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
+        self.resources = ExitStack()
+        self.caveats: list[str] = []
+        self.current: untyped.Formula | None = None  # the property that is being checked
+
+    def run(self, searched: UntypedSearchResult | IdExploration) -> TemporalOutcome:
+        model = self.model
+        fairness = And(tuple(map(self._translate, model.fairness)))
+        properties = [(each, self._translate(each)) for each in model.temporal_properties]
+        self.current = None
+        # Under a VIEW the native graph lacks the successors on which actions are evaluated.
+        if not isinstance(searched, UntypedSearchResult) and model.view is None:
+            from spectrace.engines.native.ids.heap import NotCompilable
+
+            with suppress(NotCompilable):
+                return self._check_all(self._build_native_graph(searched), fairness, properties)
+        return self._check_all(self._build_reference_graph(searched), fairness, properties)
+
+    def _check_all(
+        self,
+        built: ModelGraph,
+        fairness: Formula,
+        properties: list[tuple[untyped.Formula, Formula]],
+    ) -> TemporalOutcome:
+        model = self.model
+        graph = PartialGraph(built, self.translator)
+        self.caveats = [SYMMETRY_CAVEAT.format(len(graph.ends) - 1)] if self.has_symmetry else []
+        formula_search = FormulaSearch(graph, fairness)
+        unconfirmed = []
+        for self.current, formula in properties:
+            try:
+                with enforce_limits(self.end, memory_limit(self.limits.max_memory)):
+                    outcome = self._check(graph, formula_search, fairness, formula)
+            except FormulaTooLarge:
+                raise FormulaTooLarge(self.current.name) from None
+            except ReplayError:
+                if model.view is None:
+                    raise
+                unconfirmed.append(VIEW_UNKNOWN_CAVEAT.format(self.current.name))
+                continue
+            if outcome is not None:
+                return outcome
+        if unconfirmed:
+            return TemporalOutcome(stopped_by="view", caveats=tuple(unconfirmed))
+        if model.constraints or model.action_constraints:
+            self.caveats.append(CONSTRAINT_CAVEAT)
+        return TemporalOutcome(caveats=(VIEW_CAVEAT,) if model.view else ())
+
+    def _check(
+        self, graph: PartialGraph, finder: FormulaSearch, fairness: Formula, formula: Formula
+    ) -> TemporalOutcome | None:
+        """None if the property holds."""
+        try:
+            lasso = finder.find_counterexample(formula)
+            return lasso and self._confirm(graph, lasso, fairness, formula)
+        except UndefinedAtom as first:
+            undefined = first
+        with suppress(UndefinedAtom, EvaluationError, ReplayError):
+            lasso = finder.find_counterexample(graph.strengthen(formula))
+            if lasso is not None:
+                return self._confirm(graph, lasso, fairness, formula)
+            assert self.current
+            place = undefined.error.place or self.current.location
+            self.caveats.append(UNDEFINED_CAVEAT.format(place, self.current.name))
+            return None
+        path = graph.find_path(undefined.source)
+        if undefined.target is not None:
+            path.append(undefined.target)
+        behaviour = self._replay([graph.state(number) for number in path], loop=None)
+        return TemporalOutcome(Failure("error", behaviour, self.current, undefined.error))
+
+    def _translate(self, formula: untyped.Formula) -> Formula:
+        self.current = formula
+        return self.translator.translate(formula.term, formula.location)
+
+    # ── the graph ──
+
+    def _build_native_graph(self, searched: IdExploration) -> ModelGraph:
+        exploration = self._explore_natively() if self.has_symmetry else searched
+        return exploration.build_graph(self.translator.state_terms, self.translator.action_terms)
+
+    def _explore_natively(self) -> IdExploration:
+        from spectrace.engines.native.ids.run import IdExploration
+
+        exploration = IdExploration(self.model, self.evaluator, deadlock=False)
+        self.resources.callback(exploration.close)
+        seconds = None if self.end is None else seconds_left(self.end)
+        outcome = exploration.run(replace(self.limits, time_limit=seconds), self.threads)
+        if outcome.kind is not None:  # an error that a symmetric state does not have
+            failure = Inspector(self.model, self.evaluator).find_failure(outcome.states)
+            raise _SearchStopped(TemporalOutcome(failure))
+        if not outcome.search.exhausted:
+            raise _SearchStopped(TemporalOutcome(stopped_by=outcome.search.stopped_by))
+        return exploration
+
+    def _build_reference_graph(self, searched: UntypedSearchResult | IdExploration) -> ModelGraph:
+        with enforce_limits(self.end, memory_limit(self.limits.max_memory)):
+            if (
+                isinstance(searched, UntypedSearchResult)
+                and searched.edges
+                and not self.has_symmetry
+            ):
+                return ReferenceGraph(searched, self.translator)
+            options = UntypedSearchOptions(max_states=self.limits.max_states, keep_graph=True)
+            searched = search(self.evaluator, options)
+            if searched.error:
+                raise searched.error
+            if searched.stopped_by:
+                raise _SearchStopped(TemporalOutcome(stopped_by=searched.stopped_by))
+            return ReferenceGraph(searched, self.translator)
+
+    # ── counterexamples ──
+
+    def _confirm(
+        self, graph: PartialGraph, lasso: Lasso, fairness: Formula, formula: Formula
+    ) -> TemporalOutcome:
+        """Replays a lasso, and evaluates the fairness and the property on it."""
+        path = [*lasso.stem, *(state for state, _ in lasso.cycle)]
+        behaviour = self._replay([graph.state(number) for number in path], len(lasso.stem) - 1)
+        judged = _JudgedLasso(self.translator, behaviour)
+        if not judged.satisfies(fairness):
+            raise ReplayError("its cycle is not fair")
+        if judged.satisfies(formula):
+            raise ReplayError("the property is true of it")
+        is_closed = behaviour.last == behaviour.states[judged.loop]
+        return TemporalOutcome(
+            Failure("temporal_property", behaviour, self.current),
+            caveats=() if is_closed else (VIEW_CYCLE_CAVEAT,),
+            reasons=tuple(judged.explain(fairness)),
+        )
+
+    def _replay(self, stored: list[State], loop: int | None) -> Behaviour:
+        """A behaviour whose states have the same VIEW as these. Raises ReplayError."""
+        inspector = Inspector(self.model, self.evaluator)
+        key = Canonicalizer(self.evaluator).key
+        state = inspector.replay(stored[:1]).initial
+        steps: list[Step] = []
+        for level, wanted in enumerate(stored[1:], 1):
+            matches = [
+                step
+                for step in inspector.list_steps(state, level)
+                if key(step.state) == key(wanted)
+                and inspector.allows_step(state, step.state, level)
+            ]
+            if not matches:
+                raise ReplayError(f"no action takes its step {level}")
+            changing = [step for step in matches if step.state != state] or matches
+            steps.append(next((step for step in changing if step.state == wanted), changing[0]))
+            state = steps[-1].state
+        return Behaviour(stored[0], tuple(steps), loop)
+
+
+class _JudgedLasso:
+    """Evaluates formulas on a behaviour that ends in a cycle, with the reference evaluator."""
+
+    def __init__(self, translator: Translator, behaviour: Behaviour) -> None:
+        assert behaviour.loop is not None
+        self.translator = translator
+        self.loop = behaviour.loop
+        self.states = behaviour.states
+        if self.loop == len(behaviour.steps):
+            self.states.append(behaviour.last)
+        self.length = len(self.states) - 1
+
+    def satisfies(self, formula: Formula) -> bool:
+        return holds_on_lasso(formula, self.length, self.loop, self._truth)
+
+    def _truth(self, atom: Atom, position: int) -> bool:
+        evaluator = self.translator.evaluator
+        evaluator.level = position + 1
+        following = self.states[position + 1] if atom.is_action else None
+        return evaluator.holds(self.translator.term_of(atom), self.states[position], following)
+
+    def explain(self, fairness: Formula) -> Iterator[str]:
+        """Why each WF and SF is satisfied that is enabled somewhere in the cycle."""
+        cycle = range(self.loop, self.length)
+        for fair in dict.fromkeys(_list_fairness(fairness)):
+            disabled = [n for n in cycle if not self._truth(fair.enabled, n)]
+            if len(disabled) == len(cycle):
+                continue
+            description = self.translator.descriptions[fair]
+            if taken := [n for n in cycle if self._truth(fair.taken, n)]:
+                yield f"{description}: taken in step {taken[0] + 1}"
+            elif disabled and not fair.strong:
+                when = f"after step {disabled[0]}" if disabled[0] else "initially"
+                yield f"{description}: disabled {when}"
+
+
+def _list_fairness(formula: Formula) -> Iterator[Fair]:
+    if isinstance(formula, Fair):
+        yield formula
+    for operand in operands_of(formula):
+        yield from _list_fairness(operand)
