@@ -23,8 +23,8 @@ _PLURALS = {
     "ACTION_CONSTRAINTS": "ACTION_CONSTRAINT",
     "POSTCONDITIONS": "POSTCONDITION",
 }
-_UNSUPPORTED = ("_PERIODIC", "_RL_REWARD", "_POSSIBLE")
-_KEYWORDS = frozenset([*_SINGLE, *_PLURALS, *_PLURALS.values(), *_UNSUPPORTED])
+_UNSUPPORTED = ("_PERIODIC", "_RL_REWARD")
+_KEYWORDS = frozenset([*_SINGLE, *_PLURALS, *_PLURALS.values(), "_POSSIBLE", *_UNSUPPORTED])
 _TOKEN = re.compile(rf"\\\*.*|\(\*|{STRING}|<-|-?\w+|\\[a-zA-Z]+|[-+*/^%&|@<>:.#$?~]+|\S")
 _EMBEDDED = re.compile(r"^-{4,}\s*CONFIG\s+(\w+)\s*-{4,}\s*$(.*?)(?:^====|\Z)", re.M | re.S)
 _VALUE_HINT = (

@@ -8,7 +8,7 @@ is its name and the names of its parameters.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import field
 
 from spectrace.base.fast_dataclass import dataclass
@@ -44,7 +44,13 @@ class _ExpandAgainError(Exception):
 class Expander:
     """All methods raise SpecErrors."""
 
-    def __init__(self, variables: dict[syntax.Declaration, Term], overrides: Overrides) -> None:
+    def __init__(
+        self,
+        variables: dict[syntax.Declaration, Term],
+        overrides: Overrides,
+        fold_constant: Callable[[Term], Term],
+    ) -> None:
+        self.fold_constant = fold_constant
         self.overrides = overrides
         self.root = Context()
         self.root.values.update(variables)
@@ -327,9 +333,10 @@ class Expander:
             raise errors.error(errors.UNSUPPORTED, message, location, hint)
         if not definition.is_recursive:
             frame = home.bind(_pair(definition.parameters, arguments))
-            term = self._calls[key] = _label(
-                definition, arguments, self.expand(definition.body, frame)
-            )
+            term = self.expand(definition.body, frame)
+            if frame is frame.context.top and definition.name:
+                term = self.fold_constant(term)
+            term = self._calls[key] = _label(definition, arguments, term)
         elif definition.is_function:
             term = self.define_recursive_function(definition, home)
         else:
@@ -358,6 +365,7 @@ class Expander:
         frame = home.bind(_bind_point(factors, parameter, location))
         function.body = self.expand(binding.body, frame)
         function.level = function.body.level
+        function.has_effects = function.body.has_effects
         return publish()
 
     def call_recursive(
@@ -390,6 +398,7 @@ class Expander:
             self._open_parameters = outer | names
             function.body = self.expand(definition.body, home.bind(values))
             function.level = function.body.level
+            function.has_effects = function.body.has_effects
             self._open_parameters = outer
         call = make(Kind.CALL, *passed, data=self._functions[key], location=location)
         return _label(definition, arguments, call)

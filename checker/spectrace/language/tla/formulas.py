@@ -7,7 +7,17 @@ from dataclasses import field
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.untyped.model import Action, Formula
-from spectrace.core.untyped.terms import Kind, Level, Location, Term, make, with_operands
+from spectrace.core.untyped.terms import (
+    FALSE,
+    TRUE,
+    Kind,
+    Level,
+    Location,
+    Term,
+    make,
+    string,
+    with_operands,
+)
 from spectrace.language.tla import errors
 
 
@@ -108,6 +118,17 @@ def split_property(formula: Formula, properties: Properties) -> None:
                 add(properties.temporal, term, location, outer)
 
     split(formula.term, formula.location, [])
+
+
+def track_possibility(predicate: Formula) -> tuple[Formula, Formula]:
+    """For `_POSSIBLE`: a true constraint that notes the predicate, and the postcondition."""
+    name = predicate.name
+    location = predicate.location
+    register = string(f"s:_possible {name}")
+    note = make(Kind.EFFECT, register, TRUE, data="TLC!TLCSet", location=location)
+    tracker = make(Kind.IMPLIES, predicate.term, note, location=location)
+    seen = make(Kind.EFFECT, register, FALSE, data="TLCExt!TLCGetOrDefault", location=location)
+    return Formula(name, tracker, location), Formula(name, seen, location)
 
 
 def _names_an_action(term: Term) -> bool:

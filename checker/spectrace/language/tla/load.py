@@ -21,6 +21,7 @@ from spectrace.language.tla.config import (
     override_constant,
     parse_config,
 )
+from spectrace.language.tla.constants import ConstantFolder
 from spectrace.language.tla.expand import Expander
 from spectrace.language.tla.functions import FunctionCloser
 from spectrace.language.tla.levels import DESCRIPTIONS
@@ -140,7 +141,10 @@ class LoadedSpec:
             declaration: make(Kind.VARIABLE, data=variable)
             for declaration, variable in zip(declared, self._variables, strict=True)
         }
-        self._expander = Expander(values, collect_overrides(config, root, loader))
+        self._strings = order_strings(config, root, loader.modules)
+        declarations = Model(root.name, tuple(loader.sources), self._variables, self._strings)
+        folder = ConstantFolder(declarations, self._finish)
+        self._expander = Expander(values, collect_overrides(config, root, loader), folder.fold)
         self._view = StateView.of_step(self._variables)
         self._closer = FunctionCloser()
         self.model = self._build_model()
@@ -237,7 +241,7 @@ class LoadedSpec:
         has_properties = config.names("INVARIANT") or config.names("PROPERTY")
         if behavior.init and behavior.next:
             return
-        if not (self._variables or has_properties or behavior.next):
+        if not (self._variables or has_properties):
             return
         missing = "next-state action" if behavior.init else "initial predicate"
         for word in config.names("SPECIFICATION"):
@@ -259,10 +263,20 @@ class LoadedSpec:
         for formula in self._expand_section("PROPERTY", Level.TEMPORAL):
             formulas.split_property(formula, properties)
         self._check_behavior(behavior)
+        possible = map(formulas.track_possibility, self._section("_POSSIBLE", Level.ACTION))
+        constraints = self._section("CONSTRAINT", Level.STATE)
+        action_constraints = self._section("ACTION_CONSTRAINT", Level.ACTION)
+        postconditions = self._section("POSTCONDITION", Level.STATE)
+        for tracker, was_seen in possible:
+            if tracker.term.level is Level.ACTION:
+                action_constraints += (tracker,)
+            else:
+                constraints += (tracker,)
+            postconditions += (was_seen,)
         init = None
         relation = None
         actions: list[Action] = []
-        if behavior.next:
+        if behavior.init and behavior.next:
             init = _conjoin(self._finish_all(behavior.init))
             relation, actions = formulas.split_actions(behavior.next, self._finish)
         modules = self._loader.sources
@@ -273,7 +287,7 @@ class LoadedSpec:
             name=self._root.name,
             sources=tuple(dict.fromkeys([modules[0], config.source, *modules])),
             variables=self._variables,
-            strings=order_strings(config, self._root, self._loader.modules),
+            strings=self._strings,
             comparison_order=tuple(positions[name] for name in order),
             model_values=tuple(dict.fromkeys(model_values)),
             constants=constants,
@@ -286,12 +300,12 @@ class LoadedSpec:
             initial_properties=self._finish_all(properties.initial),
             action_properties=self._finish_all(properties.actions),
             temporal_properties=self._finish_all(properties.temporal),
-            constraints=self._section("CONSTRAINT", Level.STATE),
-            action_constraints=self._section("ACTION_CONSTRAINT", Level.ACTION),
+            constraints=constraints,
+            action_constraints=action_constraints,
             view=self._single("VIEW", Level.STATE),
             symmetry=self._single("SYMMETRY", Level.CONSTANT),
             alias=self._single("ALIAS", Level.ACTION),
-            postconditions=self._section("POSTCONDITION", Level.STATE),
+            postconditions=postconditions,
             check_deadlock=all(word.text == "TRUE" for word in config.names("CHECK_DEADLOCK")),
             warnings=tuple(self._loader.warnings),
         )
