@@ -20,6 +20,7 @@ import pytest
 
 from spectrace.conformance.api.validate import validate
 from spectrace.conformance.events.binding import parse_binding
+from spectrace.conformance.validation.direct import DirectSteps
 from spectrace.core.semantics.interpreter import (
     EvaluationScope,
     deliverable_messages,
@@ -254,6 +255,32 @@ def test_validate_agrees_with_brute_force(tmp_path: Path) -> None:
     for seed in range(10):
         compare(seed, tmp_path, seen)
     assert seen["accept", False] and seen["accept", True] and seen["reject", True]
+
+
+@pytest.mark.slow
+def test_the_shortcut_for_ordinary_events_changes_no_result(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    take = DirectSteps.take
+    taken: list[bool] = []
+
+    def take_and_count(*args: Any) -> Any:
+        config = take(*args)
+        taken.append(config is not None)
+        return config
+
+    def without_timings(case: Case) -> Any:
+        return {key: value for key, value in case.answer.data().items() if "second" not in key}
+
+    for seed in range(200, 240):
+        rng = Random(seed)
+        setup = draw_setup(rng, draw_spec(rng))
+        files = draw_files(rng, setup)
+        monkeypatch.setattr(DirectSteps, "take", take_and_count)
+        fast = without_timings(Case(setup, files, tmp_path))
+        monkeypatch.setattr(DirectSteps, "take", lambda *_: None)
+        assert fast == without_timings(Case(setup, files, tmp_path)), seed
+    assert any(taken)
 
 
 @pytest.mark.slow

@@ -72,6 +72,8 @@ def get(base: Any, key: Any) -> Any:
 
 def key_of(x: Any) -> Any:
     """A value as a dict key: null counts as missing, lists and objects become strings."""
+    if type(x) is str:
+        return x
     if x is None:
         return MISSING
     return str(x) if isinstance(x, (list, dict)) else x
@@ -158,7 +160,7 @@ class FieldCompiler:
         return evaluate_within_budget
 
     def _shortcut(self, text: str) -> Getter | None:
-        """A faster function for the commonest forms: `a`, `a.b`, `a == 'text'` and `has(a)`."""
+        """A faster function for the commonest forms, such as `a.b` and `a == 'text'`."""
         tree = _parse_cached(text)
         match keys_of(tree, self.names, {}):
             case (str(key),):
@@ -170,6 +172,13 @@ class FieldCompiler:
                 match keys_of(left, self.names, {}):
                     case (str(key),):
                         return lambda fields: fields.get(key) == wanted
+            case ast.Call(ast.Name("get"), [argument, ast.List([])], []):
+                match keys_of(argument, self.names, {}):
+                    case (str(key),):
+                        return lambda fields: fields.get(key, [])
+            case ast.Name("true" | "false" as word):
+                value = word == "true"
+                return lambda _: value
             case ast.Call(ast.Name("has"), [argument], []):
                 match keys_of(argument, self.names, {}):
                     case (str(key),):

@@ -306,8 +306,12 @@ def message_ids(
         items = get_items(data)
         if not items or not isinstance(items, list):
             return []
-        ids = [key_of(get_sent_id({**data, item_name: item})) for item in items]
-        return [x for x in ids if x is not MISSING]
+        ids = []
+        for item in items:
+            sent_id = key_of(get_sent_id({**data, item_name: item}))
+            if sent_id is not MISSING:
+                ids.append(sent_id)
+        return ids
 
     def received_id(data: Fields) -> Any:
         return key_of(get_received_id(data)) if receives(data) else MISSING

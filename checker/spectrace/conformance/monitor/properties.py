@@ -55,6 +55,8 @@ class PropertyChecker:
         self.clauses = [
             clause for prop in kept for clause in split_into_clauses(values.instance, prop)
         ]
+        # the variables whose changes select the rows to check
+        self.variables = sorted({var for c in self.clauses if c.rows for var in c.cells})
         self.keyed = {id(c): KeyedClause(c, values) for c in self.clauses if c.is_keyed}
         self.last: State | None = None  # the last state that was checked and found correct
         self.plans: dict[Changed | None, Plan] = {}
@@ -68,11 +70,16 @@ class PropertyChecker:
         if before is None or before is not self.last:
             self.pending.clear()
         self.last = None
-        changed = None if before is None else _changes(before, after)
+        changed = None if before is None else _changes(self.variables, before, after)
         plan = self.plans.get(changed)
         if plan is None:
             plan = self._make_plan(changed)
+        violation = self._run_plan(plan, before, after) if plan else None
+        if violation is None:
+            self.last = after
+        return violation
 
+    def _run_plan(self, plan: Plan, before: State | None, after: State) -> PropertyViolation | None:
         def state_value(e: Expr, row: dict[str, Value]) -> Value:
             return self.values.value(e, row, after)
 
@@ -99,7 +106,6 @@ class PropertyChecker:
                 continue
             if violation is not None:
                 return violation
-        self.last = after
         return None
 
     def _find_violation(
@@ -198,18 +204,19 @@ def _make_violation(
     )
 
 
-def _changes(before: State, after: State) -> Changed:
+def _changes(variables: list[str], before: State, after: State) -> Changed:
     """The variables that differ between two states, each with its changed keys, if it is a map.
 
     A plain tuple counts as changed if it is another object, as comparing long ones is slow.
     """
     changes: list[tuple[str, tuple[Value, ...] | None]] = []
-    for name, new in after.items():
-        if new is not (old := before[name]):
+    for name in variables:
+        new = after.get(name)
+        if new is not (old := before.get(name)):
             if not isinstance(new, Map):
                 changes.append((name, None))
-            elif keys := tuple(k for k, y in new.new(old) if type(y) is tuple or y != old[k]):
-                changes.append((name, keys))
+            elif keys := [k for k, y in new.new(old) if type(y) is tuple or y != old[k]]:
+                changes.append((name, tuple(keys)))
     return tuple(changes)
 
 

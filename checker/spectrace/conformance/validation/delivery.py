@@ -25,6 +25,7 @@ from spectrace.conformance.validation.messages import (
     MessagePattern,
     ReceivedLine,
     SentLine,
+    fits_any,
 )
 from spectrace.conformance.validation.plans import ActionCall
 from spectrace.conformance.validation.rules import BindingRules, DecodedEvent, calls_in
@@ -67,7 +68,7 @@ class Delivery:
             return True
         m = config.in_flight.get(r.id)
         if self.machine.network_outside and (
-            m is None or not any(x.fits(m) for x in r.patterns) or _is_consumed(config, m)
+            m is None or not fits_any(r.patterns, m) or _is_consumed(config, m)
         ):
             self.note(RejectionNote("received", config, what=(r, m, None)))
             return False
@@ -368,7 +369,7 @@ class Delivery:
         leaves = gone is not MISSING and gone not in add and messages.get(gone) is not None
         if self.set_network or self.duplicates:
             return messages.changed(add) if add else messages
-        if leaves and messages.get(ExtraCopy(gone, 0)) is not None:
+        if leaves and messages.has_copies and messages.get(ExtraCopy(gone, 0)) is not None:
             gone = ExtraCopy(gone, messages.unused_copy(gone).number - 1)
         add = {
             messages.unused_copy(i) if i != gone and messages.get(i) == m else i: m
@@ -440,7 +441,7 @@ def matches(m: Rec, decl: MessageType, receiver: Value, patterns: list[MessagePa
         return False
     if decl.to and receiver is not None and m.values[len(decl.payload.fields)] != receiver:
         return False
-    return not patterns or any(x.fits(m) for x in patterns)
+    return not patterns or fits_any(patterns, m)
 
 
 def _is_consumed(config: Config, m: Rec) -> bool:

@@ -17,13 +17,16 @@ from spectrace.conformance.monitor.layered import layer_large_maps
 from spectrace.conformance.monitor.properties import PropertyChecker
 from spectrace.conformance.validation.configs import Config, EventProgress, SearchStatistics
 from spectrace.conformance.validation.delivery import Delivery
-from spectrace.conformance.validation.in_flight import MessagesInFlight
+from spectrace.conformance.validation.in_flight import MessagesById, MessagesInFlight
+from spectrace.conformance.validation.messages import AddressedMessage, SentLine, fits_any
 from spectrace.conformance.validation.plans import ActionCall
 from spectrace.conformance.validation.rules import DecodedEvent, EventRule, StateComparison
 from spectrace.core.semantics.interpreter import EvaluationError, State
 from spectrace.core.typed.ir import base_name
 from spectrace.core.typed.types import Type, is_member
 from spectrace.core.typed.values import Rec, Value
+
+MAX_MATCHED = 8  # more messages of one step are left to the general matching
 
 
 @dataclass(slots=True)
@@ -131,7 +134,7 @@ class DirectSteps:
         in_flight = self._deliver(config, decoded, after, sent, message)
         if in_flight is None or self.properties.breach(before, after):
             return None
-        for comparison, _ in (*decoded.before, *decoded.after):
+        for comparison, _ in decoded.before + decoded.after:
             comparison.seen += 1
         self.statistics.actions[action.name] = self.statistics.actions.get(action.name, 0) + 1
         covered = config.covered | direct.bit | branches
@@ -162,7 +165,9 @@ class DirectSteps:
         state: State,
     ) -> bool:
         for comparison, want in wanted:
-            evaluate = self.machine.function(comparison.expr)
+            evaluate = comparison.compiled
+            if evaluate is None:
+                evaluate = comparison.compiled = self.machine.function(comparison.expr)
             expected = evaluate(before, None, decoded.env) if want is MISSING else want
             if evaluate(state, None, decoded.env) != expected:
                 return False
@@ -177,11 +182,39 @@ class DirectSteps:
         message: Rec | None,
     ) -> MessagesInFlight | None:
         """The messages in flight after the step, if they match the line in exactly one way."""
-        if not sent and not decoded.sent:
-            if message is None:
-                return config.in_flight
-            return self.delivery.update(config.in_flight, {}, self.delivery.gone(decoded, True))
-        counts = {sent[0]: 1} if len(sent) == 1 else dict(Counter(sent))
-        progress = EventProgress(after, counts, taken=message is not None)
-        ways = list(self.delivery.after(config, decoded, progress))
+        delivery = self.delivery
+        lines = decoded.sent
+        if not sent and not lines and message is None:
+            return config.in_flight
+        gone = delivery.gone(decoded, message is not None)
+        if lines is None or not (sent or lines):
+            return delivery.update(config.in_flight, {}, gone)
+        added = self._match_in_order(config, decoded, lines, sent)
+        if added is not None:
+            return delivery.update(config.in_flight, added, gone)
+        progress = EventProgress(after, dict(Counter(sent)), taken=message is not None)
+        ways = list(delivery.after(config, decoded, progress))
         return ways[0] if len(ways) == 1 else None
+
+    def _match_in_order(
+        self, config: Config, decoded: DecodedEvent, lines: list[SentLine], sent: list[Rec]
+    ) -> MessagesById | None:
+        """The messages by their ids, if each line has a new id and fits only its own message."""
+        if len(lines) != len(sent) or len(sent) > MAX_MATCHED:
+            return None
+        added: MessagesById = {}
+        for line, message in zip(lines, sent, strict=True):
+            if line.lost or line.id is MISSING or line.id in added:
+                return None
+            if config.in_flight.get(line.id) is not None:
+                return None
+            for other in sent:
+                if fits_any(line.patterns, other) != (other is message):
+                    return None
+            added[line.id] = message
+            if self.rules.messages.with_addresses and not self._has_both_ends(line):
+                added[line.id] = AddressedMessage.of(message, line.to, decoded.env.get("self"))
+        return added
+
+    def _has_both_ends(self, line: SentLine) -> bool:
+        return all([p.message.to and p.message.sender for p in line.patterns])  # noqa: C419

@@ -17,6 +17,7 @@ from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.typed.values import Rec
 
 MessagesById = dict[Any, Rec]
+MIN_OVERLAY = 32  # a smaller overlay is never merged
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,15 +51,17 @@ class Delivered:
 class MessagesInFlight:
     """id → message. Immutable. `_sum` is the sum of the hashes of all pairs."""
 
-    __slots__ = ("_base", "_over", "_sum")
+    __slots__ = ("_base", "_over", "_sum", "has_copies")
 
     def __init__(
         self,
         base: dict[Any, Rec] | None = None,
         over: dict[Any, Rec | None] | None = None,
         total: int = 0,
+        has_copies: bool = False,
     ) -> None:
-        self._base = base or {}
+        self.has_copies = has_copies  # false if there has never been an `ExtraCopy`
+        self._base = {} if base is None else base
         self._over = over or {}
         self._sum = total
 
@@ -86,14 +89,23 @@ class MessagesInFlight:
 
     def changed(self, add: MessagesById, gone: Any = None) -> MessagesInFlight:
         """A copy with the messages `add`, and without the message whose id is `gone`."""
-        new: dict[Any, Rec | None] = dict(add)
-        if gone is not None:
-            new[gone] = None
+        base = self._base
+        over = self._over.copy()
         total = self._sum
-        for k, m in new.items():
-            old = self.get(k)
-            total += (0 if m is None else hash((k, m))) - (0 if old is None else hash((k, old)))
-        over = {**self._over, **new}
-        if len(over) <= 32 + isqrt(len(self._base)):
-            return MessagesInFlight(self._base, over, total)
-        return MessagesInFlight(dict(MessagesInFlight(self._base, over).items()), None, total)
+        has_copies = self.has_copies
+        for key, message in add.items():
+            has_copies |= type(key) is ExtraCopy
+            old = over[key] if key in over else base.get(key)
+            if old is not None:
+                total -= hash((key, old))
+            total += hash((key, message))
+            over[key] = message
+        if gone is not None:
+            old = over.pop(gone) if gone in over else base.get(gone)
+            if old is not None:
+                total -= hash((gone, old))
+            if gone in base:
+                over[gone] = None
+        if len(over) <= MIN_OVERLAY or len(over) <= MIN_OVERLAY + isqrt(len(base)):
+            return MessagesInFlight(base, over, total, has_copies)
+        return MessagesInFlight(dict(MessagesInFlight(base, over).items()), None, total, has_copies)

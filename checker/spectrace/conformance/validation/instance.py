@@ -10,6 +10,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from dataclasses import replace
+from itertools import chain
 from typing import Any
 
 from spectrace.base.arguments import suggest_name
@@ -168,9 +169,13 @@ def _sizes_from_logs(binding: Binding, logs: list[Log], reader: FieldCompiler) -
     out: dict[str, Any] = {}
     for key, (how, _) in wanted.items():
         out[key] = dict.fromkeys(binding.sizes[key].get("also", ())) if how == "from" else 0
-    for line in (line for log in logs if wanted for line in log):
-        for key, (how, getters) in wanted.items():
-            for x in (x for g in getters for x in _flat(g(line.data))):
+    fields = [(key, how, getter) for key, (how, getters) in wanted.items() for getter in getters]
+    for line in chain.from_iterable(logs if fields else ()):
+        for key, how, getter in fields:
+            raw = getter(line.data)
+            if raw is MISSING:
+                continue
+            for x in (raw,) if type(raw) is str or type(raw) is int else _flat(raw):
                 if how == "from":
                     out[key][x] = None
                 elif (n := _number(x)) is not None and n > out[key]:

@@ -20,12 +20,6 @@ def find_matchings(
     `complete`: each message must have a line.
     `shared`: one message to several receivers may have several lines.
     """
-    if len(lines) == 1 and len(sent) == 1 and 1 in sent.values():  # the usual case
-        (line,) = lines
-        (message,) = sent
-        if any(pattern.fits(message) for pattern in line.patterns):
-            yield {} if line.lost or line.id is MISSING else {line.id: message}
-        return
     seen: set[Any] = set()
     for assignment, left in _assign(lines, sent, shared):
         key = tuple(assignment.items())

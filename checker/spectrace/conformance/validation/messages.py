@@ -48,6 +48,13 @@ class MessagePattern:
         )
 
 
+def fits_any(patterns: list[MessagePattern], m: Rec) -> bool:
+    for pattern in patterns:  # noqa: SIM110  # as above
+        if pattern.message.name == m.name and pattern.fits(m):
+            return True
+    return False
+
+
 # the identities that a name may stand for; None: no constraint
 Identities = frozenset[Value] | None
 

@@ -24,6 +24,7 @@ from spectrace.conformance.events.binding import (
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Fields, Getter, Round
 from spectrace.conformance.events.values import FieldReader
+from spectrace.conformance.monitor.steps import Valuation
 from spectrace.conformance.validation.messages import MessageReader, ReceivedLine, SentLine
 from spectrace.conformance.validation.plans import ActionCall, PlanItem, PlanParser
 from spectrace.conformance.validation.state_expressions import StateExpressionReader, StatePath
@@ -49,6 +50,7 @@ class StateComparison:
     want: Getter | None = None  # reads the field from an event
     as_before: bool = False  # a missing field means that the value did not change
     read: FieldReader | None = None  # converts the field to a value of the spec
+    compiled: Valuation | None = None  # `expr`, once it is compiled
     seen: int = 0  # how often it was compared
 
 
