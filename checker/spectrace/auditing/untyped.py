@@ -101,7 +101,7 @@ class UntypedAudit:
         except EvaluationError as error:
             raise report_bug(inspector, f"Init fails: {error.text}", None) from None
         for state in states:
-            self._require_stored(Behaviour(state))
+            self._require_stored(Behaviour(state), 1)
         return states
 
     def _search(self, initial: list[State]) -> None:
@@ -140,14 +140,14 @@ class UntypedAudit:
         self._require_no_failure(expansion.failure)
         steps = {step.state: step for step in expansion.steps}
         for step in steps.values():
-            self._require_stored(start.then(step))
+            self._require_stored(start.then(step), depth + 2)
         self._checked.add(state)
         self._depth = max(self._depth, depth)
         return set(steps)
 
-    def _require_stored(self, behaviour: Behaviour) -> None:
+    def _require_stored(self, behaviour: Behaviour, level: int) -> None:
         self.meter.spend(UNITS_PER_LOOKUP)
-        if not self.exploration.contains(behaviour.last):
+        if not self.exploration.contains(behaviour.last, level):
             problem = "a state is reachable that the search has not explored"
             raise report_bug(self.inspector, problem, behaviour)
 

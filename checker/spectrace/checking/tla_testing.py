@@ -49,6 +49,16 @@ def read_expectation(config: Path) -> Expect:
     return Expect(verdict, names[0] if names else None)
 
 
+def find_expectation(result: Result) -> Expect | None:
+    """What the configuration of a check expects; None if a limit was hit before it was read."""
+    from spectrace.report.untyped.check import UntypedReport
+
+    report = result.reporter and result.reporter(result)
+    if not isinstance(report, UntypedReport):
+        return None
+    return read_expectation(Path(report.display.config_file))
+
+
 def is_slow(config: Path) -> bool:
     return SLOW_LINE.search(_read_config(config)) is not None
 

@@ -15,7 +15,10 @@ from typing import Literal
 from spectrace.core.untyped.errors import EvaluationError
 from spectrace.core.untyped.evaluator import Evaluator, Step
 from spectrace.core.untyped.model import Formula, Model
+from spectrace.core.untyped.terms import Kind, Term, string, walk
 from spectrace.core.untyped.values import State
+
+OUTPUT_OPERATORS = ("Print", "PrintT", "AssertEq", "TLCSet")
 
 FailureKind = Literal[
     "invariant",
@@ -81,6 +84,13 @@ class ReplayError(Exception):
     """The reference evaluator does not confirm what an engine found."""
 
 
+def _reads_history(effect: Term) -> bool:
+    name = effect.data.partition("!")[2]
+    if name == "TLCGet":
+        return effect.operands[0] is not string("level")
+    return not (name in OUTPUT_OPERATORS or "Serialize" in name or "Write" in name)
+
+
 @contextmanager
 def rehearse(evaluator: Evaluator) -> Iterator[None]:
     """Evaluates in a block without output, and then restores the registers of `TLCSet`."""
@@ -108,6 +118,25 @@ class Inspector:
     def __init__(self, model: Model, evaluator: Evaluator) -> None:
         self.model = model
         self.evaluator = evaluator
+
+    def walk_terms(self) -> Iterator[Term]:
+        """The terms that a search evaluates."""
+        model = self.model
+        formulas = (
+            *model.invariants,
+            *model.initial_properties,
+            *model.action_properties,
+            *model.constraints,
+            *model.action_constraints,
+            model.view,
+        )
+        roots = [model.init, model.next, *(formula.term for formula in formulas if formula)]
+        return walk(filter(None, roots))
+
+    def is_repeatable(self) -> bool:
+        """Do a state and its level decide everything, and neither chance nor registers?"""
+        effects = (term for term in self.walk_terms() if term.kind is Kind.EFFECT)
+        return not any(map(_reads_history, effects))
 
     def list_initial(self) -> list[State]:
         """All initial states, also those outside the constraints. Raises EvaluationError."""
@@ -183,7 +212,7 @@ class Inspector:
 
     def replay(self, states: Sequence[State]) -> Behaviour:
         """The behaviour with these states. Raises ReplayError and EvaluationError."""
-        if states[0] not in self.list_initial():
+        if states[0] not in self.evaluator.iterate_initial_states():
             raise ReplayError("its first state is not initial")
         steps: list[Step] = []
         for level, (before, after) in enumerate(pairwise(states), 1):
@@ -220,7 +249,7 @@ class Inspector:
 
     def _check_start(self) -> Failure | None:
         try:
-            for state in self.list_initial():
+            for state in self.evaluator.iterate_initial_states():
                 self.allows_state(state, 1)
                 if failure := self.check_state(Behaviour(state)):
                     return failure

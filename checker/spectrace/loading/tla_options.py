@@ -13,7 +13,6 @@ from spectrace.base.spec_files import find_configured_module, is_tla
 
 LIBRARY_VARIABLE = "TLA_PATH"
 NOT_FOR_TLA = {  # a keyword of the library: its flag, and what to do instead
-    "instance": ("--instance", "--config selects a configuration"),
     "faults": ("--faults", "write the faults as actions of the module"),
     "reduce": ("--reduce", "SYMMETRY and VIEW in the configuration merge states"),
     "witnesses": ("--witness", "check the negation of the condition as an INVARIANT"),
@@ -66,7 +65,9 @@ def find_tla_options(arguments: Mapping[str, Any]) -> TlaOptions | None:
         if arguments.get(name):
             raise UsageError(f"{flag} does not work for TLA+", hint)
     module = Path(spec)
-    config = arguments.get("config")
+    if arguments.get("config") and arguments.get("instance"):
+        raise UsageError("--config and --instance both select a configuration")
+    config = arguments.get("config") or arguments.get("instance")
     if module.suffix.lower() == ".cfg":
         if config:
             raise UsageError(f"{spec} is a configuration", "name the module, which ends in .tla")

@@ -8,12 +8,13 @@ from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
 from typing import cast
 
+from spectrace.base.errors import UsageError
 from spectrace.checking.options import SearchOptions
+from spectrace.checking.saving import open_folders
 from spectrace.checking.tla.conclusion import Conclusion
 from spectrace.checking.tla.liveness import check_liveness
 from spectrace.core.semantics.meter import Meter
 from spectrace.core.untyped.errors import EvaluationError
-from spectrace.core.untyped.terms import walk
 from spectrace.engines.python import untyped as reference
 from spectrace.engines.results import Result, Verdict
 from spectrace.engines.untyped_replay import Behaviour, Failure, FailureKind, Inspector
@@ -54,7 +55,31 @@ class ModelSearch:
         return conclusion
 
     def _search(self) -> Conclusion:
-        return self._search_with_reference()
+        options = self.options
+        text = "\n".join(source.text for source in self.model.sources)
+        folders = open_folders(self.model.name, text, self._describe, options)
+        if options.engine == "python":
+            return self._search_with_reference()
+        if self._may_try_reference() and (conclusion := self._try_reference()):
+            return conclusion
+        from spectrace.checking.tla.native import NativeModelSearch, NotCompilable
+
+        context = self.evaluator.context
+        registers = dict(context.registers)
+        try:
+            return NativeModelSearch(self.inspector, options, self.end).run(*folders)
+        except NotCompilable as error:
+            obstacle = str(error)
+        if self._is_saved:
+            raise UsageError(f"this search cannot be saved: {obstacle}")
+        context.registers = registers
+        conclusion = self._search_with_reference()
+        conclusion.result.advice = f"explored without machine code, which is slower: {obstacle}"
+        return conclusion
+
+    @property
+    def _is_saved(self) -> bool:
+        return self.options.save is not None or self.options.resume is not None
 
     def _describe(self) -> dict[str, object]:
         """The settings that must be the same to resume a search."""
@@ -68,19 +93,14 @@ class ModelSearch:
     # ── the reference search ──
 
     def _may_try_reference(self) -> bool:
-        options = self.options
-        is_saved = options.save is not None or options.resume is not None
         assert self.model.next
         # A search that is abandoned must leave nothing behind.
         may_write = self.opened.options.allow_writes and self.model.next.has_effects
-        return options.engine == "auto" and not is_saved and not may_write
+        return self.options.engine == "auto" and not self._is_saved and not may_write
 
     def _try_reference(self) -> Conclusion | None:
         """The conclusion of the reference search, unless that takes longer than compiling."""
-        model = self.model
-        formulas = (*model.invariants, *model.action_properties, *model.temporal_properties)
-        roots = [model.init, model.next, *(formula.term for formula in formulas)]
-        size = sum(1 for _ in walk(filter(None, roots)))
+        size = sum(1 for _ in self.inspector.walk_terms())
         meter = Meter(TRIAL_UNITS + TRIAL_UNITS_PER_TERM * size)
         context = self.evaluator.context
         settings = context.options

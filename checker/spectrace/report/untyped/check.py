@@ -209,6 +209,8 @@ class UntypedReport(CommandResult):
         if self.model.init is None:
             return
         yield from self.caveats
+        if result.advice:
+            yield result.advice
         if not self.model.check_deadlock:
             yield "deadlocks were not checked"
         estimate = forecast(result.levels, result.bytes_per_state)

@@ -44,6 +44,10 @@ class ShownBehaviour:
     def display(self) -> UntypedDisplay:
         return UntypedDisplay(self.model, self.evaluator.order)
 
+    @property
+    def labels(self) -> list[str]:
+        return list(map(self.display.label, self.behaviour.steps))
+
     @cached_property
     def _variables(self) -> list[Values]:
         return [self.display.name_values(state) for state in self.behaviour.states]

@@ -21,7 +21,7 @@ from spectrace.core.untyped.values import (
 MAX_LISTED = 10_000  # a larger lazy set is given by its form
 
 
-def _expand(value: Value) -> Value:
+def expand(value: Value) -> Value:
     """Lists the elements of a lazy value, unless there are too many."""
     if isinstance(value, LazySet) and value.is_finite() and value.max_size() <= MAX_LISTED:
         return value.expand()
@@ -35,7 +35,7 @@ def to_python(value: Value) -> Any:
 
     Sets are frozensets, sequences are tuples, and records and other functions are dicts.
     """
-    match value := _expand(value):
+    match value := expand(value):
         case Boolean():
             return bool(value)
         case ModelValue():
@@ -51,7 +51,7 @@ def to_python(value: Value) -> Any:
 
 def to_json(value: Value, order: Order) -> Any:
     """Sets and sequences are arrays, and functions are objects whose keys are TLA+ text."""
-    match value := _expand(value):
+    match value := expand(value):
         case tuple():
             return [to_json(item, order) for item in value]
         case frozenset():
@@ -65,7 +65,7 @@ def to_json(value: Value, order: Order) -> Any:
 
 
 def to_itf(value: Value, order: Order) -> Any:
-    match value := _expand(value):
+    match value := expand(value):
         case int():
             return {"#bigint": str(value)}
         case tuple():
@@ -97,3 +97,11 @@ def from_itf(data: Any) -> Any:
         case dict() if not any(key.startswith("#") for key in data):
             return make_function({key: from_itf(item) for key, item in data.items()})
     raise UsageError(f"the trace has something that is no value of TLA+: {str(data)[:60]}")
+
+
+def states_from_itf(data: dict[str, Any]) -> list[dict[str, Any]]:
+    """The states of an ITF object in plain Python values. Raises UsageError."""
+    return [
+        {name: from_itf(value) for name, value in state.items() if name != "#meta"}
+        for state in data["states"]
+    ]

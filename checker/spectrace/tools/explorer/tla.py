@@ -30,7 +30,7 @@ from spectrace.report.text import format_reason
 from spectrace.report.untyped.check import UntypedReport
 from spectrace.report.untyped.explain import Scope, UntypedExplainer
 from spectrace.report.untyped.traces import ShownBehaviour
-from spectrace.report.untyped.values import from_itf, to_python
+from spectrace.report.untyped.values import states_from_itf, to_python
 from spectrace.tools.explorer.session import (
     MAX_LISTED,
     MAX_MEMORY,
@@ -91,7 +91,7 @@ class TlaExplorer(Explorer):
 
     @property
     def labels(self) -> list[str]:
-        return [self._display.label(step) for step in self._behaviour.steps]
+        return self._shown.labels
 
     @property
     def names(self) -> tuple[str, str]:
@@ -195,10 +195,7 @@ class TlaExplorer(Explorer):
         return None
 
     def _read_states(self, data: dict[str, Any]) -> list[State]:
-        return [
-            {name: from_itf(value) for name, value in state.items() if name != "#meta"}
-            for state in data["states"]
-        ]
+        return states_from_itf(data)
 
     def _find_unlisted_start(self, wanted: State) -> None:
         with suppress(EvaluationError):

@@ -1,0 +1,126 @@
+"""Searches a TLA+ model with machine code, and has the reference evaluator confirm the answer."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable
+from dataclasses import replace
+
+from spectrace.auditing.untyped import UntypedAudit, report_bug
+from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, seconds_left
+from spectrace.base.errors import UsageError
+from spectrace.checking.options import SearchOptions
+from spectrace.checking.tla.conclusion import Conclusion
+from spectrace.checking.tla.liveness import check_liveness
+from spectrace.core.untyped.errors import EvaluationError
+from spectrace.engines.native.ids.run import IdExploration, IdOutcome
+from spectrace.engines.native.ids.run import NotCompilable as NotCompilable
+from spectrace.engines.native.searching.checkpoint import SearchFolder
+from spectrace.engines.results import Result, Verdict
+from spectrace.engines.untyped_replay import Failure, Inspector, ReplayError, rehearse
+
+
+class NativeModelSearch:
+    """`end` is the deadline."""
+
+    def __init__(self, inspector: Inspector, options: SearchOptions, end: float | None) -> None:
+        self.inspector = inspector
+        self.model = inspector.model
+        self.evaluator = inspector.evaluator
+        self.options = options
+        self.end = end
+
+    def run(
+        self, checkpoints: SearchFolder | None, spill: Callable[[], SearchFolder] | None
+    ) -> Conclusion:
+        """Raises UsageError, AuditError, and NotCompilable if it needs the reference search."""
+        options = self.options
+        if not isinstance(options.disk, bool) and (obstacle := self._find_disk_obstacle()):
+            raise UsageError(
+                f"--disk does not work with {obstacle}", "it needs all states in memory"
+            )
+        exploration = IdExploration(self.model, self.evaluator, self.model.check_deadlock)
+        conclusion = Conclusion(Result(Verdict.UNKNOWN, generated_states=0))
+        try:
+            limits = options.limits
+            if self.end is not None:
+                limits = replace(limits, time_limit=seconds_left(self.end))
+            outcome = exploration.run(limits, options.threads, options.progress, checkpoints, spill)
+            conclusion = self._record(outcome)
+            self._confirm(exploration, outcome, conclusion)
+        except (TimeLimitExceeded, MemoryLimitExceeded) as limit:  # while compiling
+            conclusion.stop(limit.kind)
+        except EvaluationError as error:  # in the SYMMETRY
+            conclusion.failure = Failure("error", error=error)
+            conclusion.result.stopped_by = "event"
+        finally:
+            exploration.close()
+        return conclusion
+
+    def _find_disk_obstacle(self) -> str | None:
+        model = self.model
+        if model.view or model.symmetry:
+            return "VIEW" if model.view else "SYMMETRY"
+        return "a temporal property" if model.temporal_properties else None
+
+    def _record(self, outcome: IdOutcome) -> Conclusion:
+        search = outcome.search
+        fired: Counter[str] = Counter()
+        for action, times in zip(self.model.actions, outcome.fired, strict=True):
+            fired[action.name] += times
+        result = Result(
+            Verdict.UNKNOWN if search.stopped_by or outcome.kind else Verdict.HOLDS,
+            distinct_states=search.distinct,
+            generated_states=outcome.generated,
+            transitions=search.transitions,
+            depth=search.depth,
+            cut=search.cut,
+            excluded=search.outside,
+            stopped_by="event" if outcome.kind else search.stopped_by,
+            fired=dict(fired),
+            seconds={"compile": outcome.compile_seconds, "explore": search.seconds},
+            cpu_seconds=search.cpu_seconds,
+            peak_memory_bytes=search.peak_memory_bytes,
+            bytes_per_state=round(search.bytes_per_state),
+            levels=list(outcome.levels),
+        )
+        if result.stopped_by not in (None, "event") and outcome.resumable:
+            result.message = f"--resume {outcome.resumable} continues the search"
+        elif result.stopped_by == "memory" and (obstacle := self._find_disk_obstacle()):
+            result.message = f"{obstacle} needs all states in memory"
+        if outcome.threads < self.options.threads:
+            result.warnings.append(
+                "one thread was used: with a VIEW, output or registers, the order of states matters"
+            )
+        statistics = self.evaluator.statistics
+        statistics.generated = outcome.generated
+        statistics.distinct = search.distinct
+        statistics.initial = outcome.initial_generated
+        statistics.diameter = search.depth + 1 if search.distinct else 0
+        statistics.queue = 0
+        return Conclusion(result, threads=outcome.threads)
+
+    def _confirm(
+        self, exploration: IdExploration, outcome: IdOutcome, conclusion: Conclusion
+    ) -> None:
+        """Replays a counterexample; or else checks the temporal properties, and audits `holds`."""
+        if outcome.kind:
+            with conclusion.within_limits(None, None):  # no limit hides what has been found
+                conclusion.failure = self._replay(outcome)
+        if conclusion.holds:
+            check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
+        budget = self.options.audit
+        if conclusion.holds and budget and self.inspector.is_repeatable():
+            audit = UntypedAudit(self.inspector, exploration, conclusion.result, budget)
+            with conclusion.within_limits(None, None), rehearse(self.evaluator):
+                conclusion.result.audit = audit.run(self.end)
+
+    def _replay(self, outcome: IdOutcome) -> Failure:
+        try:
+            with rehearse(self.evaluator):
+                return self.inspector.find_failure(outcome.states)
+        except ReplayError as error:
+            if not self.inspector.is_repeatable():
+                raise NotCompilable("its counterexample depends on registers or chance") from None
+            problem = f"the machine code has found a counterexample, but {error}"
+            raise report_bug(self.inspector, problem, None) from None
