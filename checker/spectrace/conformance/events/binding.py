@@ -94,6 +94,7 @@ class OrderSection:
     time: str = "ts"
     uncertainty: float = 0.0  # in the unit of `time`
     until: str = "missing"  # by time: the end of an event that took effect after its `time`
+    lateness: float = 10.0  # seconds that a span of a followed log waits for earlier ones
     shuffled: bool = False  # with clocks: a file is ordered only within each node
     lazy: bool = False  # try another order only where nothing else explains an event
     # merge several files by `time`; with clocks, `time` orders concurrent events

@@ -61,6 +61,9 @@ class Decoder:
         self.readers: dict[int, tuple[types.Type, Callable[[Any], Value]]] = {}
         # the fields that were readable at least once, each with the name of the type
         self.readable_fields: set[tuple[str, str | None]] = set()
+        # With one instance for each key, every name of this sort is the only identity.
+        self.key_sort: str | None = None
+        self.keys_read: set[str] = set()
         self.identities = {
             s: {name: Id(s, i) for i, name in enumerate(_names(instance, s))}
             for s in instance.model.sorts
@@ -100,7 +103,7 @@ class Decoder:
                 if encoded in cache:
                     return cache[encoded]
                 value = self.field(event, t, encoded, text)
-                if len(cache) < MAX_CACHED:
+                if len(cache) < MAX_CACHED and not self.keys_read:
                     cache[encoded] = value
                 return value
             if kind is int and is_number and key in self.readable_fields:
@@ -190,6 +193,9 @@ class Decoder:
         return self._identity(t.name, text) if isinstance(t, types.Sort) else text
 
     def _identity(self, sort: str, encoded: Any) -> Id:
+        if sort == self.key_sort and encoded is not None and not isinstance(encoded, list | dict):
+            self.keys_read.add(text_of(encoded))
+            return Id(sort, 0)
         by_name = self.identities[sort]
         identity = None
         if isinstance(encoded, str):
