@@ -5,6 +5,7 @@
 
 import java.io.*;
 import java.net.*;
+import java.security.*;
 import java.util.*;
 import java.util.jar.*;
 
@@ -22,7 +23,9 @@ public class Runs {
             if (code == null) return super.loadClass(name, resolve);
             synchronized (getClassLoadingLock(name)) {
                 Class<?> known = findLoadedClass(name);
-                return known != null ? known : defineClass(name, code, 0, code.length);
+                // A current TLC asks where its classes come from.
+                CodeSource source = new CodeSource(getURLs()[0], (CodeSigner[]) null);
+                return known != null ? known : defineClass(name, code, 0, code.length, source);
             }
         }
     }

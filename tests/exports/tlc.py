@@ -116,16 +116,24 @@ class Jvm:
 JVMS = {True: Jvm(SHORT), False: Jvm([])}
 
 
-def printed(module: Path, *flags: str, short: bool = True, seconds: float = TIMEOUT_SECONDS) -> str:
+def printed(
+    module: Path,
+    *flags: str,
+    short: bool = True,
+    warn: bool = False,
+    seconds: float = TIMEOUT_SECONDS,
+) -> str:
     """Runs TLC on a module with one worker, and returns its output.
 
     short: tune the JVM and TLC for few states.
+    warn: keep TLC's warnings. Without them, a current TLC evaluates actions in another way.
     """
     # TLC names its folders by the current second, so runs could collide
     metadata = mkdtemp(dir=module.parent)
     memory = ["-fpmem", "0.01"] if short else []
+    quiet = [] if warn else ["-nowarning"]
     return JVMS[short].run(
         module.parent,
-        ["-metadir", metadata, "-workers", "1", "-nowarning", *memory, *flags, str(module)],
+        ["-metadir", metadata, "-workers", "1", *quiet, *memory, *flags, str(module)],
         seconds,
     )

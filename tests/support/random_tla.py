@@ -285,6 +285,8 @@ class RandomTla:
             "View": "<<x, y>>",
             "Swaps": "Permutations(Nodes)",
         }
+        for name in ("Inv", "Bound", "Allowed"):  # TLC refuses the constant FALSE
+            definitions[name] += " \\/ x # x"
         settings = {
             "INVARIANT Inv": 0.4,
             "CONSTRAINT Bound": 0.2,

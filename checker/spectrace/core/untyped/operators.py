@@ -14,8 +14,9 @@ def apply(function: Value, key: Value) -> Value:
     if value is not None:
         return value
     if is_record(function) and type(key) is str:
+        # without its values: the record may be IOEnv
         raise EvaluationError(
-            f"{describe(function)} has no field {key}",
+            f"the record has no field {key}, only {show_briefly(domain(function))}",
             f'check the spelling, or test `"{key}" \\in DOMAIN ...` first',
         )
     raise EvaluationError(

@@ -47,8 +47,8 @@ define("Combinatorics!factorial")(lambda: LazyFunction(sets.NAT, _factorial))
 
 @define("Combinatorics!choose")
 def binomial(total: Value, chosen: Value) -> int:
-    if not 0 <= as_number(chosen) <= as_number(total):
-        raise wrong_operand(f"a number between 0 and {total}", chosen)
+    if min(as_number(chosen), as_number(total)) < 0:
+        raise wrong_operand("a natural number", min(chosen, total))
     if min(chosen, total - chosen) > _BITS:
         raise overflow()
     return within_range(math.comb(total, chosen))

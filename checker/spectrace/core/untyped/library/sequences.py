@@ -320,6 +320,8 @@ def fold_positions_right(combine: Operator, sequence: Value, base: Value) -> Val
 
 @define("SequencesExt!FlattenSeq")
 def flatten(context: Context, sequences: Value) -> Value:
+    if sequences == "":
+        return sequences
     parts = as_sequence(sequences)
     return reduce(lambda left, right: concatenate(context, left, right), parts) if parts else ()
 
