@@ -1,0 +1,147 @@
+"""Temporal properties of TLA+ models whose verdicts are known."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+import spectrace
+
+ENGINES = ["python", pytest.param("native", marks=pytest.mark.slow)]
+
+LOCK = r"""
+EXTENDS Naturals, TLC
+CONSTANTS C, None
+VARIABLES waiting, holder
+vars == <<waiting, holder>>
+Init == waiting = {} /\ holder = None
+Ask(c) == c \notin waiting /\ holder # c /\ waiting' = waiting \cup {c} /\ UNCHANGED holder
+Get(c) == c \in waiting /\ holder = None /\ waiting' = waiting \ {c} /\ holder' = c
+Free == holder # None /\ holder' = None /\ UNCHANGED waiting
+Next == Free \/ \E c \in C : Ask(c) \/ Get(c)
+Served == \A c \in C : c \in waiting ~> holder = c
+Weak == \A c \in C : WF_vars(Get(c))
+Strong == \A c \in C : SF_vars(Get(c))
+Clients == Permutations(C)
+"""
+LOCK_CONSTANTS = "CONSTANTS C = {a, b} None = None"
+
+COUNTER = r"""
+EXTENDS Naturals, Sequences
+VARIABLES x, laps
+vars == <<x, laps>>
+Init == x = 0 /\ laps = 0
+Next == x' = (x + 1) % 4 /\ laps' = laps + (IF x = 3 THEN STEP ELSE 0)
+Few == laps < 2
+Shown == x
+"""
+
+
+def check(folder: Path, module: str, fairness: str, claim: str, config: str = "", **options):
+    definitions = f"Spec == Init /\\ [][Next]_vars /\\ {fairness}\nClaim == {claim}"
+    (folder / "M.tla").write_text(f"---- MODULE M ----{module}{definitions}\n====\n")
+    (folder / "M.cfg").write_text(f"SPECIFICATION Spec\nPROPERTY Claim\n{config}\n")
+    return spectrace.check(folder / "M.tla", **options)
+
+
+def counter(step: int = 0) -> str:
+    return COUNTER.replace("STEP", str(step))
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+@pytest.mark.parametrize(
+    ("fairness", "claim", "holds"),
+    [
+        (r"WF_vars(Free) /\ Weak", "Served", False),
+        (r"WF_vars(Free) /\ Strong", "Served", True),
+        ("Strong", "([]<>(holder = None)) => Served", True),
+        (r"Strong /\ (holder = None => WF_holder(Next))", "Served", True),
+        (r"Strong /\ (holder # None => WF_holder(Next))", "Served", False),
+        (r"WF_vars(Next)", r"\E c \in C : []<><<Get(c)>>_vars", True),
+        (r"WF_vars(Next) /\ <>[][~Free]_vars", "<>(holder = 7)", True),
+        (r"WF_vars(Free) /\ Weak", "Strong", False),
+        ("Strong", r"IF C = {} THEN <>(1 \div 0 = 1) ELSE Weak", True),
+        ("Weak", r"\A f \in [C -> BOOLEAN] : <>[](\A c \in C : f[c] \/ holder # c)", False),
+        ("Weak", r"(<>(waiting # {})) <=> <>(holder # None)", True),
+    ],
+)
+def test_verdicts(tmp_path, engine, fairness, claim, holds):
+    result = check(tmp_path, LOCK, fairness, claim, LOCK_CONSTANTS, engine=engine)
+    assert result.exit == (0 if holds else 13)
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+def test_symmetry_does_not_hide_starvation(tmp_path, engine):
+    config = f"{LOCK_CONSTANTS} SYMMETRY Clients"
+    result = check(tmp_path, LOCK, r"WF_vars(Free) /\ Weak", "Served", config, engine=engine)
+    assert (result.exit, result.distinct_states) == (13, 5)
+    assert (len(result.trace), result.trace.loop) == (4, 1)
+    assert "without SYMMETRY, on 8 states" in str(result)
+    assert "WF_vars(Get(c)) for c = a: disabled after step 3" in str(result)
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+@pytest.mark.parametrize(("fairness", "exit_code"), [("WF_vars(Next)", 0), ("TRUE", 13)])
+def test_refinement_of_a_fair_spec(tmp_path, engine, fairness, exit_code):
+    (tmp_path / "Bit.tla").write_text(
+        "---- MODULE Bit ----\nEXTENDS Naturals\nVARIABLE b\nFlip == b' = 1 - b\n"
+        "Spec == b = 0 /\\ [][Flip]_b /\\ WF_b(Flip)\n====\n"
+    )
+    module = counter() + "B == INSTANCE Bit WITH b <- x \\div 2\n"
+    assert check(tmp_path, module, fairness, "B!Spec", engine=engine).exit == exit_code
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+def test_a_constraint_can_make_a_property_vacuous(tmp_path, engine):
+    result = check(
+        tmp_path, counter(1), "WF_vars(Next)", "<>(x = 9)", "CONSTRAINT Few", engine=engine
+    )
+    assert result.exit == 0
+    assert "never leave the constraints" in str(result)
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+@pytest.mark.parametrize(
+    ("claim", "exit_code", "caveat"),
+    [
+        ("[]<>(x = 0)", 0, "one state for each value of the VIEW"),
+        ("<>[](x = 0)", 13, "a state with the same VIEW"),
+        ("<>[][laps' = laps]_vars", 13, "a state with the same VIEW"),
+    ],
+)
+def test_a_view(tmp_path, engine, claim, exit_code, caveat):
+    result = check(tmp_path, counter(1), "WF_vars(Next)", claim, "VIEW Shown", engine=engine)
+    assert result.exit == exit_code
+    assert caveat in str(result)
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+@pytest.mark.parametrize(
+    ("claim", "exit_code", "steps"),
+    [
+        (r"x \in 1..2 ~> <<5, 6>>[x] = 6", 0, None),
+        (r"x = 3 ~> <<5, 6>>[x] = 7", 75, 0),
+        (r"[]<>(<<5, 6, 7>>[x + 1] = 8)", 75, 3),
+        (r"<>[][<<5, 6, 7>>[x' + 1] > 0]_vars", 75, 3),
+    ],
+)
+def test_conditions_without_a_value(tmp_path, engine, claim, exit_code, steps):
+    result = check(tmp_path, counter(), "WF_vars(Next)", claim, engine=engine)
+    assert result.exit == exit_code
+    assert steps == (None if result.trace is None else len(result.trace))
+
+
+@pytest.mark.parametrize(
+    ("claim", "message"),
+    [
+        ("[]<>(x' = x)", "action"),
+        ("(x' > x) ~> x = 0", "action"),
+        (r"\A n \in 0..x : <>(x = n)", "depends on a variable"),
+    ],
+)
+def test_formulas_that_tlc_refuses(tmp_path, claim, message):
+    with pytest.raises(spectrace.Error, match=message) as raised:
+        check(tmp_path, counter(), "WF_vars(Next)", claim)
+    assert raised.value.exit == 2
+    assert "M.tla:10" in f"{raised.value.place} {raised.value}"
