@@ -39,6 +39,8 @@ from spectrace.engines.untyped_replay import Behaviour, Failure, Inspector, Repl
 if TYPE_CHECKING:
     from spectrace.engines.native.ids.run import IdExploration
 
+MAX_REFERENCE_STATES = 2_000  # for more, compiling the second search pays
+
 CONSTRAINT_CAVEAT = (
     "Temporal properties were checked only on behaviours that never leave the constraints. "
     "Fairness may leave few of those, or none."
@@ -75,15 +77,18 @@ def check_temporal(
     searched: UntypedSearchResult | IdExploration,
     limits: Limits,
     threads: int = 1,
+    may_compile: bool = True,
 ) -> TemporalOutcome:
     """Checks the temporal properties after a complete search that found no failure.
+
+    may_compile: may a second search be a native one, although the first was not?
 
     Raises BindError for a formula that is not valid, FormulaTooLarge, and ReplayError.
     """
     check = _TemporalCheck(evaluator, limits, threads)
     try:
         with check.evaluator.session(), check.resources:
-            outcome = check.run(searched)
+            outcome = check.run(searched, may_compile)
     except EvaluationError as error:
         outcome = TemporalOutcome(Failure("error", formula=check.current, error=error))
     except _SearchStopped as stopped:
@@ -108,6 +113,7 @@ class _SearchStopped(Exception):
 class _TemporalCheck:
     def __init__(self, evaluator: Evaluator, limits: Limits, threads: int) -> None:
         self.has_symmetry = evaluator.model.symmetry is not None
+        self.max_orbit = 1 + len(Canonicalizer(evaluator).permutations)
         self.model = replace(
             evaluator.model,
             symmetry=None,
@@ -127,13 +133,19 @@ class _TemporalCheck:
         self.caveats: list[str] = []
         self.current: untyped.Formula | None = None  # the property that is being checked
 
-    def run(self, searched: UntypedSearchResult | IdExploration) -> TemporalOutcome:
+    def run(
+        self, searched: UntypedSearchResult | IdExploration, may_compile: bool
+    ) -> TemporalOutcome:
         model = self.model
         fairness = And(tuple(map(self._translate, model.fairness)))
         properties = [(each, self._translate(each)) for each in model.temporal_properties]
         self.current = None
+        is_native = True
+        if isinstance(searched, UntypedSearchResult):
+            most_states = searched.distinct * self.max_orbit
+            is_native = may_compile and self.has_symmetry and most_states > MAX_REFERENCE_STATES
         # Under a VIEW the native graph lacks the successors on which actions are evaluated.
-        if not isinstance(searched, UntypedSearchResult) and model.view is None:
+        if is_native and model.view is None:
             from spectrace.engines.native.ids.heap import NotCompilable
 
             with suppress(NotCompilable):
@@ -199,9 +211,10 @@ class _TemporalCheck:
 
     # ── the graph ──
 
-    def _build_native_graph(self, searched: IdExploration) -> ModelGraph:
-        exploration = self._explore_natively() if self.has_symmetry else searched
-        return exploration.build_graph(self.translator.state_terms, self.translator.action_terms)
+    def _build_native_graph(self, searched: UntypedSearchResult | IdExploration) -> ModelGraph:
+        if self.has_symmetry or isinstance(searched, UntypedSearchResult):
+            searched = self._explore_natively()
+        return searched.build_graph(self.translator.state_terms, self.translator.action_terms)
 
     def _explore_natively(self) -> IdExploration:
         from spectrace.engines.native.ids.run import IdExploration
