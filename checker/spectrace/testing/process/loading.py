@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import importlib
+import os
 import re
 import sys
 import traceback
@@ -42,7 +43,10 @@ def load_driver(target: str) -> Iterator[type[Driver]]:
 
 @contextmanager
 def _importing_from(folders: list[Path]) -> Iterator[None]:
-    added = [str(folder) for folder in dict.fromkeys(folders) if str(folder) not in sys.path]
+    # The command line has moved PYTHONPATH to the end, where an installed copy of the code under
+    # test would hide the one that the user means.
+    search_path = [entry for entry in os.environ.get("PYTHONPATH", "").split(os.pathsep) if entry]
+    added = [*map(str, folders), *map(os.path.abspath, search_path)]
     known = set(sys.modules)
     sys.path[:0] = added
     importlib.invalidate_caches()
@@ -70,9 +74,9 @@ def _is_from(name: str, folders: list[Path]) -> bool:
 def _run_file(file: Path) -> ModuleType:
     name = file.stem
     loaded = sys.modules.get(name)
-    if loaded is not None:
-        if getattr(loaded, "__file__", None) == str(file.absolute()):
-            return loaded
+    if loaded is not None and getattr(loaded, "__file__", None) == str(file.absolute()):
+        return loaded
+    if loaded is not None or name in sys.stdlib_module_names:
         name = f"{name}_driver"  # such as queue.py
     module = ModuleType(name)
     module.__file__ = str(file.absolute())
