@@ -5,6 +5,7 @@ independent.
 from __future__ import annotations
 
 import json
+import time
 from pathlib import Path
 from typing import Any
 
@@ -195,7 +196,7 @@ def test_a_growing_log_waits_for_a_concurrent_line(
     """The wrong last line ends the search without waiting, as no other node could explain it."""
     lines = concurrent([event("p", "Sell"), event("q", "Restock"), event("q", "Serve", served=5)])
     path = write(tmp_path / "log", [lines.pop(0)])
-    monkeypatch.setattr(log_lines.time, "sleep", lambda _: write(tmp_path / "log", [lines.pop(0)]))
+    monkeypatch.setattr(time, "sleep", lambda _: write(tmp_path / "log", [lines.pop(0)]))
     binding = parse_binding(BINDING.replace('"shift[self]" = "shift"\n', "") + CLOCKS)
     result = Validation(MODEL, binding, [log_lines.Log(path)]).run(follow=True)
     assert (

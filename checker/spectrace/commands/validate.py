@@ -17,12 +17,16 @@ from spectrace.report.output import is_stdout, write_output
 def command(
     spec: options.Spec,
     traces: Annotated[
-        list[str], Argument(metavar="TRACE...", help="Logs (NDJSON, .gz too), an ITF file, or `-`.")
+        list[str], Argument(metavar="TRACE...", help="Logs (NDJSON, OTLP), an ITF file, or `-`.")
     ],
     binding: options.Binding = None,
     instance: options.Instance = None,
+    per: Annotated[
+        str | None,
+        Option(metavar="SORT", help="Check each identity of this sort in an instance of its own."),
+    ] = None,
     follow: Annotated[
-        bool, Option("--follow", "-f", help="Wait for more lines, until Ctrl-C or a rejection.")
+        bool, Option("--follow", "-f", help="Wait for more lines of a pipe or a rotating file.")
     ] = False,
     coverage: Annotated[
         bool, Option("--coverage", help="Also report what was exercised and compared.")
@@ -53,6 +57,8 @@ def command(
     if coverage_html and is_stdout(coverage_html):
         raise UsageError("--coverage-html needs a file")
     if history:
+        if per:
+            raise UsageError("--history does not take --per")
         if binding or follow or coverage or coverage_html or max_memory:
             raise UsageError(
                 "--history takes neither --binding, --follow, --coverage nor --max-memory"
@@ -71,7 +77,14 @@ def command(
         sys.stderr.write(f"waiting for {traces[0]}\n")
     max_bytes, seconds = options.parse_limits(max_memory, time_limit)
     answer = validate(
-        spec, traces, binding, instance, follow=follow, max_memory=max_bytes, time_limit=seconds
+        spec,
+        traces,
+        binding,
+        instance,
+        per=per,
+        follow=follow,
+        max_memory=max_bytes,
+        time_limit=seconds,
     )
     if coverage_html and answer.spec_coverage:
         write_output(coverage_html, answer.coverage_html())

@@ -6,8 +6,8 @@ import signal
 import threading
 import time
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
-from dataclasses import dataclass
+from contextlib import closing, contextmanager
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from spectrace.base import arguments
@@ -18,21 +18,27 @@ from spectrace.base.deadline import (
     memory_limit,
 )
 from spectrace.base.errors import UsageError
+from spectrace.conformance.api.per_key import run_per_key, whole_binding
+from spectrace.conformance.api.text import count_of
 from spectrace.conformance.api.validation_results import (
     LogReport,
     RecordAnswer,
     Unfinished,
     Validated,
 )
-from spectrace.conformance.events.binding import Binding, load_binding
+from spectrace.conformance.events.binding import Binding, OrderSection, load_binding
 from spectrace.conformance.events.expressions import ExpressionTooCostly
 from spectrace.conformance.events.regex import limit_search_time
-from spectrace.conformance.logs.encodings import is_compressed
-from spectrace.conformance.logs.lines import Log, wait_for
+from spectrace.conformance.logs import otlp
+from spectrace.conformance.logs.following import FollowedLog, is_stdin_ndjson
+from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.records.record import is_record, validate_record
 from spectrace.conformance.validation.diagnose import diagnose
 from spectrace.conformance.validation.itf import ItfValidation, is_itf
 from spectrace.conformance.validation.validate import LogResult, Validation, find_binding
+from spectrace.conformance.watching.independence import check_sort
+from spectrace.conformance.watching.keyed_binding import validation_of_one_key
+from spectrace.conformance.watching.keyed_search import KeyedSearch
 from spectrace.core.typed.model import Model
 from spectrace.loading.api import model_of
 from spectrace.loading.instances import locating_errors as binding_errors
@@ -54,6 +60,7 @@ class ValidateOptions:
     binding: str | Path | Binding | None  # None: a record, an ITF file, or the default binding
     instance: str | None  # the name of an instance of the spec
     follow: bool  # wait for more lines
+    per: str | None  # the sort of the keys; None: as the binding says
 
 
 @arguments.validate_arguments
@@ -63,6 +70,7 @@ def validate(
     binding: str | Path | Binding | None = None,
     instance: str | None = None,
     *,
+    per: str | None = None,
     follow: bool = False,
     max_memory: int | None = None,
     time_limit: float | None = None,
@@ -74,10 +82,12 @@ def validate(
 
     Args:
         spec: a file, the name of a shipped spec, or a loaded model.
-        traces: the NDJSON files (also .gz) of one run, an ITF file, or a record of `spectrace run`.
+        traces: the NDJSON files (also .gz) or OTLP JSON of one run, an ITF file, or a record of
+            `spectrace run`.
         binding: maps lines to steps (default: binding.toml beside the trace).
         instance: the name of an instance of the spec.
-        follow: wait for more lines, until Ctrl-C or a rejection.
+        per: a sort. Each of its identities is checked in a small instance of its own.
+        follow: wait for more lines, until Ctrl-C, a rejection, or the end of a pipe.
         max_memory: in bytes.
         time_limit: in seconds.
 
@@ -91,7 +101,7 @@ def validate(
     Log.latest = None
     try:
         with enforce_limits(deadline, memory_limit(max_memory)), limit_search_time():
-            result = _validate(ValidateOptions(spec, names, binding, instance, follow))
+            result = _validate(ValidateOptions(spec, names, binding, instance, follow, per))
             result.total = time.perf_counter() - started
             return result
     except ExpressionTooCostly as costly:
@@ -114,44 +124,170 @@ def _validate(options: ValidateOptions) -> Validated:
     model = model_of(options.spec)
     traces = options.traces
     if options.follow:
-        if len(traces) > 1 or traces == ["-"]:
-            raise UsageError("--follow takes one file")
-        wait_for(traces[0])
-        return _follow(model, traces, _load_binding(options), options.instance)
+        if len(traces) > 1:
+            raise UsageError("--follow takes one file, or `-`")
+        return _follow(model, _load_binding(options), options)
     if options.binding is None:
         logs = [Log(name) for name in traces]
-        if all(map(is_record, logs)):
+        itf = next(filter(is_itf, logs), None)
+        has_records = all(map(is_record, logs))
+        if options.per and (itf or has_records):
+            raise UsageError("--per takes a log with a binding, not a record or a trace of states")
+        if has_records:
             return _validate_record(model, traces, logs)
-        if itf := next(filter(is_itf, logs), None):
+        if itf:
             if len(logs) > 1:
                 raise UsageError(
                     f"{itf.name} is an ITF file, of a whole behaviour; "
                     "such files are validated one by one"
                 )
-            return _run(model, traces, [itf], lambda: ItfValidation(model, itf, options.instance))
+            with binding_errors(model, given=True):
+                return _report(traces, [itf], ItfValidation(model, itf, options.instance).run())
+        return _validate_logs(model, _load_binding(options), logs, options)
     binding = _load_binding(options)
-    logs = [Log(name) for name in traces]
-    return _run(model, traces, logs, lambda: Validation(model, binding, logs, options.instance))
+    if traces == ["-"] and _is_decided_early(binding) and is_stdin_ndjson():
+        with closing(FollowedLog("-", has_peeked=True)) as log:
+            return _validate_logs(model, binding, [log], options)
+    return _validate_logs(model, binding, [Log(name) for name in traces], options)
 
 
 def _load_binding(options: ValidateOptions) -> Binding:
-    if isinstance(options.binding, Binding):
-        return options.binding
-    return load_binding(options.binding or find_binding(name_of(options.spec), options.traces))
+    binding = options.binding
+    if not isinstance(binding, Binding):
+        binding = load_binding(binding or find_binding(name_of(options.spec), options.traces))
+    return replace(binding, per=options.per) if options.per else binding
 
 
-def _follow(model: Model, traces: list[str], rules: Binding, instance: str | None) -> LogReport:
-    """Reads a growing log until Ctrl-C, or until a line is rejected."""
-    log = Log(traces[0])
-    if is_compressed(log.path):
-        raise UsageError("--follow takes a file that is not compressed")
+def _has_growing_sizes(binding: Binding) -> bool:
+    sizes = binding.sizes.items()
+    return any(isinstance(size, dict) and name != binding.per for name, size in sizes)
 
-    def end(*_: object) -> None:
+
+def _is_decided_early(binding: Binding) -> bool:
+    """Can no later line undo a rejection? Then there is no need to wait for the end of a pipe."""
+    return binding.order.by == "file" and not (_has_growing_sizes(binding) or binding.unlogged.do)
+
+
+def _follow(model: Model, binding: Binding, options: ValidateOptions) -> LogReport:
+    """Reads a growing log until Ctrl-C, until a line is rejected, or until a pipe ends."""
+    if binding.per:  # before the wait for a first line
+        check_sort(model, binding.per)
+    with closing(FollowedLog(options.traces[0])) as log:
+
+        def end(*_: object) -> None:
+            log.interrupted = True
+
+        with _handle_signal(signal.SIGINT, end):
+            return _validate_logs(model, binding, [log], options)
+
+
+def _validate_logs(
+    model: Model, binding: Binding, logs: list[Log], options: ValidateOptions
+) -> LogReport:
+    for log in logs:  # a binding may read the requests themselves
+        log.flattens_otlp = "resourceSpans" not in binding.text
+    order = _span_order(binding.order) if all(log.has_spans() for log in logs) else None
+    if order is not None:
+        binding = replace(binding, order=order)
+    followed = logs[0] if isinstance(logs[0], FollowedLog) else None
+    with binding_errors(model, given=True):
+        if binding.per:
+            report = _validate_per_key(model, binding, logs, options, has_spans=order is not None)
+        elif followed and order is not None:
+            raise UsageError(
+                "spans arrive late and out of order, so --follow needs --per for them",
+                "for example `--per Order`",
+            )
+        else:
+            report = _validate_whole(model, binding, logs, options)
+    report.result.interrupted = any(log.interrupted for log in logs)
+    report.result.warnings = _reading_warnings(logs)
+    return report
+
+
+def _span_order(given: OrderSection) -> OrderSection | None:
+    """The order of spans by their starts and ends; None if the binding has an order of its own."""
+    default = OrderSection()
+    if replace(given, uncertainty=0.0, lateness=default.lateness) != default:
+        return None
+    return replace(given, by="time", time=otlp.START, until=otlp.END, node=otlp.REFERENCE)
+
+
+def _validate_whole(
+    model: Model, binding: Binding, logs: list[Log], options: ValidateOptions
+) -> LogReport:
+    def make() -> Validation:
+        return Validation(model, binding, logs, options.instance)
+
+    def run(validation: Validation) -> LogReport:
+        return _report(options.traces, logs, validation.run(_is_open(logs[0])))
+
+    log = logs[0]
+    if not isinstance(log, FollowedLog):
+        return run(make())
+    report = _run_with_growing_sizes(make, run, log)
+    result = report.result
+    if log.source.has_ended and result.verdict != "accept" and result.search.reorders:
+        return run(make())  # the search did not know that no more lines would come
+    return report
+
+
+def _validate_per_key(
+    model: Model, binding: Binding, logs: list[Log], options: ValidateOptions, has_spans: bool
+) -> LogReport:
+    log = logs[0]
+
+    def make() -> Validation:
+        return validation_of_one_key(model, binding, logs, options.instance)
+
+    def run(validation: Validation) -> LogReport:
+        search = KeyedSearch(validation, binding, has_spans)
+        if search.is_order_open and isinstance(log, FollowedLog):
+            raise binding.error(
+                "--follow with --per needs the order of the lines, or that of spans",
+                "[order]",
+                "the orders that nodes allow link the keys; leave out [order], or --per",
+            )
+        log.follow = _is_open(log)
+        report = run_per_key(model, search, options.traces, options.instance)
+        order = search.search.order
+        if search.is_order_open and (report.verdict != "accept" or order.misordered):
+            # The order of each node links the keys, so other orders are searched for all together.
+            return _validate_whole(model, whole_binding(search), logs, options)
+        return report
+
+    if not isinstance(log, FollowedLog):
+        return run(make())
+    log.keeps_lines = _has_growing_sizes(binding)
+    return _run_with_growing_sizes(make, run, log) if log.keeps_lines else run(make())
+
+
+def _is_open(log: Log) -> bool:
+    """May more lines come?"""
+    return isinstance(log, FollowedLog) and not log.source.has_ended
+
+
+def _run_with_growing_sizes(
+    make: Callable[[], Validation], run: Callable[[Validation], LogReport], log: FollowedLog
+) -> LogReport:
+    """Validates a log again from its beginning while the sizes that it determines have grown."""
+    validation = make()
+    while True:
+        before = validation.instance
+        failure = None
+        try:
+            report = run(validation)
+            if log.interrupted and report.verdict == "accept":
+                return report
+        except UsageError as error:  # perhaps a name that was not known yet
+            failure = error
         log.follow = False
-        log.interrupted = True
-
-    with _handle_signal(signal.SIGINT, end):
-        return _run(model, traces, [log], lambda: Validation(model, rules, [log], instance), True)
+        validation = make()
+        if (before.sizes, before.names) != (validation.instance.sizes, validation.instance.names):
+            continue
+        if failure is not None:
+            raise failure
+        return report
 
 
 @contextmanager
@@ -167,34 +303,20 @@ def _handle_signal(number: int, handler: Callable[..., None]) -> Iterator[None]:
         signal.signal(number, before)
 
 
-def _validate_growing(make: Callable[[], Validation]) -> LogResult:
-    """Validates a growing log.
-
-    The log may determine the sizes of the instance. If they have grown since the start, a
-    rejected log is read again from the beginning.
-    """
-    now = make()
-    while (result := now.run(True)).verdict == "reject":
-        before = now.instance
-        now = make()
-        if (before.sizes, before.names) == (now.instance.sizes, now.instance.names):
-            break
-    return result
-
-
-def _run(
-    model: Model,
-    traces: list[str],
-    logs: list[Log],
-    make: Callable[[], Validation],
-    follow: bool = False,
-) -> LogReport:
-    with binding_errors(model, given=True):
-        result = _validate_growing(make) if follow else make().run()
-    result.interrupted = any(log.interrupted for log in logs)
-    result.warnings = [
-        f"{log.name}:{log.truncated_line}: this last line is cut off, and left out"
-        for log in logs
-        if log.truncated_line
-    ]
+def _report(traces: list[str], logs: list[Log], result: LogResult) -> LogReport:
+    result.warnings = _reading_warnings(logs)
     return LogReport(traces, result, diagnose(result, logs) if result.stopped else None)
+
+
+def _reading_warnings(logs: list[Log]) -> list[str]:
+    warnings = []
+    for log in logs:
+        if log.truncated_line:
+            place = f"{log.name}:{log.truncated_line}"
+            warnings.append(f"{place}: this last line is cut off, and left out")
+        if isinstance(log, FollowedLog):
+            warnings += log.source.warnings
+            if rotations := log.source.rotations:
+                rotated = f"{log.name} was rotated {count_of(rotations, 'time')}"
+                warnings.append(f"{rotated}; each file has its own line numbers")
+    return warnings

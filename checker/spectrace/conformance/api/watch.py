@@ -10,9 +10,10 @@ from typing import Any
 
 from spectrace.base import arguments
 from spectrace.base.arguments import InvalidArgumentError, suggest_name
+from spectrace.base.pytest_session import offer_fixture
 from spectrace.conformance.events.values import UnreadableValue
 from spectrace.conformance.validation.instance import without_capacity
-from spectrace.conformance.watching import independence, key_types, options
+from spectrace.conformance.watching import independence, options
 from spectrace.conformance.watching.watcher import Watcher
 from spectrace.core.instantiate.sizes import find_declaration
 from spectrace.core.typed.instance import Instance
@@ -71,6 +72,7 @@ def watch(
     settings = options.WatchOptions(
         per, on_reject, tuple(silent), tuple(skip), max_keys, max_finished, max_states, history
     )
+    offer_fixture()
     bound = _bind(model_of(spec), instance, dict(sizes or {}), settings)
     try:
         return Watcher(bound, settings)
@@ -95,10 +97,7 @@ def _bind(
     declared = replace(declared, faults=faults, bound=None, steps=None, view=(), hidden=())
     if sort := settings.per:
         independence.check_independence(model, sort, settings.skip, faults)
-        for other, size in declared.sizes.items():
-            if other not in (sort, *sizes) and key_types.uses_size(size, sort):
-                why = f"`{other}` depends on the size of {sort}"
-                raise independence.shared_state_error(model, sort, declared, why)
+        independence.check_sizes(model, sort, declared, sizes)
         model = independence.without_assumed_size(model, sort)
         sizes[sort] = 1
     model = replace(without_capacity(model), temporal=(), refinements=())

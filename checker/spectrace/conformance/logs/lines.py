@@ -1,6 +1,6 @@
 """Lines of a log file: NDJSON or another layout, plain or compressed, or standard input.
 
-Files are streamed, once for each pass; standard input is first copied to a temporary file.
+Files are streamed, once for each pass; a pipe is first copied to a temporary file.
 Invariant: every LogLine knows its location, `file:number`.
 """
 
@@ -8,12 +8,10 @@ from __future__ import annotations
 
 import io
 import json
-import os
 import shutil
 import sys
 import tempfile
-import time
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextvars import ContextVar
 from dataclasses import dataclass
 from pathlib import Path
@@ -23,6 +21,7 @@ import msgspec
 
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import not_a_file
+from spectrace.conformance.logs import otlp
 from spectrace.conformance.logs.encodings import DAMAGED, LATIN, encoding_of, open_decompressed
 from spectrace.conformance.logs.layouts import FRAME, array_items, pandas_rows, parse_literal
 from spectrace.conformance.logs.tables import CsvTable, log_rows, read_table
@@ -31,7 +30,7 @@ Raw = bytes
 BOM = b"\xef\xbb\xbf"  # UTF-8 byte order mark
 WORKBOOKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")  # the first bytes of .xlsx, .ods and .xls
 DECODER = msgspec.json.Decoder()
-POLL_SECONDS = 0.1  # seconds between two reads of a log that is followed
+START_BYTES = 4096  # that tell the layout of a file
 
 
 @dataclass(slots=True)
@@ -45,14 +44,6 @@ class LogLine:
     @property
     def place(self) -> str:
         return f"{self.file}:{self.number}"
-
-
-def wait_for(name: str) -> None:
-    """Waits until a log that is followed exists and has a line."""
-    while not Path(name).exists() or (
-        Path(name).is_file() and b"\n" not in Path(name).read_bytes()[:1_000_000]
-    ):
-        time.sleep(POLL_SECONDS)
 
 
 _LATEST_LOG: ContextVar[Log | None] = ContextVar("latest_log", default=None)
@@ -77,15 +68,16 @@ class Log(metaclass=_LogType):
     """
 
     def __init__(self, name: str) -> None:
-        self.follow = False  # wait for more lines at the end
+        self.follow = False  # a `FollowedLog` then waits for more lines at its end
         self.interrupted = False  # the user has interrupted that wait
+        self.flattens_otlp = True  # a line is a span, and not a whole request
         self.at = 0
         self.columns: list[str] = []  # of a table, once it is read
         self.table_rows: list[tuple[int, Any]] | None = None  # kept for the next pass
         self.decoder: msgspec.json.Decoder[Any] = DECODER
         self.truncated_line = 0  # number of a truncated last line: the writer was killed
         self.name = "<stdin>" if name == "-" else name
-        self.path = self._spool_input() if name == "-" else Path(name)
+        self.path = self._locate(name)
         if not self.path.is_file():
             what = "is a directory" if self.path.is_dir() else "no such file"
             raise UsageError(
@@ -93,9 +85,18 @@ class Log(metaclass=_LogType):
                 "a trace is an NDJSON file (compressed, too), an ITF file, or `-`",
             ) from not_a_file(name)
 
-    def _spool_input(self) -> Path:
+    def _locate(self, name: str) -> Path:
+        """The file with the content. A pipe is copied, as it can be read only once."""
+        if name == "-":
+            return self._spool_input(sys.stdin.buffer)
+        if Path(name).is_fifo():
+            with open(name, "rb") as pipe:
+                return self._spool_input(pipe)
+        return Path(name)
+
+    def _spool_input(self, pipe: BinaryIO) -> Path:
         self.spool = tempfile.NamedTemporaryFile(prefix="spectrace-")  # noqa: SIM115  # lives as long as this object
-        shutil.copyfileobj(sys.stdin.buffer, self.spool)
+        shutil.copyfileobj(pipe, self.spool)
         self.spool.flush()
         return Path(self.spool.name)
 
@@ -125,75 +126,85 @@ class Log(metaclass=_LogType):
             )
         return read_table(data.decode("utf-8", LATIN), self.name)
 
-    def _rows(self, f: BinaryIO) -> Iterator[Raw]:
-        """The raw lines. If the log is followed, waits until a line is complete."""
-        if not self.follow:
-            yield from f
-            return
-        part = b""
-        while not self.interrupted:
-            part += f.readline()
-            if part.endswith(b"\n"):
-                yield part
-                part = b""
-            elif self.follow:
-                self._check_unchanged(f)
-                time.sleep(POLL_SECONDS)
-            else:
-                return
-
-    def _check_unchanged(self, f: BinaryIO) -> None:
-        """Raises OSError if a log that is followed was replaced or truncated."""
-        try:
-            now = self.path.stat()
-            was = os.fstat(f.fileno())
-        except FileNotFoundError:
-            return  # perhaps it is being replaced
-        if (now.st_dev, now.st_ino) != (was.st_dev, was.st_ino) or now.st_size < f.tell():
-            raise OSError("it was replaced or truncated; a log that is followed may only grow")
-
-    def __iter__(self) -> Iterator[LogLine]:
-        number = 0
-        Log.latest = self
+    def start(self) -> str:
+        """The first characters. Raises UsageError."""
         try:
             with self.open() as f:
-                start = f.peek(4096)  # type: ignore[attr-defined]
-                rows = self._rows(f)
-                encoding = encoding_of(start[:64])
-                if not self.follow and (not start.startswith(b"{") or FRAME.match(start)):
-                    items = self._layout(
-                        start.decode(encoding, "replace").removeprefix("\ufeff").lstrip()
-                    )
-                    if items is not None:
-                        yield from (self._line(n, x) for n, x in items)
-                        return
-                if encoding not in ("utf-8", "utf-8-sig"):
-                    rows = (line.encode() for line in io.TextIOWrapper(f, encoding, newline="\n"))
-                for number, raw in enumerate(rows, 1):
-                    if number == 1:
-                        raw = raw.removeprefix(BOM)
-                    if raw.isspace() or not raw:
-                        continue
-                    try:
-                        data = decode_line(raw, self.decoder)
-                    except msgspec.DecodeError:
-                        if number == 1 or raw.endswith(b"\n"):
-                            raise
-                        self.truncated_line = number
-                        return
-                    if type(data) is not dict:
-                        raise self._not_an_object_error(number, raw)
-                    self.at = number
-                    yield LogLine(self.name, number, data)
+                first = f.read(START_BYTES)
+        except DAMAGED as why:
+            raise UsageError(f"{self.name}: {_reason(why)}") from None
+        return first.decode(encoding_of(first[:64]), "replace").removeprefix("\ufeff")
+
+    def has_spans(self) -> bool:
+        """Is this OTLP JSON with spans? Raises UsageError."""
+        return self.flattens_otlp and otlp.SPANS.match(self.start()) is not None
+
+    def __iter__(self) -> Iterator[LogLine]:
+        Log.latest = self
+        self.at = 0
+        try:
+            yield from self._lines()
         except UnicodeError as why:
             problem = f"not {why.encoding.upper()}: {why.reason}"  # type: ignore[attr-defined]
-            raise UsageError(f"{self.name}:{number + 1}: {problem}") from None
-        except msgspec.DecodeError as why:
-            raise UsageError(f"{self.name}:{number}: not JSON: {why}", self._hint(number)) from None
+            raise UsageError(f"{self.name}:{self.at + 1}: {problem}") from None
         except RecursionError:
-            raise UsageError(f"{self.name}:{number}: nested too deeply") from None
+            raise UsageError(f"{self.name}:{self.at}: nested too deeply") from None
         except DAMAGED as why:
-            raise UsageError(f"{self.name}: after line {number}: {_reason(why)}") from None
+            raise UsageError(f"{self.name}: after line {self.at}: {_reason(why)}") from None
+
+    def _lines(self) -> Iterator[LogLine]:
+        with self.open() as f:
+            start = f.peek(START_BYTES)  # type: ignore[attr-defined]
+            encoding = encoding_of(start[:64])
+            text = start[:START_BYTES].decode(encoding, "replace").removeprefix("\ufeff").lstrip()
+            rows: Iterable[Raw] = f
+            if encoding not in ("utf-8", "utf-8-sig"):
+                rows = _as_utf8(f, encoding)
+            if self.flattens_otlp and otlp.is_otlp(text):
+                yield from self._otlp_lines(rows)
+                return
+            if not start.startswith(b"{") or FRAME.match(start):
+                items = self._layout(text)
+                if items is not None:
+                    yield from (self._line(n, x) for n, x in items)
+                    return
+            yield from self.decode_rows(enumerate(rows, 1))
+
+    def decode_rows(self, rows: Iterable[tuple[int, Raw]]) -> Iterator[LogLine]:
+        """The lines of NDJSON, from its rows with their numbers."""
+        for number, raw in rows:
+            if number == 1:
+                raw = raw.removeprefix(BOM)
+            if raw.isspace() or not raw:
+                continue
+            before = self.at
+            self.at = number
+            try:
+                data = decode_line(raw, self.decoder)
+            except UnicodeError:
+                self.at = number - 1
+                raise
+            except msgspec.DecodeError as why:
+                if number == 1 or raw.endswith(b"\n"):
+                    text = f"{self.name}:{number}: not JSON: {why}"
+                    raise UsageError(text, self._hint(number)) from None
+                self.truncated_line = number
+                self.at = before
+                return
+            if type(data) is not dict:
+                raise self._not_an_object_error(number, raw)
+            yield LogLine(self.name, number, data)
+
+    def _otlp_lines(self, rows: Iterable[Raw]) -> Iterator[LogLine]:
+        """The spans and log records, in the order of their starts."""
+        try:
+            requests: Iterable[LogLine] = [self._line(1, self.decoder.decode(self.bytes()))]
+        except msgspec.DecodeError:  # it has one request in each line
+            requests = self.decode_rows(enumerate(rows, 1))
+        lines = [line for request in requests for line in flatten_otlp(request)]
+        for line in sorted(lines, key=lambda line: line.data[otlp.START]):
+            self.at = line.number
+            yield line
 
     def _layout(self, start: str) -> Iterator[tuple[int, Any]] | None:
         """The rows of a JSON array or a table; None for NDJSON."""
@@ -249,6 +260,23 @@ class MemoryLog(Log):
 
     def __iter__(self) -> Iterator[LogLine]:
         return iter(self.lines)
+
+
+def flatten_otlp(request: LogLine, serial: str = "") -> list[LogLine]:
+    """The spans and log records in a line of OTLP JSON. Raises UsageError.
+
+    `serial` tells it from other lines at the same place.
+    """
+    try:
+        items = otlp.flatten(request.data, request.place + serial)
+    except otlp.NotOtlp as why:
+        raise UsageError(f"{request.place}: not OTLP JSON: {why}") from None
+    return [LogLine(request.file, request.number, item) for item in items]
+
+
+def _as_utf8(f: BinaryIO, encoding: str) -> Iterator[Raw]:
+    for line in io.TextIOWrapper(f, encoding, newline="\n"):
+        yield line.encode()
 
 
 def decode_line(raw: Raw, decoder: msgspec.json.Decoder[Any] = DECODER) -> Any:

@@ -6,19 +6,15 @@ lookup, and the spec runs only for a pair of node and event that is new.
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Callable, Hashable, Iterable, Mapping
+from collections.abc import Callable, Hashable, Iterator, Mapping
 from dataclasses import dataclass
-from typing import Any, NamedTuple
+from typing import Any
 from weakref import WeakValueDictionary
 
-from spectrace.core.semantics.interpreter import State
-from spectrace.core.typed.instance import Instance, Transition
-from spectrace.core.typed.values import Rec, Value
-from spectrace.report.coverage import SpecCoverage
+from spectrace.conformance.monitor.steps import StepRunner
+from spectrace.core.typed.instance import Transition
 
 MAX_CACHED_STATES = 50_000  # in the edges that are remembered
-MAX_UNRECORDED_EDGES = 1_000  # that wait to be added to the coverage
 
 
 @dataclass(eq=False, slots=True, weakref_slot=True)
@@ -30,22 +26,13 @@ class Node:
     is_finished: bool | None = None  # the key is at its end; None until somebody asks
 
 
-class Taken(NamedTuple):
-    """A step of the spec that can explain an event."""
-
-    action: Transition
-    before: State
-    choices: tuple[tuple[str, Value], ...]
-    received: Rec | None
-
-
 @dataclass(eq=False, slots=True)
 class Edge:
     """What an event does to a node."""
 
     event: Any
     target: Node | None  # None: no candidate explains the event
-    taken: tuple[Taken, ...] = ()
+    covered: int = 0  # the actions and branches that can explain it; see `StepRunner.action_bits`
 
 
 class Automaton:
@@ -72,46 +59,20 @@ class Automaton:
         edge = self.edges.get((node, event))
         if edge is None:
             edge = self.compute(node, event)
-            self.remember(node, event, edge)
+            self._remember(node, event, edge)
         return edge
 
-    def remember(self, node: Node, event: Hashable, edge: Edge) -> None:
+    def _remember(self, node: Node, event: Hashable, edge: Edge) -> None:
         if self._cached_states > MAX_CACHED_STATES:
             self.edges.clear()
             self._cached_states = 0
         self.edges[node, event] = edge
-        self._cached_states += len(node.candidates) + len(edge.taken) or 1
+        self._cached_states += 1 + len(edge.target.candidates if edge.target else ())
 
 
-class EdgeCoverage:
-    """Counts edges, and turns them into coverage of the spec when that is read."""
-
-    def __init__(self, instance: Instance) -> None:
-        self._coverage = SpecCoverage(instance)
-        self._counts: dict[Edge, int] = {}
-
-    def add(self, edge: Edge) -> None:
-        counts = self._counts
-        if edge in counts:
-            counts[edge] += 1
-            return
-        if len(counts) >= MAX_UNRECORDED_EDGES:
-            self.update()
-        counts[edge] = 1
-
-    def update(self) -> SpecCoverage:
-        for edge, count in self._counts.items():
-            self._record(edge.taken, count)
-        self._counts.clear()
-        return self._coverage
-
-    def _record(self, taken: Iterable[Taken], count: int) -> None:
-        """Each action counts once for an event, however many candidates can take it."""
-        actions: dict[int, Transition] = {}
-        recorded = Counter[int]()
-        for step in taken:
-            self._coverage.record(step.action, step.before, dict(step.choices), step.received)
-            actions[id(step.action)] = step.action
-            recorded[id(step.action)] += 1
-        for identity, action in actions.items():
-            self._coverage.add(action, steps=count - recorded[identity])
+def count_actions(runner: StepRunner, edges: Mapping[int, int]) -> Iterator[tuple[Transition, int]]:
+    """How often each action was taken, given the number of edges with each value of `covered`."""
+    for action in runner.instance.actions:
+        bit = runner.action_bits[id(action)]
+        if steps := sum(count for covered, count in edges.items() if covered & bit):
+            yield action, steps

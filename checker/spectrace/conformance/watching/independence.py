@@ -28,7 +28,15 @@ from spectrace.conformance.watching.dependence import (
     SharedStateError,
 )
 from spectrace.core.typed import ir, types
-from spectrace.core.typed.model import Action, FaultDecl, MessageDecl, Model, Property, VarDecl
+from spectrace.core.typed.model import (
+    Action,
+    FaultDecl,
+    InstanceDecl,
+    MessageDecl,
+    Model,
+    Property,
+    VarDecl,
+)
 from spectrace.core.typed.operators.table import TRUE
 from spectrace.core.typed.traversal import assigned_variables, statements
 
@@ -70,6 +78,14 @@ def check_sort(model: Model, sort: str) -> None:
         raise UsageError(
             f"`per`: {model.name} has no sort `{sort}`", suggest_name(sort, model.sorts) or known
         )
+
+
+def check_sizes(model: Model, sort: str, declared: InstanceDecl, given: Collection[str]) -> None:
+    """Raises SharedStateError if an instance derives a size from the number of keys."""
+    for name, size in declared.sizes.items():
+        if name != sort and name not in given and key_types.uses_size(size, sort):
+            why = f"`{name}` depends on the size of {sort}"
+            raise shared_state_error(model, sort, declared, why)
 
 
 def without_assumed_size(model: Model, sort: str) -> Model:

@@ -1,4 +1,4 @@
-"""Checks the steps of all keys of one watcher. The caller holds `lock`, and delivers the findings."""
+"""Checks the steps of all keys of a watcher. The caller holds `lock` and delivers the findings."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ class Monitor:
         self._last_moment = 0
 
     def new_tally(self) -> Seen:
-        return Seen(self.stepper.instance, lambda: self.lock)
+        return Seen(self.stepper.runner)
 
     @property
     def raises(self) -> bool:
@@ -124,7 +124,7 @@ class Monitor:
         self._append(record, edge.event)
         for tally in self.tallies:
             tally.steps += 1
-            tally.edges.add(edge)
+            tally.edges[edge.covered] += 1
         if edge.target is not None and edge.target.limit:
             self.note_unchecked(edge.target.limit)
         elif record.may_be_forgotten:

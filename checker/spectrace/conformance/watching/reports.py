@@ -67,7 +67,7 @@ def name_of(value: Any) -> str:
     """The text that identifies a key or an identity. Raises UnreadableValue."""
     if isinstance(value, enum.Enum):
         value = value.value
-    kind = type(value)
+    kind: Any = type(value)
     if isinstance(value, bytes):
         return value.decode(errors="backslashreplace")
     has_text = kind.__repr__ is not object.__repr__ or kind.__str__ is not object.__str__

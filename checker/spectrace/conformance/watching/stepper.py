@@ -11,12 +11,13 @@ from spectrace.base.thread_stack import with_deep_stack
 from spectrace.conformance.monitor.properties import PropertyChecker
 from spectrace.conformance.monitor.start import start_states
 from spectrace.conformance.monitor.steps import (
+    StepOutcome,
     StepRunner,
     TooManyOpenValues,
     fault_text,
     is_overflow,
 )
-from spectrace.conformance.watching.automaton import Automaton, Edge, Node, Taken
+from spectrace.conformance.watching.automaton import Automaton, Edge, Node
 from spectrace.conformance.watching.dependence import SharedStateError
 from spectrace.conformance.watching.options import WatchOptions
 from spectrace.conformance.watching.reports import Observation, ReportReader, Step
@@ -130,41 +131,39 @@ class Stepper:
 
     def _take(self, node: Node, step: Step) -> Edge:
         successors: States = {}
-        taken: dict[int, Taken] = {}
-        for state, silent_steps in self.after_silent_steps(node.candidates):
+        covered = 0
+        for state, covered_silently in self.after_silent_steps(node.candidates):
             for action, outcome in self.outcomes(step, state):
                 after = self._allowed_state(state, outcome)
                 if after is None or any(look_up(after, o) != o.value for o in step.observed):
                     continue
                 successors[identify(after)] = after
                 self._check_size(successors)
-                last = Taken(action, state, outcome.choices, outcome.received)
-                taken.update((id(one), one) for one in (*silent_steps, last))
-        target = self.automaton.node(successors) if successors else None
-        return Edge(step, target, tuple(taken.values()))
+                covered |= covered_silently | self._covered_by(action, outcome)
+        return Edge(step, self.automaton.node(successors) if successors else None, covered)
 
-    def outcomes(self, step: Step, state: State) -> Iterator[tuple[Transition, ActionOutcome]]:
+    def _covered_by(self, action: Transition, outcome: StepOutcome) -> int:
+        return self.runner.action_bits[id(action)] | outcome.branches
+
+    def outcomes(self, step: Step, state: State) -> Iterator[tuple[Transition, StepOutcome]]:
         for action in self.reader.signature(step.name).actions:
             for outcome in self.runner.outcomes(action, dict(step.arguments), None, state):
                 yield action, outcome
 
-    def after_silent_steps(self, states: Sequence[State]) -> list[tuple[State, tuple[Taken, ...]]]:
-        """The states after any number of silent steps, each with the fewest that lead to it."""
-        reached: list[tuple[State, tuple[Taken, ...]]] = [(state, ()) for state in states]
+    def after_silent_steps(self, states: Sequence[State]) -> list[tuple[State, int]]:
+        """The states after any number of silent steps, each with what a shortest way covers."""
+        reached = [(state, 0) for state in states]
         if not self.silent:
             return reached
         seen = {identify(state): state for state in states}
-        for state, path in reached:
+        for state, covered in reached:
             for action in self.silent:
                 for outcome in self.runner.outcomes(action, {}, None, state):
                     after = self._allowed_state(state, outcome)
                     if after is not None and identify(after) not in seen:
                         seen[identify(after)] = after
                         self._check_size(seen)
-                        last = Taken(action, state, outcome.choices, outcome.received)
-                        # A path can be long, and coverage needs each action only once.
-                        others = (one for one in path if one.action is not action)
-                        reached.append((after, (*others, last)))
+                        reached.append((after, covered | self._covered_by(action, outcome)))
         return reached
 
     def _allowed_state(self, before: State, outcome: ActionOutcome) -> State | None:

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable
-from contextlib import AbstractContextManager
+from functools import reduce
+from operator import or_
 from typing import Any
 
 from spectrace.base.command_result import CommandResult
-from spectrace.conformance.watching.automaton import EdgeCoverage
+from spectrace.conformance.monitor.steps import StepRunner
+from spectrace.conformance.watching.automaton import count_actions
 from spectrace.conformance.watching.rejection import Rejection
-from spectrace.core.typed.instance import Instance
 from spectrace.report.coverage import SpecCoverage
 
 MAX_REJECTIONS = 100  # that are kept
@@ -21,14 +21,14 @@ OTHER_REASONS = "other reasons"
 class Seen(CommandResult):
     """Counts of the reported steps, and the coverage of the spec. They grow as steps arrive."""
 
-    def __init__(self, instance: Instance, lock: Callable[[], AbstractContextManager[Any]]) -> None:
-        self.spec = instance.model.name
+    def __init__(self, runner: StepRunner) -> None:
+        self.spec = runner.instance.model.name
         self.steps = 0  # that were checked or given up on
         self.rejected = 0
         self.rejections: list[Rejection] = []  # the first ones
         self.unchecked = Counter[str]()  # steps that may be wrong although they passed, by reason
-        self.edges = EdgeCoverage(instance)
-        self._lock = lock
+        self.edges = Counter[int]()  # by what they cover
+        self._runner = runner
 
     def add_rejection(self, rejection: Rejection) -> None:
         self.rejected += 1
@@ -50,8 +50,11 @@ class Seen(CommandResult):
 
     @property
     def coverage(self) -> SpecCoverage:
-        with self._lock():
-            return self.edges.update()
+        edges = dict(self.edges)  # another thread may report meanwhile
+        coverage = SpecCoverage(self._runner.instance)
+        for action, steps in count_actions(self._runner, edges):
+            coverage.add(action, reduce(or_, edges), steps)
+        return coverage
 
     @property
     def never_taken(self) -> list[str]:
@@ -61,7 +64,7 @@ class Seen(CommandResult):
     def lines(self) -> list[str]:
         steps = f"{self.steps:,} step{'' if self.steps == 1 else 's'}"
         lines = [f"{self.verdict.upper()}  {self.spec}: {steps}, {self.rejected:,} rejected"]
-        lines += [f"  {n:,} not checked: {why}" for why, n in self.unchecked.most_common()]
+        lines += [f"  {n:,} not checked: {why}" for why, n in self.unchecked.copy().items()]
         for rejection in self.rejections[:1]:
             lines += rejection.text.split("\n")
         return lines + self.coverage.lines()

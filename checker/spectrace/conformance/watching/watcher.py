@@ -13,7 +13,6 @@ from math import inf
 from typing import TYPE_CHECKING, Any
 
 from spectrace.base.arguments import validate_arguments, validate_seconds
-from spectrace.conformance.events.values import UnreadableValue
 from spectrace.conformance.watching import adapters
 from spectrace.conformance.watching.monitor import SWEEP_SECONDS, Monitor, describe_value
 from spectrace.conformance.watching.options import WatchOptions
@@ -43,6 +42,7 @@ class Watcher:
         self._monitor = Monitor(instance, options)
         self._delivering = threading.local()
         self._sweeper: threading.Thread | None = None
+        self._raised_in_span: Rejection | None = None  # OpenTelemetry only logs it
         _WATCHERS.add(self)
 
     def __repr__(self) -> str:
@@ -239,12 +239,23 @@ class Watcher:
         seconds = validate_seconds(over=True, lateness=lateness) or 0.0
         monitor = self._monitor
         translator = adapters.Translator(monitor.reader, key, events, fields)
-        processor = StepSpanProcessor(
-            translator, self._report, lambda: monitor.lock, self._flush, seconds
-        )
+        report = self._keeping_rejection(self._report)
+        flush = self._keeping_rejection(self._flush)
+        processor = StepSpanProcessor(translator, report, lambda: monitor.lock, flush, seconds)
         with monitor.lock:
             monitor.span_sources.append(processor.open.has_started)
         return processor
+
+    def _keeping_rejection(self, function: Callable[..., None]) -> Callable[..., None]:
+        def call(*arguments: Any) -> None:
+            __tracebackhide__ = True
+            try:
+                function(*arguments)
+            except Rejection as rejection:
+                self._raised_in_span = self._raised_in_span or rejection
+                raise
+
+        return call
 
     # Control
 
@@ -271,6 +282,8 @@ class Watcher:
         finally:
             with monitor.lock:
                 monitor.tallies = [tally for tally in monitor.tallies if tally is not seen]
+                if self._raised_in_span in seen.rejections:
+                    self._raised_in_span = None
         if seen.rejections:
             raise seen.rejections[0]
         if seen.unchecked:
@@ -279,8 +292,16 @@ class Watcher:
             _warn(f"{seen.spec}: no step was reported in this `watching` block")
 
     def flush(self) -> None:
-        """Judges the spans that only wait because others may be late."""
+        """Judges the spans that only wait because others may be late.
+
+        Also raises the first rejection that was raised at the end of a span since the last call,
+        as OpenTelemetry catches those.
+        """
         __tracebackhide__ = True
+        rejection = self._raised_in_span
+        self._raised_in_span = None
+        if rejection is not None:
+            raise rejection
         self._flush(is_final=False)
 
     def _flush(self, is_final: bool) -> None:
@@ -291,13 +312,14 @@ class Watcher:
 
     def forget(self, key: object) -> None:
         """Forgets a key that is gone for good. If it comes again, it is a new one."""
-        with suppress(UnreadableValue), self._monitor.lock:  # what is no id was never a key
+        with suppress(Exception), self._monitor.lock:  # what is no id was never a key
             self._monitor.forget(name_of(key))
 
     def reset(self) -> None:
         """Forgets all keys, as between two tests. The counts and the coverage stay."""
         with self._monitor.lock:
             self._monitor.reset()
+            self._raised_in_span = None
 
     # Results
 

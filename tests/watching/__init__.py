@@ -1,0 +1,1 @@
+"""`watch`, and `validate` per key, on pipes and on OTLP."""
