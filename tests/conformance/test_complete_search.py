@@ -198,10 +198,8 @@ def test_a_growing_log_waits_for_a_concurrent_line(
     path = write(tmp_path / "log", [lines.pop(0)])
     monkeypatch.setattr(time, "sleep", lambda _: write(tmp_path / "log", [lines.pop(0)]))
     binding = parse_binding(BINDING.replace('"shift[self]" = "shift"\n', "") + CLOCKS)
-    result = Validation(MODEL, binding, [log_lines.Log(path)]).run(follow=True)
-    assert (
-        result.verdict == "reject" and result.stopped and result.stopped.event.place.endswith(":3")
-    )
+    result = validate(MODEL, [path], binding, follow=True)
+    assert result.verdict == "reject" and result.place == f"{path}:3"
 
 
 def test_the_memory_limit_is_added_to_what_the_process_has(run: Any) -> None:

@@ -61,6 +61,10 @@ class Seen(CommandResult):
         """The actions, handlers and branches of the spec that no step has exercised."""
         return self.coverage.never_taken
 
+    def coverage_html(self) -> str:
+        """A page with the source of the spec, in which these are marked."""
+        return self.coverage.draw()
+
     def lines(self) -> list[str]:
         steps = f"{self.steps:,} step{'' if self.steps == 1 else 's'}"
         lines = [f"{self.verdict.upper()}  {self.spec}: {steps}, {self.rejected:,} rejected"]
@@ -84,5 +88,4 @@ class Seen(CommandResult):
         return True
 
     def draw(self, form: str = "html") -> str:
-        """The source of the spec as an HTML page, in which what was never taken is marked."""
-        return self.coverage.draw() if form == "html" else super().draw(form)
+        return self.coverage_html() if form == "html" else super().draw(form)

@@ -10,7 +10,7 @@ import weakref
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from math import inf
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from spectrace.base.arguments import validate_arguments, validate_seconds
 from spectrace.conformance.watching import adapters
@@ -21,9 +21,6 @@ from spectrace.conformance.watching.reports import name_of
 from spectrace.conformance.watching.tally import Seen
 from spectrace.conformance.watching.timeline import Interval
 from spectrace.core.typed.instance import Instance
-
-if TYPE_CHECKING:
-    from spectrace.report.coverage import SpecCoverage
 
 LOGGER = standard_logging.getLogger("spectrace.watch")
 LATENESS = 5.0  # seconds that a span with given times waits for others
@@ -330,17 +327,17 @@ class Watcher:
 
     @property
     def verdict(self) -> str:
-        """ "accept", "reject", or "inconclusive" if some steps could not be checked."""
+        """The verdict so far: "accept", "reject", or "inconclusive" after an unchecked step."""
         return self.seen.verdict
-
-    @property
-    def coverage(self) -> SpecCoverage:
-        return self.seen.coverage
 
     @property
     def never_taken(self) -> list[str]:
         """The actions, handlers and branches of the spec that no step has exercised."""
         return self.seen.never_taken
+
+    def coverage_html(self) -> str:
+        """A page with the source of the spec, in which these are marked."""
+        return self.seen.coverage_html()
 
     @property
     def keys(self) -> int:
