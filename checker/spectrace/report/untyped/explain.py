@@ -165,12 +165,21 @@ class UntypedExplainer:
         if term.kind is Kind.IN and (outsider := self._find_outsider(term, scope)):
             yield outsider
             return
+        yield from self._list_constants(term)
         for operand in dict.fromkeys(term.operands):
             if operand.kind in LITERALS or operand.kind is Kind.LAMBDA:
                 continue
-            if operand.free and all(x in scope.bound for x in operand.free if x.kind is Kind.BOUND):
+            is_closed = all(x in scope.bound for x in operand.free if x.kind is Kind.BOUND)
+            if is_closed and (operand.free or operand.has_effects or scope.state is None):
                 with suppress(EvaluationError):
                     yield self._name(operand), self._show(self._evaluate(operand, scope))
+
+    def _list_constants(self, term: Term) -> Iterator[Pair]:
+        """The numbers of the configuration that the text of a term names."""
+        words = re.findall(r"\w+", quote(term.location)) if term.location else []
+        for constant in self.model.constants:
+            if constant.name in words and constant.term.kind is Kind.NUMBER:
+                yield constant.name, str(constant.term.data)
 
     def _find_outsider(self, membership: Term, scope: Scope) -> Pair | None:
         """The innermost part of a function or record that is not in its set."""

@@ -1,0 +1,424 @@
+"""The commands on TLA+ modules: what they print, their exit codes, and what they refuse."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from dataclasses import replace
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+from called import HERE, Command
+
+import spectrace
+from spectrace.auditing.untyped import UntypedAudit
+from spectrace.engines.native.ids.run import IdExploration
+from spectrace.loading.tla import OpenModel
+from spectrace.loading.tla_options import TlaOptions
+from spectrace.testing import Driver, action
+from spectrace.testing.tla_shapes import stands_for
+
+ENGINES = ["python", "native"]
+COUNTER = """
+VARIABLE x
+Init == x = 0
+Up == x < 3 /\\ x' = x + 1
+Next == Up
+Spec == Init /\\ [][Next]_x
+"""
+
+
+@pytest.fixture(autouse=True)
+def folder(cli: Command, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    shutil.copytree(HERE / "tla", tmp_path, dirs_exist_ok=True)
+    monkeypatch.chdir(tmp_path)
+
+
+def write_counter(definitions: str, config: str, extends: str = "") -> str:
+    """A counter from 0 to 3. The definitions begin in line 8."""
+    head = f"---- MODULE M ----\nEXTENDS Integers, Sequences, TLC{extends}"
+    Path("M.tla").write_text(f"{head}{COUNTER}{definitions}\n====\n")
+    Path("M.cfg").write_text(config if "NEXT" in config else f"SPECIFICATION Spec\n{config}")
+    return "M.tla"
+
+
+# ── check ──
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+def test_a_counterexample_is_in_the_users_terms(cli: Command, engine: str) -> None:
+    outcome = cli("check", "Lock.tla", "--config", "LockCareless.cfg", "--engine", engine)
+    assert outcome.code == 12
+    lines = outcome.text.splitlines()
+    assert lines[1] == "violated: Exclusive (shortest counterexample: 2 steps)"
+    assert lines[4:] == [
+        "initially",
+        '    phase: (c1 :> "idle" @@ c2 :> "idle")',
+        "    turns: 0",
+        "1  Take(c1)",
+        '     phase[c1]: "idle" → "holding"',
+        "     turns: 0 → 1",
+        "2  Take(c2)",
+        '     phase[c2]: "idle" → "holding"',
+        "     turns: 1 → 2",
+        "",
+        "Exclusive (line 24) is false for b = c1, a = c2:",
+        '    phase[a] = "holding" /\\ phase[b] = "holding" => a = b is false:',
+        '        phase[a] = "holding" /\\ phase[b] = "holding" is true',
+        "        a = b is false, as a = c2, b = c1",
+    ]
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+def test_the_json_has_the_usual_keys(cli: Command, engine: str) -> None:
+    usual = cli("check", "two_phase_commit", "-i", "hasty", "--json").json
+    data = cli("check", "LockCareless.cfg", "--engine", engine, "--json").json
+    assert data.keys() - usual.keys() == {"config", "generated_states", "printed"}
+    assert usual.keys() <= data.keys()
+    assert data["trace"][1].keys() == usual["trace"][1].keys()
+    assert data["trace"][1]["choices"] == {"c": "c1"}
+    assert data["trace"][1]["state"] == {"phase": {"c1": "holding", "c2": "idle"}, "turns": 1}
+    assert data["sizes"] == {"Client": ["c1", "c2"], "Careful": False, "MaxTurns": 2}
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+def test_counts_and_constants(engine: str) -> None:
+    result = spectrace.check("Lock.tla", engine=engine)
+    assert (result.verdict, result.distinct_states, result.generated_states) == ("holds", 7, 11)
+    assert (result.cut, result.exhaustive, result.fired) == (2, False, {"Take": 6, "Release": 4})
+    larger = spectrace.check(
+        "Lock.tla", sizes={"Client": "{a, b, c}", "MaxTurns": 3}, engine=engine
+    )
+    assert larger.distinct_states == 13
+    careless = spectrace.check("Lock.tla", sizes={"Careful": False}, engine=engine)
+    assert careless.trace.states[1] == {"phase": {"c1": "holding", "c2": "idle"}, "turns": 1}
+
+
+def test_symmetry_can_be_switched_off(cli: Command) -> None:
+    Path("Lock.cfg").write_text(Path("Lock.cfg").read_text() + "SYMMETRY Symmetry\n")
+    assert "5 states up to the symmetry Symmetry" in cli("check", "Lock.tla").out
+    assert cli("check", "Lock.tla", "--no-symmetry", "--json").json["distinct_states"] == 7
+
+
+FAILURES = [  # definitions, configuration, exit code, steps, a part of the output
+    ("", "", 11, 3, "Up — `x < 3` is false, as x = 3"),
+    ("P == x < 2", "INVARIANT P", 12, 2, "x < 2 is false, as x = 2"),
+    ("P == x < 2\nC == x < 2", "INVARIANT P CONSTRAINT C", 12, 2, "x < 2 is false"),
+    ("P == x = 1", "PROPERTY P", 13, 0, "x = 1 is false, as x = 0"),
+    ("P == [][x' < 2]_x", "PROPERTY P", 13, 2, "x' < 2 is false, as x' = 2"),
+    ("P == <<1, 2>>[x + 1] > 0", "INVARIANT P", 75, 2, "--> M.tla:8:6"),
+    ("N == x' = 6 \\div (x - 3)  + 5", "INIT Init NEXT N", 75, 1, "N causes an evaluation error"),
+    ("I == x = Head(<<>>)", "INIT I NEXT Next", 75, None, "before the first state"),
+    ('P == Assert(x < 1, "boom")', "INVARIANT P", 75, 1, "boom"),
+    (
+        "P == [a |-> <<0, x>>] \\in [a : [1..2 -> 0..1]]",
+        "INVARIANT P",
+        12,
+        2,
+        ".a[2] = 2",
+    ),
+    (
+        'P == TLCGet("stats").diameter = 3',
+        "POSTCONDITION P CHECK_DEADLOCK FALSE",
+        10,
+        None,
+        'TLCGet("stats").diameter = 4',
+    ),
+]
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+@pytest.mark.parametrize(("definitions", "config", "code", "steps", "text"), FAILURES)
+def test_each_kind_of_failure(
+    engine: str, definitions: str, config: str, code: int, steps: int | None, text: str
+) -> None:
+    result = spectrace.check(write_counter(definitions, config), engine=engine)
+    assert result.exit == code
+    assert steps == (None if result.trace is None else len(result.trace))
+    assert text in str(result)
+    assert json.dumps(result.data())
+    assert "<html" in result.html()
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+def test_a_lasso(engine: str) -> None:
+    module = write_counter("P == <>(x = 3)", "PROPERTY P CHECK_DEADLOCK FALSE")
+    result = spectrace.check(module, engine=engine)
+    assert (result.exit, result.property, result.data()["loop"]) == (13, "P", len(result.trace))
+    assert "then stutter forever" in str(result)
+
+
+def test_a_false_assumption_is_located(cli: Command) -> None:
+    outcome = cli("check", "Lock.tla", "-D", "MaxTurns=0")
+    assert outcome.code == 10
+    assert "the assumption Positive is false\n --> Lock.tla:4:" in outcome.err
+    assert "as MaxTurns = 0" in outcome.err
+
+
+def test_an_alias_and_watched_expressions(cli: Command) -> None:
+    module = write_counter("P == x < 2\nA == [twice |-> 2 * x, next |-> x']", "INVARIANT P ALIAS A")
+    text = cli("check", module, "--watch", "x + 10").out
+    assert "twice: 2 → 4" in text and "next: 1 → 2" in text and "x + 10: 11 → 12" in text
+    last = cli("check", module, "--json").json["trace"][-1]
+    assert (last["state"], last["alias"]) == ({"x": 2}, {"twice": 4, "next": 2})
+
+
+def test_all_violations(cli: Command) -> None:
+    module = write_counter("P == x < 1\nQ == x < 2", "INVARIANTS P Q")
+    data = cli("check", module, "--all", "--json").json
+    found = [(each["verdict"], each["property"]) for each in (data, *data["others"])]
+    assert found == [("violated", "P"), ("violated", "Q"), ("deadlock", None)]
+
+
+@pytest.mark.parametrize("engine", ["auto", *ENGINES])
+def test_output_is_printed_once(cli: Command, engine: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("spectrace.checking.tla.search.TRIAL_UNITS", 12)
+    monkeypatch.setattr("spectrace.checking.tla.search.TRIAL_UNITS_PER_TERM", 0)
+    module = write_counter("N == PrintT(x) /\\ x' = (x + 1) % 20", "INIT Init NEXT N")
+    outcome = cli("check", module, "--engine", engine, "--json")
+    assert outcome.json["engine"] == ("python" if engine == "python" else "native")
+    assert outcome.json["printed"] == outcome.err.split() == list(map(str, range(20)))
+
+
+def test_a_small_model_is_not_compiled() -> None:
+    assert spectrace.check("Lock.tla").engine == "python"
+
+
+def test_the_reference_search_takes_over_what_cannot_be_compiled() -> None:
+    module = write_counter('P == TLCGet("distinct") < 3', "INVARIANT P")
+    result = spectrace.check(module, engine="native")
+    assert (result.property, result.engine) == ("P", "python")
+    assert "without machine code" in str(result)
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+@pytest.mark.parametrize(
+    "limit", [("--max-states", 50), ("--max-depth", 5), ("--time-limit", "1s")]
+)
+@pytest.mark.mostly_slow(every=6)
+def test_a_limit_gives_no_verdict(cli: Command, engine: str, limit: tuple[str, object]) -> None:
+    module = write_counter("N == x' = x + 1", "INIT Init NEXT N")
+    outcome = cli("check", module, "--engine", engine, *limit, "--json")
+    assert (outcome.code, outcome.json["verdict"]) == (20, "unknown")
+    assert outcome.json["stopped_by"] in limit[0] and not outcome.json["exhaustive"]
+
+
+def test_a_saved_search_is_resumed(cli: Command) -> None:
+    assert cli("check", "Lock.tla", "--save", "saved", "--max-depth", 2).code == 20
+    assert cli("check", "Lock.tla", "--resume", "saved", "-D", "MaxTurns=3").code == 1
+    assert cli("check", "Lock.tla", "--resume", "saved", "--json").json["distinct_states"] == 7
+
+
+def test_files_are_written_only_on_request(cli: Command) -> None:
+    module = write_counter('ASSUME JsonSerialize("out.json", <<1>>)', "", ", Json")
+    refused = cli("check", module, "--no-deadlock")
+    assert refused.code != 0 and "--allow-writes" in refused.err
+    assert not Path("out.json").exists()
+    assert cli("check", module, "--no-deadlock", "--allow-writes").code == 0
+    assert json.loads(Path("out.json").read_text()) == [1]
+
+
+def test_the_library_path(cli: Command, monkeypatch: pytest.MonkeyPatch) -> None:
+    Path("lib").mkdir()
+    Path("lib/Limit.tla").write_text("---- MODULE Limit ----\nZero(n) == n = 0\n====\n")
+    module = write_counter("P == Zero(x)", "INVARIANT P", ", Limit")
+    assert cli("check", module).code == 2
+    assert "(line 2 of Limit.tla)" in cli("check", module, "--library", "lib").out
+    monkeypatch.setenv("TLA_PATH", "lib")
+    assert cli("check", module).code == 12
+
+
+def test_strings_stay_text_in_a_page(cli: Command) -> None:
+    module = write_counter(
+        'N == x\' = "<script>x"\nP == x \\in {0}', "INIT Init NEXT N INVARIANT P"
+    )
+    cli("check", module, "--html", "page.html")
+    page = Path("page.html").read_text()
+    assert "&lt;script&gt;x" in page and "<script>x" not in page
+
+
+# ── the audit ──
+
+
+def test_a_native_holds_is_audited() -> None:
+    audit = spectrace.check("Lock.tla", engine="native").audit
+    assert audit.complete and audit.states == 7
+
+
+def test_the_audit_notices_a_missing_state(cli: Command, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(IdExploration, "contains", lambda self, state, level: state[1] < 2)
+    outcome = cli("check", "Lock.tla", "--engine", "native")
+    assert outcome.code == 71
+    assert "has not explored" in outcome.err and "spectrace check Lock.tla" in outcome.err
+
+
+@pytest.mark.parametrize("sampled", [False, True])
+def test_the_audit_notices_a_missed_violation(
+    cli: Command, monkeypatch: pytest.MonkeyPatch, sampled: bool
+) -> None:
+    start = IdExploration.__init__
+
+    def start_without_invariants(self, model, *others):
+        start(self, replace(model, invariants=()), *others)
+
+    monkeypatch.setattr(IdExploration, "__init__", start_without_invariants)
+    if sampled:
+        monkeypatch.setattr(UntypedAudit, "_search", lambda self, initial: None)
+    outcome = cli("check", "LockCareless.cfg", "--engine", "native")
+    assert outcome.code == 71 and "Exclusive is violated" in outcome.err
+
+
+def test_a_false_counterexample_is_not_shown(cli: Command, monkeypatch: pytest.MonkeyPatch) -> None:
+    describe = IdExploration._describe
+
+    def skip_a_state(self, event):
+        kind, states = describe(self, event)
+        return kind, states[::2]
+
+    monkeypatch.setattr(IdExploration, "_describe", skip_a_state)
+    assert cli("check", "LockCareless.cfg", "--engine", "native").code == 71
+
+
+# ── other commands ──
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        "check Lock.tla --reduce",
+        "check Lock.tla --crosscheck",
+        "check Lock.tla --faults loss",
+        "check Lock.tla --witness Few",
+        "check Lock.tla --ray local",
+        "simulate Lock.tla --faults loss",
+        "explore Lock.tla --binding Lock.cfg",
+        "test Lock.tla --ray local",
+        "prove Lock.tla",
+        "fmt Lock.tla",
+        "show Lock.tla",
+        "weaken Lock.tla",
+        "scenario Lock.tla Take",
+        "export Lock.tla --to dot",
+        "validate Lock.tla Lock.cfg",
+        "run Lock.tla --simulate",
+    ],
+)
+def test_what_does_not_work_says_so(cli: Command, words: str) -> None:
+    outcome = cli(*words.split())
+    assert outcome.code == 1
+    assert "does not work for TLA+" in outcome.err
+
+
+def test_flags_for_tla_are_refused_elsewhere(cli: Command) -> None:
+    assert "only for TLA+" in cli("check", "die_hard", "--config", "Lock.cfg").err
+
+
+def test_a_failing_walk_is_saved_and_resumed(cli: Command) -> None:
+    outcome = cli("simulate", "LockCareless.cfg", "--seed", 1, "-o", "walk.json")
+    assert outcome.code == 12 and "a = b is false" in outcome.out
+    assert cli("simulate", "LockCareless.cfg", "--seed", 1, "-o", "walk.json").out == outcome.out
+    assert "Take(c" in cli("show", "walk.json").out
+    data = cli("explore", "LockCareless.cfg", "--from", "walk.json", "--json").json
+    assert data["state"]["phase"] == {"c1": "holding", "c2": "holding"}
+    assert [row["name"] for row in data["properties"] if not row["holds"]] == ["Exclusive"]
+
+
+def test_walks_stay_within_the_constraint() -> None:
+    walks = spectrace.simulate("Lock.tla", traces=5, seed=1)
+    assert walks.verdict == "nothing_found"
+    assert [len(trace) for trace in walks.traces] == [4] * 5
+    assert "never taken: Release" in str(spectrace.simulate("Lock.tla", weights={"Release": 0}))
+
+
+def test_the_explorer() -> None:
+    from spectrace.tools.explorer.page import render_page, render_view
+
+    run = spectrace.explorer("Lock.tla")
+    assert run.next == ["Take(c1)", "Take(c2)"]
+    run.take("Take(c2)")
+    assert "Take(c1) — `Careful => Holders = {}` is false" in str(run)
+    assert run.reach("turns = 2 /\\ Holders = {}") and len(run) == 4
+    assert not run.reach("turns = 3")
+    assert [move.beyond for move in run.moves] == [True, True]
+    assert render_view(run)["labels"] == run.labels
+    assert "Lock" in render_page(run, "token", "")
+    assert run.back(4).state == {"phase": {"c1": "idle", "c2": "idle"}, "turns": 0}
+
+
+def test_each_configuration_is_a_test(cli: Command) -> None:
+    Path("LockLarge.cfg").write_text("\\* slow\n")
+    Path("LockWrong.cfg").write_text(Path("LockCareless.cfg").read_text().partition("\n")[2])
+    spectrace.export("two_phase_commit", "tla", instance="hasty", output="exported")
+    outcome = cli("test", ".", "--json")
+    cases = {case["instance"]: case for case in outcome.json["instances"]}
+    assert {name: case["status"] for name, case in cases.items()} == {
+        "Lock.cfg": "ok",
+        "LockCareless.cfg": "ok",
+        "LockLarge.cfg": "skipped",
+        "LockWrong.cfg": "FAIL",
+    }
+    assert (cases["LockWrong.cfg"]["file"], cases["LockWrong.cfg"]["line"]) == ("Lock.tla", 24)
+    assert "2  Take(c2)" in cases["LockWrong.cfg"]["counterexample"]
+
+
+# ── drivers ──
+
+
+def make_driver(forgets_second_release: bool = False) -> type[Driver]:
+    class Lock(Driver, spec="Lock.tla", config="LockCareless.cfg"):
+        def setup(self):
+            self.phase = dict.fromkeys(self.sort("Client"), "idle")
+            self.turns = 0
+
+        @action
+        def Take(self, client):
+            self.phase[client] = "holding"
+            self.turns += 1
+
+        @action
+        def Release(self, c):
+            if not (forgets_second_release and self.turns == 2):
+                self.phase[c] = "idle"
+
+        def observe(self):
+            return {"phase": self.phase, "turns": self.turns}
+
+    return Lock
+
+
+def test_correct_code_takes_every_transition() -> None:
+    result = spectrace.drive(make_driver(), steps=50, saved=False)
+    assert (result.verdict, result.exhaustive, result.never_taken) == ("accept", True, [])
+    assert json.dumps(result.data()) and result.html()
+
+
+def test_wrong_code_is_rejected() -> None:
+    result = spectrace.drive(make_driver(forgets_second_release=True), steps=50, saved=False)
+    assert result.verdict == "reject" and "`phase` differs" in str(result)
+    assert [step.action for step in result.trace][:2] == ["Take", "Take"]
+
+
+def test_a_counterexample_is_replayed_in_the_code() -> None:
+    found = spectrace.check("LockCareless.cfg")
+    result = spectrace.drive(make_driver(), replay=found, saved=False)
+    assert result.reproduced and result.violation == "Exclusive"
+
+
+@pytest.mark.parametrize(
+    ("text", "same", "different"),
+    [
+        ("TRUE", [True, ...], [1, "TRUE", None]),
+        ("1", [1], [True, 1.0, "1"]),
+        ("{1, 2}", [[2, 1], {1, 2}, [..., 1]], [[1, 1], [1], [1, 2, 2], "12"]),
+        ("<<1, 2>>", [[1, 2], {1: 1, 2: 2}, {"1": 1, "2": 2}], [[2, 1], {1, 2}, [1]]),
+        ("[a |-> <<>>]", [{"a": []}, {"a": {}}, SimpleNamespace(a=())], [{}, {"a": [], "b": 1}]),
+        ("<<0, 1>> :> c1", [{(0, 1): "c1"}, [[[0, 1], "c1"]]], [{(1, 0): "c1"}]),
+    ],
+)
+def test_the_forms_of_values_in_code(text: str, same: list, different: list) -> None:
+    module = write_counter("CONSTANT c1", "CONSTANT c1 = c1")
+    opened = OpenModel(TlaOptions(Path(module)))
+    value = opened.evaluator.evaluate(opened.parse(text))
+    assert all(stands_for(given, value) for given in same)
+    assert not any(stands_for(given, value) for given in different)
