@@ -13,6 +13,7 @@ from called import HERE, Command
 
 import spectrace
 from spectrace.auditing.untyped import UntypedAudit
+from spectrace.core.semantics.meter import Meter
 from spectrace.engines.native.ids.run import IdExploration
 from spectrace.loading.tla import OpenModel
 from spectrace.loading.tla_options import TlaOptions
@@ -173,15 +174,15 @@ def test_all_violations(cli: Command) -> None:
 
 @pytest.mark.parametrize("engine", ["auto", *ENGINES])
 def test_output_is_printed_once(cli: Command, engine: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.checking.tla.search.TRIAL_UNITS", 12)
-    monkeypatch.setattr("spectrace.checking.tla.search.TRIAL_UNITS_PER_TERM", 0)
+    monkeypatch.setattr("spectrace.checking.tla.search.CpuMeter", lambda seconds: Meter(12))
     module = write_counter("N == PrintT(x) /\\ x' = (x + 1) % 20", "INIT Init NEXT N")
     outcome = cli("check", module, "--engine", engine, "--json")
     assert outcome.json["engine"] == ("python" if engine == "python" else "native")
     assert outcome.json["printed"] == outcome.err.split() == list(map(str, range(20)))
 
 
-def test_a_small_model_is_not_compiled() -> None:
+def test_a_small_model_is_not_compiled(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("spectrace.checking.tla.search.TRIAL_SECONDS", 1000)
     assert spectrace.check("Lock.tla").engine == "python"
 
 

@@ -1,7 +1,7 @@
 """Every shipped instance is exported as TLA+, read back, and explored again.
 
 The two searches share neither the front end, nor the values, nor the code generator. A large
-instance is compared on its first levels. The smallest instance of some specs is a slow test, and
+instance is compared on its first levels. The instances of two specs are slow tests, and
 all other instances rotate (tests/support/rotation.py).
 """
 
@@ -23,7 +23,7 @@ from spectrace.report.tla import Exporter
 
 MAX_STATES = int(os.environ.get("SPECTRACE_READ_BACK", "20000"))
 SECONDS = 60  # then the test is skipped
-ALWAYS_COMPARED = {"peterson", "ring_election", "two_phase_commit"}
+ALWAYS_COMPARED = {"peterson", "two_phase_commit"}
 
 
 def list_cases() -> list[object]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import shutil
 from importlib.metadata import entry_points
 from pathlib import Path
 
@@ -114,3 +115,19 @@ def test_projects_that_do_not_enable_it(project: pytest.Pytester) -> None:
     assert "pytest11" not in text
     project.makeini("[pytest]\n")
     assert project.runpytest("specs").ret == pytest.ExitCode.NO_TESTS_COLLECTED
+
+
+def test_each_configuration_of_a_tla_module_is_a_test(project: pytest.Pytester) -> None:
+    models = project.path / "models"
+    shutil.copytree(Path(__file__).parents[1] / "cli" / "tla", models)
+    careless = (models / "LockCareless.cfg").read_text()
+    (models / "LockWrong.cfg").write_text(careless.partition("\n")[2])
+    (models / "LockLarge.cfg").write_text("\\* slow\n")
+    (models / "test_fixture.py").write_text(
+        "def test_lock(spectrace):\n"
+        "    spectrace.check('Lock.tla', sizes={'MaxTurns': 3})\n"
+        "    spectrace.check('Lock.tla', config='LockCareless.cfg')\n"
+    )
+    outcome = project.runpytest("models")
+    outcome.assert_outcomes(passed=3, failed=1, skipped=1)
+    outcome.stdout.fnmatch_lines(["*Lock.tla:24: expected `holds`, got `violates Exclusive`"])

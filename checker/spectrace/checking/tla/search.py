@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import time
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, nullcontext
@@ -13,17 +14,26 @@ from spectrace.checking.options import SearchOptions
 from spectrace.checking.saving import open_folders
 from spectrace.checking.tla.conclusion import Conclusion
 from spectrace.checking.tla.liveness import check_liveness
-from spectrace.core.semantics.meter import Meter
+from spectrace.core.semantics.meter import Meter, WorkLimitExceeded
 from spectrace.core.untyped.errors import EvaluationError
 from spectrace.engines.python import untyped as reference
 from spectrace.engines.results import Result, Verdict
 from spectrace.engines.untyped_replay import Behaviour, Failure, FailureKind, Inspector
 from spectrace.loading.tla import OpenModel
 
-# The reference search may do about as much work as compiling would cost. Work is counted and not
-# timed, so the same engine gives the answer in every run.
-TRIAL_UNITS = 300_000
-TRIAL_UNITS_PER_TERM = 100
+TRIAL_SECONDS = 0.25  # of CPU time for the reference search: about what compiling costs at least
+
+
+class CpuMeter(Meter):
+    """Ends the work after some CPU time. Units of work differ too much in their cost for that."""
+
+    def __init__(self, seconds: float) -> None:
+        super().__init__(math.inf)
+        self._end = time.thread_time() + seconds
+
+    def spend(self, units: int) -> None:
+        if time.thread_time() > self._end:
+            raise WorkLimitExceeded
 
 
 class ModelSearch:
@@ -100,15 +110,13 @@ class ModelSearch:
 
     def _try_reference(self) -> Conclusion | None:
         """The conclusion of the reference search, unless that takes longer than compiling."""
-        size = sum(1 for _ in self.inspector.walk_terms())
-        meter = Meter(TRIAL_UNITS + TRIAL_UNITS_PER_TERM * size)
         context = self.evaluator.context
         settings = context.options
         registers = dict(context.registers)
         lines: list[str] = []
         context.options = replace(settings, print=lines.append)
         try:
-            conclusion = self._search_with_reference(meter)
+            conclusion = self._search_with_reference(CpuMeter(TRIAL_SECONDS))
         finally:
             context.options = settings
         if conclusion.result.stopped_by == "work":
