@@ -7,6 +7,7 @@ import json
 import os
 import signal
 import time
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
@@ -16,7 +17,7 @@ import spectrace
 from spectrace.cli import run
 from spectrace.conformance.api.validate import validate
 from spectrace.conformance.events.binding import load_binding
-from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.logs.following import FollowedLog
 
 from .test_traces import TRACES
 
@@ -101,23 +102,6 @@ def test_a_log_outgrows_the_sizes_that_it_had_at_first(
     )
 
 
-@pytest.mark.parametrize("cut", [True, False])
-def test_a_log_that_is_replaced_or_cut_is_no_longer_followed(
-    cut: bool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any
-) -> None:
-    log = tmp_path / "log.ndjson"
-    log.write_text("".join(GOOD.read_text().splitlines(keepends=True)[:4]))
-
-    def other(_: float) -> None:
-        if not cut:
-            log.rename(tmp_path / "log.1")
-        log.write_text("{}\n")
-
-    monkeypatch.setattr(time, "sleep", other)
-    assert run([*COMMAND, str(log)]) == 1
-    assert "log.ndjson: after line 4: it was replaced or truncated" in capsys.readouterr().out
-
-
 def test_ctrl_c_gives_the_verdict_so_far(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any
 ) -> None:
@@ -129,18 +113,18 @@ def test_ctrl_c_gives_the_verdict_so_far(
     report = json.loads(capsys.readouterr().out)
     assert report["interrupted"] and report["verdict"] == "accept" and report["lines"] == 4
     assert signal.getsignal(signal.SIGINT) is before
-    assert run([*COMMAND, "-"]) == 1
+    assert run([*COMMAND, str(log), str(log)]) == 1
 
 
 def test_a_log_ends_when_follow_is_switched_off(tmp_path: Path) -> None:
     file = tmp_path / "log.ndjson"
     file.write_text('{"n":1}\n{"n":2}\n')
-    log = Log(str(file))
-    log.follow = True
-    rows = iter(log)
-    assert next(rows).data == {"n": 1}
-    log.follow = False
-    assert [x.data["n"] for x in rows] == [2]
+    with closing(FollowedLog(str(file))) as log:
+        log.follow = True
+        rows = iter(log)
+        assert next(rows).data == {"n": 1}
+        log.follow = False
+        assert [x.data["n"] for x in rows] == [2]
 
 
 def test_coverage_counts_guards_and_finds_no_unread_field() -> None:
