@@ -9,7 +9,8 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from called import HERE, Command
+from called import HERE, REPO, Command
+from code_blocks import read_blocks
 
 import spectrace
 from spectrace.auditing.untyped import UntypedAudit
@@ -174,6 +175,7 @@ def test_all_violations(cli: Command) -> None:
 
 @pytest.mark.parametrize("engine", ["auto", *ENGINES])
 def test_output_is_printed_once(cli: Command, engine: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("spectrace.checking.tla.search.TRIAL_SECONDS", 1000)
     monkeypatch.setattr("spectrace.checking.tla.search.CpuMeter", lambda seconds: Meter(12))
     module = write_counter("N == PrintT(x) /\\ x' = (x + 1) % 20", "INIT Init NEXT N")
     outcome = cli("check", module, "--engine", engine, "--json")
@@ -361,6 +363,16 @@ def test_each_configuration_is_a_test(cli: Command) -> None:
     }
     assert (cases["LockWrong.cfg"]["file"], cases["LockWrong.cfg"]["line"]) == ("Lock.tla", 24)
     assert "2  Take(c2)" in cases["LockWrong.cfg"]["counterexample"]
+
+
+def test_the_python_examples_of_the_guide() -> None:
+    blocks = read_blocks(REPO / "docs" / "how-to" / "tla.md")
+    for block in blocks:
+        if block.title:
+            Path(block.title).write_text(block.text, encoding="utf-8")
+    examples = [block.text for block in blocks if block.language == "python"]
+    assert len(examples) == 2
+    exec("\n".join(examples), {"__name__": "guide"})
 
 
 # ── drivers ──

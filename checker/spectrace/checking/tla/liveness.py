@@ -33,7 +33,8 @@ def check_liveness(
         limits = replace(limits, time_limit=max(0.001, end - time.perf_counter()))
     try:
         with rehearse(evaluator):
-            outcome = check_temporal(evaluator, searched, limits, options.threads)
+            may_compile = options.engine != "python"
+            outcome = check_temporal(evaluator, searched, limits, options.threads, may_compile)
     except ReplayError as error:
         from spectrace.auditing.untyped import report_bug
 

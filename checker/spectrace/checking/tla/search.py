@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 import time
 from collections.abc import Iterator
-from contextlib import AbstractContextManager, nullcontext
+from contextlib import nullcontext
 from dataclasses import replace
 from typing import cast
 
@@ -22,6 +22,7 @@ from spectrace.engines.untyped_replay import Behaviour, Failure, FailureKind, In
 from spectrace.loading.tla import OpenModel
 
 TRIAL_SECONDS = 0.25  # of CPU time for the reference search: about what compiling costs at least
+TRIAL_OVERRUN = 2  # the clock ends it after this many times as long
 
 
 class CpuMeter(Meter):
@@ -58,7 +59,7 @@ class ModelSearch:
         result.viewed = self.model.view is not None
         result.exhaustive = is_whole and not (result.cut or result.excluded or result.viewed)
         if conclusion.failure is None and result.stopped_by in (None, "exit"):
-            with self._within_limits(conclusion):
+            with conclusion.within_limits(self.end, self.options.limits.max_memory):
                 self._check_postconditions(conclusion)
         if is_whole:
             result.warnings += self._warn(result)
@@ -69,7 +70,7 @@ class ModelSearch:
         text = "\n".join(source.text for source in self.model.sources)
         folders = open_folders(self.model.name, text, self._describe, options)
         if options.engine == "python":
-            return self._search_with_reference()
+            return self._search_with_reference(self.end)
         if self._may_try_reference() and (conclusion := self._try_reference()):
             return conclusion
         from spectrace.checking.tla.native import NativeModelSearch, NotCompilable
@@ -83,7 +84,7 @@ class ModelSearch:
         if self._is_saved:
             raise UsageError(f"this search cannot be saved: {obstacle}")
         context.registers = registers
-        conclusion = self._search_with_reference()
+        conclusion = self._search_with_reference(self.end)
         conclusion.result.advice = f"explored without machine code, which is slower: {obstacle}"
         return conclusion
 
@@ -115,18 +116,22 @@ class ModelSearch:
         registers = dict(context.registers)
         lines: list[str] = []
         context.options = replace(settings, print=lines.append)
+        # One operator may take long without counting any work.
+        end = min(time.perf_counter() + TRIAL_OVERRUN * TRIAL_SECONDS, self.end or math.inf)
         try:
-            conclusion = self._search_with_reference(CpuMeter(TRIAL_SECONDS))
+            conclusion = self._search_with_reference(end, CpuMeter(TRIAL_SECONDS))
         finally:
             context.options = settings
-        if conclusion.result.stopped_by == "work":
+        has_time = self.end is None or time.perf_counter() < self.end
+        if conclusion.result.stopped_by in ("work", "time") and has_time:
             context.registers = registers
             return None
         for line in lines:
             self.opened.print_line(line)
         return conclusion
 
-    def _search_with_reference(self, meter: Meter | None = None) -> Conclusion:
+    def _search_with_reference(self, end: float | None, meter: Meter | None = None) -> Conclusion:
+        """`end` and `meter` limit only the search, and not the check of temporal properties."""
         limits = self.options.limits
         settings = reference.UntypedSearchOptions(
             max_states=limits.max_states,
@@ -137,7 +142,8 @@ class ModelSearch:
         conclusion = Conclusion(Result(Verdict.UNKNOWN, generated_states=0, engine="python"))
         started = time.perf_counter()
         cpu_started = time.process_time()
-        with self._within_limits(conclusion), meter.running() if meter else nullcontext():
+        counting = meter.running() if meter else nullcontext()
+        with conclusion.within_limits(end, limits.max_memory), counting:
             found = reference.search(self.evaluator, settings)
             self._record(conclusion, found)
         if conclusion.holds:
@@ -167,9 +173,6 @@ class ModelSearch:
         conclusion.result.stopped_by = "event"
 
     # ── after the search ──
-
-    def _within_limits(self, conclusion: Conclusion) -> AbstractContextManager[None]:
-        return conclusion.within_limits(self.end, self.options.limits.max_memory)
 
     def _check_postconditions(self, conclusion: Conclusion) -> None:
         for formula in self.model.postconditions:
