@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from spectrace.testing import Driver, action, on
 
 # Each bug, with the length of its shortest failure.
-BUGS = {"no flush": 6, "duplicate during an await": 5, "stale answer": 10, "flag not reset": 6}
+BUGS = {"no flush": 6, "duplicate during an await": 8, "stale answer": 10, "flag not reset": 11}
 
 
 @dataclass(frozen=True)

@@ -10,7 +10,8 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from spectrace.base.errors import Error, Exit, UnsupportedError
+from spectrace.base.errors import Error, UnsupportedError
+from spectrace.base.exits import Exit
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.core.lower.layout import TooWide
 from spectrace.core.semantics.bounds import is_within_bound

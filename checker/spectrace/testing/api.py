@@ -8,11 +8,12 @@ import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from spectrace.base import arguments
 from spectrace.engines.results import Limits
 from spectrace.loading.api import bind_within
+from spectrace.loading.tla_options import find_tla_options
 from spectrace.testing.aio.runtime import Runtime
 from spectrace.testing.driver import Driver
 from spectrace.testing.errors import DriverError
@@ -20,11 +21,15 @@ from spectrace.testing.graph import StimulusGraph
 from spectrace.testing.methods import VARIADIC, DriverMethods
 from spectrace.testing.options import DriveOptions
 from spectrace.testing.player import Player
-from spectrace.testing.replay import find_instance, read_script
+from spectrace.testing.process.opening import open_driver
+from spectrace.testing.replay import Script, find_instance, read_script
 from spectrace.testing.result import DriveResult
 from spectrace.testing.runner import Runner
 from spectrace.testing.saved import DEFAULT_FOLDER, FailureStore
 from spectrace.testing.typed_spec import TypedSpec
+
+if TYPE_CHECKING:
+    from spectrace.testing.tla_spec import TlaSpec
 
 
 @arguments.validate_arguments
@@ -33,6 +38,7 @@ def drive(
     instance: str | None = None,
     sizes: Mapping[str, int | bool | str] | None = None,
     *,
+    command: Sequence[str | Path] | None = None,
     faults: str | Sequence[str] = "",
     seed: int = 0,
     steps: int = 20_000,
@@ -45,6 +51,7 @@ def drive(
     saved: bool | str | Path = True,
     replay: Any = None,
     fixtures: Mapping[str, Any] | None = None,
+    echo: Callable[[str], None] | None = None,
 ) -> DriveResult:
     """Takes the steps of a spec in real code, and compares the two after each step.
 
@@ -65,9 +72,11 @@ def drive(
     It plays the saved failures, then random walks, then every transition. A failure is shrunk.
 
     Args:
-        driver: A subclass of `spectrace.testing.Driver`.
+        driver: A subclass of `spectrace.testing.Driver`, or "FILE.py[:Class]"; or, with `command`,
+            a spec.
         instance: The name of an instance, instead of the driver's.
         sizes: Overrides for sort sizes and parameters, besides the driver's.
+        command: A program that speaks the JSON-lines protocol, and its arguments.
         faults: Faults to add to the instance.
         seed: Equal seeds give equal runs.
         steps: The length of all random walks together.
@@ -80,6 +89,7 @@ def drive(
         saved: The folder for failures; True for `.spectrace`, False for none.
         replay: Take only these steps: a result of `check`, a trace, an ITF file or a scenario.
         fixtures: The values for the parameters of `setup`.
+        echo: Gets the conversation with the program, and what it writes to stderr.
 
     Raises what `bind` does, and UsageError if the driver does not fit the spec.
     """
@@ -87,19 +97,20 @@ def drive(
     arguments.check_numbers(0, steps=steps, max_transitions=max_transitions)
     arguments.check_numbers(1, depth=depth)
     options = DriveOptions(seed, steps, depth, tour, max_transitions, time_limit, shrink)
-    check_driver(driver)
-    spec = _load_spec(driver, instance, sizes, faults, replay)
-    graph = StimulusGraph(spec, DriverMethods(driver, spec))
-    script = None if replay is None else read_script(spec, replay)
-    with Runtime(step_timeout) as runtime, _keeping_random_state():
-        player = Player(graph, runtime, _select_fixtures(driver, fixtures or {}))
-        runner = Runner(player, options, started)
-        if script:
-            return runner.replay(script)
-        if saved is False:
-            return runner.search(None)
-        folder = Path(DEFAULT_FOLDER if saved is True else saved)
-        return runner.search(FailureStore(folder, driver, spec.name, spec.instance_name))
+    with open_driver(driver, command, step_timeout, echo) as driver:
+        check_driver(driver)
+        spec = _load_spec(driver, instance, sizes, faults, replay)
+        graph = StimulusGraph(spec, DriverMethods(driver, spec))
+        script = None if replay is None else _read_script(spec, replay)
+        with Runtime(None if command else step_timeout) as runtime, _keeping_random_state():
+            player = Player(graph, runtime, _select_fixtures(driver, fixtures or {}))
+            runner = Runner(player, options, started)
+            if script:
+                return runner.replay(script)
+            if saved is False:
+                return runner.search(None)
+            folder = Path(DEFAULT_FOLDER if saved is True else saved)
+            return runner.search(FailureStore(folder, driver, spec.name, spec.instance_name))
 
 
 def check_driver(driver: object) -> None:
@@ -122,15 +133,28 @@ def _load_spec(
     sizes: Mapping[str, int | bool | str] | None,
     faults: str | Sequence[str],
     replay: object,
-) -> TypedSpec:
+) -> TypedSpec | TlaSpec:
     target = driver._target
     if not (instance or sizes or faults) and (own := find_instance(replay)):
         return TypedSpec(own)
     every_fault = [x if isinstance(x, str) else ",".join(x) for x in (target.faults, faults) if x]
     every_size = {**(target.sizes or {}), **(sizes or {})}
     name = instance or target.instance
+    selection = {"spec": target.spec, "instance": name, "sizes": every_size, "faults": every_fault}
+    if tla := find_tla_options(selection):
+        from spectrace.testing.tla_spec import TlaSpec
+
+        return TlaSpec(tla)
     bound, _ = bind_within(target.spec, name, every_size, Limits(), every_fault)
     return TypedSpec(bound)
+
+
+def _read_script(spec: TypedSpec | TlaSpec, replay: object) -> Script:
+    if isinstance(spec, TypedSpec):
+        return read_script(spec, replay)
+    from spectrace.testing.tla_replay import read_tla_script
+
+    return read_tla_script(spec, replay)
 
 
 def _list_parameters(method: Callable[..., Any]) -> list[inspect.Parameter]:

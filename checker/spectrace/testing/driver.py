@@ -159,16 +159,19 @@ class Driver(AsyncControls):
         instance: str | None = None,
         sizes: Mapping[str, int | bool | str] | None = None,
         faults: str | Sequence[str] | None = None,
+        config: str | Path | None = None,
         **others: Any,
     ) -> None:
         if others:
             name = next(iter(others))
-            hint = suggest_name(name, ["spec", "instance", "sizes", "faults"])
+            hint = suggest_name(name, ["spec", "instance", "sizes", "faults", "config"])
             raise DriverError(f"{cls.__name__}: a driver has no keyword `{name}`", hint)
         super().__init_subclass__()
         offer_fixture()
         if isinstance(spec, str | Path):
             spec = _find_beside(cls, spec)
+        if config is not None:  # the configuration of a TLA+ module is its instance
+            instance = str(_find_beside(cls, config))
         given = {"spec": spec, "instance": instance, "sizes": sizes, "faults": faults}
         cls._target = replace(cls._target, **{k: v for k, v in given.items() if v is not None})
 

@@ -8,8 +8,9 @@ be, which is a *situation*.
 from __future__ import annotations
 
 from collections.abc import Hashable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from itertools import islice
+from typing import Any
 
 from spectrace.base.errors import UnsupportedError, UsageError
 from spectrace.testing.methods import DriverMethods
@@ -31,6 +32,8 @@ class Stimulus:
     """The choices that the test makes."""
     text: str
     signature: Signature | None = None
+    call: tuple[str, tuple[Any, ...]] | None = None
+    """The driver's method and its arguments, if they are the same each time."""
 
 
 TURN = Stimulus(None, (), TURN_TEXT)
@@ -41,14 +44,16 @@ class Node:
     """A state of the spec that the code may have reached."""
 
     key: Key
-    inputs: dict[Stimulus, list[Edge]] | None = None
+    inputs: dict[Stimulus, tuple[Edge, ...]] | None = None
     """The outcomes of each stimulus; None until the state is expanded."""
     outputs: Sequence[Edge] = ()
     due: Sequence[Move] = ()
     """The fair outputs."""
-    offered: Sequence[Stimulus] = ()
+    offered: tuple[Stimulus, ...] = ()
     """The stimuli that can stay within the bound."""
-    taken: set[Move] = field(default_factory=set)
+    situation: Situation | None = None
+    """That of this state alone."""
+    taken: tuple[Move, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,17 +72,21 @@ class Situation:
     """The states in which the code may be between two steps."""
 
     nodes: tuple[Node, ...]
-    stimuli: Sequence[Stimulus]
+    stimuli: tuple[Stimulus, ...]
     """Those that are possible in all of the states."""
     is_restricted: bool
     """Are there others, which only some of the states allow?"""
-    results: dict[Stimulus, Situation | None] = field(default_factory=dict)
+    results: dict[Stimulus, Situation | None]
     """What each stimulus that was tried has led to last; None if it ended the behaviour."""
     groups: list[list[Stimulus]] | None = None
     """The stimuli by their signatures, once a walk has needed them."""
+    origin: tuple[Plan, int] | None = None
+    """The behaviour that reached it first, and after how many stimuli."""
 
     @property
     def untried(self) -> list[Stimulus]:
+        if len(self.results) == len(self.stimuli):
+            return []
         return [stimulus for stimulus in self.stimuli if stimulus not in self.results]
 
 
@@ -96,6 +105,8 @@ class StimulusGraph:
         self.nodes: dict[Key, Node] = {}
         self.situations: dict[Hashable, Situation] = {}
         self.stored_edges = 0
+        self.has_bound = False
+        """Is there a move so far that leads outside the bound?"""
         self.taken = 0
         """The number of different transitions that the code has taken."""
         self._roles: dict[int, tuple[Move, Stimulus | None]] = {}
@@ -111,6 +122,7 @@ class StimulusGraph:
         """The move of a label, and its stimulus unless it is an output or skipped."""
         if label not in self._roles:
             move = self.spec.make_move(label)
+            self.has_bound |= move.is_beyond
             self._roles[label] = (move, self._find_stimulus(move))
         return self._roles[label]
 
@@ -129,14 +141,13 @@ class StimulusGraph:
             self._stimuli[key] = Stimulus(move, choices, text, signature)
         return self._stimuli[key]
 
-    def expand(self, node: Node) -> dict[Stimulus, list[Edge]]:
+    def expand(self, node: Node) -> dict[Stimulus, tuple[Edge, ...]]:
         """Lists the steps of a node, if that is not done yet, and returns its inputs."""
         if node.inputs is not None:
             return node.inputs
-        inputs: dict[Stimulus, list[Edge]] = {}
+        inputs: dict[Stimulus, tuple[Edge, ...]] = {}
         outputs = []
         roles = self._roles
-        has_beyond = False
         edges = self.spec.expand(node.key)
         for label, target in edges:
             move, stimulus = roles.get(label) or self.role(label)
@@ -144,41 +155,45 @@ class StimulusGraph:
                 if move.signature in self.methods.outputs:
                     outputs.append((move, target))
             elif stimulus in inputs:
-                inputs[stimulus].append((move, target))
+                inputs[stimulus] += ((move, target),)
             else:
-                inputs[stimulus] = [(move, target)]
-            if move.is_beyond:
-                has_beyond = True
+                inputs[stimulus] = ((move, target),)
         self.stored_edges += len(edges)
         node.inputs = inputs
-        node.offered = list(inputs)
-        if has_beyond:
-            node.offered = [s for s in inputs if not all(move.is_beyond for move, _ in inputs[s])]
+        node.offered = tuple(inputs)
+        if self.has_bound:
+            node.offered = tuple(s for s in inputs if not all(m.is_beyond for m, _ in inputs[s]))
         if outputs:
             node.outputs = outputs
             node.due = [move for move, _ in outputs if move.is_fair and not move.is_beyond]
         return inputs
 
+    def certain(self, node: Node) -> Situation:
+        """The situation in which the code is known to be in one state."""
+        if node.situation is None:
+            self.expand(node)
+            node.situation = Situation((node,), node.offered, False, {})
+        return node.situation
+
     def situation(self, nodes: tuple[Node, ...]) -> Situation:
-        key = nodes[0] if len(nodes) == 1 else frozenset(nodes)
+        if len(nodes) == 1:
+            return self.certain(nodes[0])
+        key = frozenset(nodes)
         situation = self.situations.get(key)
         if situation is None:
             for node in nodes:
                 self.expand(node)
-            stimuli = nodes[0].offered
-            if len(nodes) > 1:
-                common = set(stimuli).intersection(*(node.offered for node in nodes[1:]))
-                stimuli = [stimulus for stimulus in stimuli if stimulus in common]
-            is_restricted = len(nodes) > 1 and any(len(n.offered) > len(stimuli) for n in nodes)
-            situation = self.situations[key] = Situation(nodes, stimuli, is_restricted)
+            common = set(nodes[0].offered).intersection(*(node.offered for node in nodes[1:]))
+            stimuli = tuple(stimulus for stimulus in nodes[0].offered if stimulus in common)
+            is_restricted = any(len(node.offered) > len(stimuli) for node in nodes)
+            situation = self.situations[key] = Situation(nodes, stimuli, is_restricted, {})
         return situation
 
     def mark(self, source: Node, move: Move) -> None:
-        """Notes that the code has taken a transition."""
-        if move not in source.taken:
-            source.taken.add(move)
-            self.taken += not move.is_beyond
-            self.spec.record(source.key, move.label)
+        """Notes that the code has taken a transition for the first time."""
+        source.taken += (move,)
+        self.taken += not move.is_beyond
+        self.spec.record(source.key, move.label)
 
     def count_transitions(self, limit: int) -> int | None:
         """The number of transitions of the spec within the bound; None if it exceeds `limit`."""
@@ -204,5 +219,5 @@ class StimulusGraph:
         self.situations.clear()
         self.stored_edges = 0
         for node in self.nodes.values():
-            node.inputs = None
+            node.inputs = node.situation = None
             node.outputs = node.due = node.offered = ()

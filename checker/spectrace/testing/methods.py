@@ -14,6 +14,7 @@ from spectrace.base.arguments import suggest_name
 from spectrace.testing.driver import MARKS, Driver, Input
 from spectrace.testing.errors import DriverError
 from spectrace.testing.specs import DrivenSpec, Signature
+from spectrace.testing.values import SCALARS
 
 WRITTEN = ("action", "handler")
 FAULTS = ("crash", "stop", "loss", "duplication", "byzantine")
@@ -43,7 +44,9 @@ class DriverMethods:
         self.skipped = self._select("skip", spec.actions, also=FAULTS)
         self.ignored_messages = frozenset(self._list_names("ignored_messages"))
         self._bindings: dict[tuple[str, str, str | None], _Binding] = {}
-        self._check_choices()
+        choices = [choice for signature in spec.actions for choice in signature.choices]
+        self._check_names("choices", "`choose`", choices)
+        self._check_names("ignored_messages", "message", list(spec.messages))
         self._check_hooks()
         for method, signature in self._find_marked():
             self._bind(method, signature)
@@ -72,11 +75,10 @@ class DriverMethods:
             selected.update(found)
         return selected
 
-    def _check_choices(self) -> None:
-        known = [choice for s in self.spec.actions for choice in s.choices]
-        for name in self._list_names("choices"):
+    def _check_names(self, attribute: str, kind: str, known: Sequence[str]) -> None:
+        for name in self._list_names(attribute):
             if name not in known:
-                text = f"`choices` has `{name}`, but {self.spec.name} has no such `choose`"
+                text = f"`{attribute}` has `{name}`, but {self.spec.name} has no such {kind}"
                 raise self._error(text, _suggest(name, known))
 
     def _check_hooks(self) -> None:
@@ -131,7 +133,8 @@ class DriverMethods:
         raise self._error(f"`{method}`: {self.spec.name} has no {what} `{name}`", hint)
 
     def _check_complete(self) -> None:
-        wanted = [s for s in self.spec.actions if s not in self.outputs | self.skipped]
+        others = self.outputs | self.skipped
+        wanted = [s for s in self.spec.actions if s not in others and not s.is_switched_off]
         missing = [s for s in wanted if s.kind in WRITTEN and _key(s) not in self._bindings]
         if missing:
             names = ", ".join(dict.fromkeys(f"`{s.name}`" for s in missing))
@@ -186,11 +189,22 @@ class DriverMethods:
         if binding is None:
             return self._dispatch_fault(driver, step)
         values = {ACTOR: step.actor, MESSAGE: step.message, SENDER: step.sender, **step.arguments}
-        args = [values.get(source) for source in binding.positional]
+        args = map(values.get, binding.positional)
         if not binding.named:
             return getattr(driver, binding.method)(*args)
         kwargs = {name: values.get(source) for name, source in binding.named.items()}
         return getattr(driver, binding.method)(*args, **kwargs)
+
+    def find_constant_call(self, step: Input) -> tuple[str, tuple[Any, ...]] | None:
+        """What `perform` calls for this step, if the same arguments can be used again."""
+        binding = self._bindings.get((step.kind, step.action, step.process))
+        if step.kind != "action" or binding is None or binding.named:
+            return None
+        values = {ACTOR: step.actor, **step.arguments}
+        args = tuple(map(values.get, binding.positional))
+        if self.driver.perform is Driver.perform and SCALARS.issuperset(map(type, args)):
+            return binding.method, args
+        return None
 
     def _dispatch_fault(self, driver: Driver, step: Input) -> Any:
         def hook(name: str) -> Callable[..., Any]:

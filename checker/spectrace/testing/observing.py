@@ -12,6 +12,7 @@ from spectrace.testing.specs import DrivenSpec, Key, Variable
 from spectrace.testing.values import ConversionError, is_plain, show_plain, snapshot
 
 MAX_REMEMBERED = 20_000  # values of each variable
+_NEW = object()
 
 
 class Observer:
@@ -23,7 +24,7 @@ class Observer:
         """For each variable that was observed, the plain form of each value that was right."""
 
     def check_form(self, observation: object) -> Mapping[str, Any]:
-        if not isinstance(observation, Mapping):
+        if type(observation) is not dict and not isinstance(observation, Mapping):
             raise DriverError(
                 f"`observe` returns {show_plain(observation)}",
                 "it must return a dict from variables of the spec to their values",
@@ -41,10 +42,9 @@ class Observer:
         for name, given in observation.items():
             variable, accepted = self.observed.get(name) or self._add_variable(name)
             expected = variable.read(key)
-            if expected in accepted:
-                known = accepted[expected]
-                if type(known) is type(given) and known == given:
-                    continue
+            known = accepted.get(expected, _NEW)
+            if type(known) is type(given) and known == given:
+                continue
             try:
                 actual = variable.shape.from_plain(given, expected)
             except ConversionError as error:
@@ -53,18 +53,14 @@ class Observer:
                     hint = f"the spec has {show_plain(variable.shape.to_plain(expected))} here"
                     raise DriverError(text, hint) from None
                 return Mismatch(text, variable.shape.show(expected), show_plain(given))
-            if actual == expected:
-                self._remember(accepted, expected, given)
-            elif difference is None:
+            if actual != expected:
                 shown = map(variable.shape.show, (expected, actual))
-                difference = Mismatch(f"`{name}` differs", *shown)
+                difference = difference or Mismatch(f"`{name}` differs", *shown)
+            elif known is _NEW and is_plain(given):
+                if len(accepted) >= MAX_REMEMBERED:
+                    accepted.clear()
+                accepted[expected] = snapshot(given)
         return difference
-
-    def _remember(self, accepted: dict[Value, Any], expected: Value, given: Any) -> None:
-        if len(accepted) >= MAX_REMEMBERED:
-            accepted.clear()
-        if expected not in accepted and is_plain(given):
-            accepted[expected] = snapshot(given)
 
     def _add_variable(self, name: object) -> tuple[Variable, dict[Value, Any]]:
         variables = {n: v for n, v in self.spec.variables.items() if not v.is_hidden}

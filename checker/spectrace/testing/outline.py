@@ -27,7 +27,7 @@ def write_outline(spec: str | Path, instance_name: str | None, folder: Path) -> 
     keywords = f"spec={_quote(path)}"
     if instance.name in model.instances:
         keywords += f", instance={_quote(instance.name)}"
-    signatures = list(dict.fromkeys(list_signatures(instance)))
+    signatures = [s for s in dict.fromkeys(list_signatures(instance)) if not s.is_switched_off]
     has_handlers = any(signature.kind == "handler" for signature in signatures)
     parts = [
         _write_setup(instance),

@@ -32,7 +32,7 @@ class ReportedStep:
         """Raises DriverError if an argument has the wrong shape."""
         if move.signature not in self.signatures:
             return False
-        for name, given in self._name_arguments(move.signature):
+        for name, given in self.name_arguments(move.signature):
             if name not in move.values:  # a choice in a branch that is not taken
                 if given is not None:
                     return False
@@ -48,7 +48,7 @@ class ReportedStep:
                 raise DriverError(f"the code reports {self}: {error.describe(what)}") from None
         return True
 
-    def _name_arguments(self, signature: Signature) -> Iterator[tuple[str, Any]]:
+    def name_arguments(self, signature: Signature) -> Iterator[tuple[str, Any]]:
         yield from zip(_list_arguments(signature), self.args)
         yield from self.named.items()
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import random
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, NamedTuple
+from typing import Any
 
 from spectrace.base.errors import Error
 from spectrace.core.typed.values import Rec
@@ -25,7 +25,8 @@ MAX_TIMERS = 1_000  # that may fire before a due output counts as lost
 Chooser = Callable[[Situation, bool], Stimulus | None]
 
 
-class Link(NamedTuple):
+@dataclass(eq=False, slots=True)
+class Link:
     """A way through the spec that explains what the code has done so far."""
 
     node: Node
@@ -174,7 +175,8 @@ class _Run:
                 situation = self._compare()
             else:
                 results = situation.results
-                results.setdefault(stimulus, None)
+                if stimulus not in results:
+                    results[stimulus] = None
                 self._perform(stimulus)
                 situation = results[stimulus] = self._compare()
             situations.append(situation)
@@ -192,16 +194,27 @@ class _Run:
 
     def _perform(self, stimulus: Stimulus) -> None:
         graph = self.graph
-        self.links = [
-            Link(graph.node(target), outcome, link, outcome.sent)
-            for link in self.links
-            for outcome, target in graph.expand(link.node)[stimulus]
-        ]
+        links = []
+        for link in self.links:
+            for outcome, target in (link.node.inputs or graph.expand(link.node))[stimulus]:
+                node = graph.nodes.get(target) or graph.node(target)
+                links.append(Link(node, outcome, link, outcome.sent))
+        self.links = links
         move = stimulus.move
         assert move is not None
-        signature = move.signature
-        if signature.kind == "byzantine":
+        if move.signature.kind == "byzantine":
             return
+        self.runtime.act_as(move.actor if move.signature.process else None)
+        if stimulus.call:
+            method, args = stimulus.call
+            self.runtime.step(getattr(self.driver, method), *args)
+            return
+        step = self._make_input(stimulus, move)
+        stimulus.call = graph.methods.find_constant_call(step)
+        self.runtime.step(self.driver.perform, step)
+
+    def _make_input(self, stimulus: Stimulus, move: Move) -> Input:
+        signature = move.signature
         arguments = {}
         message = None
         name = signature.name
@@ -212,7 +225,7 @@ class _Run:
             for given in signature.parameters + stimulus.choices:
                 if argument := move.values.get(given):
                     arguments[given] = argument.shape.to_plain(argument.value)
-        step = Input(
+        return Input(
             signature.kind,
             name,
             signature.process,
@@ -222,8 +235,6 @@ class _Run:
             move.sender,
             stimulus.text,
         )
-        self.runtime.act_as(move.actor if signature.process else None)
-        self.runtime.step(self.driver.perform, step)
 
     # the comparison
 
@@ -236,15 +247,21 @@ class _Run:
         observation = self.runtime.evaluate(self.driver.observe) if self.observes else None
         while session.reports:
             self._follow_output(read_report(session.reports.pop(0), self.graph.methods.outputs))
-        self._stop_if_beyond(only_unknown=True)
+        if self.graph.has_bound:
+            self._stop_if_beyond(only_unknown=True)
         if session.uses_network:
             self._compare_messages()
         if self.observes:
             self._compare_variables(self.player.observer.check_form(observation))
-        self._stop_if_beyond(only_unknown=False)
-        if len(self.links) > 1:
+        if self.graph.has_bound:
+            self._stop_if_beyond(only_unknown=False)
+        situation: Situation
+        if len(self.links) == 1:
+            node = self.links[0].node
+            situation = node.situation or self._guard(self.graph.certain, node)
+        else:
             self._merge_links()
-        situation = self._guard(self.graph.situation, tuple([link.node for link in self.links]))
+            situation = self._guard(self.graph.situation, tuple(link.node for link in self.links))
         if situation.nodes[0].due and self.runtime.idle and self._is_due():
             raise self._lost_wake_up("the code is idle")
         return situation
@@ -284,8 +301,8 @@ class _Run:
         enabled = dict.fromkeys(spec.describe(m, m.signature.choices) for m, _ in node.outputs)
         text = f"the code takes {reported}, which the spec does not allow here"
         signature = next(iter(reported.signatures))
-        actor = reported.args[0] if signature.has_identity and reported.args else None
-        if why := spec.explain_disabled(node.key, signature, actor):
+        given = dict(reported.name_arguments(signature))
+        if why := spec.explain_disabled(node.key, signature, given):
             text += f": {why}"
         return Mismatch(text, " or ".join(enabled) or "no step by itself", str(reported))
 
@@ -305,6 +322,10 @@ class _Run:
     def _compare_variables(self, observation: Mapping[str, Any]) -> None:
         find_difference = self.player.observer.find_difference
         is_first = not self.stimuli
+        if len(self.links) == 1:
+            if difference := find_difference(observation, self.links[0].node.key, is_first):
+                raise difference
+            return
         kept = []
         differences = []
         for link in self.links:
@@ -388,7 +409,7 @@ class _Run:
             self._guard(self.graph.expand, link.node)
 
     def _forget_sent(self) -> None:
-        cleared = [link._replace(sent=()) for link in self.links]
+        cleared = [Link(link.node, link.move, link.previous, ()) for link in self.links]
         self.merged += zip(self.links, cleared)
         self.links = cleared
 
@@ -398,20 +419,26 @@ class _Run:
         """Marks the transitions of all explanations that have lasted to the end."""
         mark = self.graph.mark
         for link in self._list_history():
-            if link.previous and link.move:
+            if link.previous and link.move and link.move not in link.previous.node.taken:
                 mark(link.previous.node, link.move)
 
     def _list_history(self) -> Iterator[Link]:
-        equivalents: dict[int, list[Link]] = {}
+        if len(self.links) == 1 and not self.merged:
+            last: Link | None = self.links[0]
+            while last:
+                yield last
+                last = last.previous
+            return
+        equivalents: dict[Link, list[Link]] = {}
         for dropped, kept in self.merged:
-            equivalents.setdefault(id(kept), []).append(dropped)
+            equivalents.setdefault(kept, []).append(dropped)
         seen = set()
         todo = list(self.links)
         while todo:
             link = todo.pop()
-            if id(link) not in seen:
-                seen.add(id(link))
+            if link not in seen:
+                seen.add(link)
                 yield link
-                todo += equivalents.get(id(link), ())
+                todo += equivalents.get(link, ())
                 if link.previous:
                     todo.append(link.previous)

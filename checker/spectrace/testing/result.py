@@ -9,8 +9,8 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.base.command_result import CommandResult
-from spectrace.base.errors import Exit, UsageError
-from spectrace.base.exits import VERDICTS
+from spectrace.base.errors import UsageError
+from spectrace.base.exits import VERDICTS, Exit
 from spectrace.engines.results import Trace
 from spectrace.report.units import format_count, format_seconds
 from spectrace.testing.errors import Mismatch
@@ -94,6 +94,7 @@ class DriveResult(CommandResult):
     compared: list[str] = field(default_factory=list)
     """The variables that `observe` has returned."""
     compared_messages: bool = False
+    compared_outputs: bool = False
     failure: Failure | None = None
     found_with: int | None = None
     """The number of the test's steps in the failure before it was shrunk."""
@@ -163,7 +164,11 @@ class DriveResult(CommandResult):
         if self.reproduced is not None:
             return []
         phases = ", ".join(f"{name} {steps:,}" for name, steps in self.phases.items())
-        compared = [*self.compared, *["the messages sent"] * self.compared_messages]
+        compared = list(self.compared)
+        if self.compared_messages:
+            compared.append("the messages sent")
+        if self.compared_outputs:
+            compared.append("the steps reported")
         return [
             f"{phases} ({cost})",
             self._describe_transitions(),
@@ -209,8 +214,15 @@ class DriveResult(CommandResult):
         plain = (
             *("verdict", "exit", "title", "driver", "seed", "steps", "behaviours", "phases"),
             *("transitions_taken", "transitions", "exhaustive", "stopped_by", "compared"),
-            *("compared_messages", "found_with", "inputs", "scenario", "reproduced", "violation"),
-            *("never_taken", "warnings", "seconds"),
+            *(
+                "compared_messages",
+                "compared_outputs",
+                "found_with",
+                "inputs",
+                "scenario",
+                "reproduced",
+            ),
+            *("violation", "never_taken", "warnings", "seconds"),
         )
         return {
             **{name: getattr(self, name) for name in plain},

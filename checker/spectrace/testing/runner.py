@@ -83,11 +83,13 @@ class Runner:
 
     def _add_counts(self) -> None:
         result = self.result
+        result.coverage = self.graph.spec.coverage
         result.steps = self.player.steps
         result.behaviours = self.player.behaviours
         result.transitions_taken = self.graph.taken
         result.compared = list(self.player.observer.observed)
         result.compared_messages = self.player.compares_messages
+        result.compared_outputs = bool(self.graph.methods.outputs)
         self._end_phase("search")
 
     def _shrink(self, failure: Behaviour) -> Behaviour:
@@ -117,7 +119,7 @@ class Runner:
 
     def _list_warnings(self) -> Iterator[str]:
         result = self.result
-        if not (result.compared or result.compared_messages or self.graph.methods.outputs):
+        if not (result.compared or result.compared_messages or result.compared_outputs):
             yield (
                 "nothing is compared, so only an exception can fail this test; "
                 "define `observe`, or give `self.network` to the code"

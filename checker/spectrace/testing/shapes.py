@@ -18,7 +18,7 @@ from typing import Any
 from spectrace.core.typed import types
 from spectrace.core.typed.values import Bag, Id, Map, Rec, Sparse, Value
 from spectrace.report.display import Display
-from spectrace.testing.values import TYPE, ConversionError, Record, show_plain
+from spectrace.testing.values import SCALARS, TYPE, ConversionError, Record, show_plain
 
 MAX_LISTED = 8  # names in a message
 SEQUENCES = (list, tuple, deque, range)
@@ -58,6 +58,8 @@ class TypedShape:
         return self._convert(given)
 
     def to_plain(self, value: Value) -> Any:
+        if type(value) in SCALARS:
+            return value
         return self._to_plain(value, self.type, False)
 
     def _to_plain(self, value: Value, t: types.Type, is_key: bool) -> Any:
@@ -121,7 +123,9 @@ class _Converters:
     def of_part(self, t: types.Type) -> Converter:
         """Like `of`, but it accepts `...`."""
         convert = self.of(t)
-        return lambda given: UNKNOWN if given is ... else convert(given)
+        if convert is _convert_int:  # the most frequent type, in one call
+            return lambda given: given if type(given) is int else _convert_known(convert, given)
+        return partial(_convert_known, convert)
 
     def of(self, t: types.Type) -> Converter:
         match t:
@@ -154,6 +158,10 @@ class _Converters:
             case types.MapOf():
                 return _MapConverter(t, self.of(t.key), self.of_part(t.val), self.display)
         return _refuse
+
+
+def _convert_known(convert: Converter, given: Any) -> Value:
+    return UNKNOWN if given is ... else convert(given)
 
 
 def _refuse(given: Any) -> Value:
@@ -201,6 +209,8 @@ def _convert_part(convert: Converter, given: Any, part: str) -> Value:
 
 def split_tagged(given: Any) -> tuple[Any, Any]:
     """The name of a message or variant, and the value that has its fields."""
+    if type(given) is dict and type(name := given.get(TYPE)) is str:  # the usual case
+        return name, given
     if isinstance(given, Rec):
         return given.name, given.values
     if isinstance(given, Mapping):
@@ -295,8 +305,22 @@ class _MapConverter:
         self.convert_value = value
         self.display = display
         self.has_int_keys = isinstance(t.key, types.Int)
+        self.plain_keys: list[tuple[Value, Any]] = []
+        if isinstance(t.key, types.Int | types.Enum | types.Sort) and not types.is_sparse(t):
+            self.plain_keys = [
+                (x, display.identity(x) if isinstance(x, Id) else x) for x in types.values(t.key)
+            ]
 
     def __call__(self, given: Any) -> Map:
+        if type(given) is dict and self.plain_keys and len(given) == len(self.plain_keys):
+            convert = self.convert_value
+            try:
+                return Map({key: convert(given[plain]) for key, plain in self.plain_keys})
+            except (KeyError, ConversionError):
+                pass  # other keys, or an error that needs its location
+        return self._convert(given)
+
+    def _convert(self, given: Any) -> Map:
         entries = {}
         for key, value in self._list_items(given):
             if self.has_int_keys and type(key) is str and re.fullmatch(r"-?[0-9]{1,18}", key):

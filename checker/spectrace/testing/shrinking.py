@@ -14,12 +14,12 @@ from itertools import combinations
 from spectrace.testing.errors import DriverError
 from spectrace.testing.graph import TURN, Plan, Situation, Stimulus
 from spectrace.testing.player import Behaviour, Chooser, Player
-from spectrace.testing.strategies import Walker
+from spectrace.testing.strategies import MIN_COST, Walker
 
 # The most steps for each phase.
 DELETION_STEPS = 200_000
 NEAREST_STEPS = 30_000
-WALK_STEPS = 8_000
+WALK_STEPS = 6_000
 MAX_LENGTH_FOR_PAIRS = 30
 MAX_SITUATIONS = 20_000  # of the search for the nearest failure
 
@@ -168,7 +168,7 @@ class Shrinker:
         rng = random.Random(self.player.steps)
         steps = WALK_STEPS
         while steps > 0 and len(self._stimuli) > 1:
-            steps -= len(self._stimuli)
+            steps -= max(MIN_COST, len(self._stimuli))
             walker = _SimilarWalker(rng, self._stimuli)
             seed = rng.choice([self.best.plan.seed, rng.getrandbits(32)])
             if self._is_better(self._play(seed, walker)):

@@ -71,6 +71,8 @@ class Signature:
     parameters: tuple[str, ...] = ()
     """For a handler, the fields of the message."""
     choices: tuple[str, ...] = ()
+    is_switched_off: bool = False
+    """Do the parameters of the instance rule it out?"""
 
 
 @dataclass(eq=False, slots=True)
@@ -110,17 +112,28 @@ class Coverage(Protocol):
 class DrivenSpec(Protocol):
     """One finite instance of a spec."""
 
-    name: str
-    instance_name: str
-    title: str
-    actions: Sequence[Signature]
-    variables: Mapping[str, Variable]
-    messages: Mapping[str, MessageKind]
-    network: str
-    """"set", "bag" or "fifo"."""
-    sorts: Mapping[str, Sequence[Any]]
-    """The plain identities of each sort and each kind of process."""
-    params: Mapping[str, Any]
+    @property
+    def name(self) -> str: ...
+    @property
+    def instance_name(self) -> str: ...
+    @property
+    def title(self) -> str: ...
+    @property
+    def actions(self) -> Sequence[Signature]: ...
+    @property
+    def variables(self) -> Mapping[str, Variable]: ...
+    @property
+    def messages(self) -> Mapping[str, MessageKind]: ...
+    @property
+    def params(self) -> Mapping[str, Any]: ...
+
+    @property
+    def network(self) -> str:
+        """One of "set", "bag" and "fifo"."""
+
+    @property
+    def sorts(self) -> Mapping[str, Sequence[Any]]:
+        """The plain identities of each sort and each kind of process."""
 
     @property
     def coverage(self) -> Coverage: ...
@@ -144,8 +157,8 @@ class DrivenSpec(Protocol):
 
     def describe_message(self, message: Rec, with_sender: bool) -> str: ...
 
-    def explain_disabled(self, key: Any, signature: Signature, actor: Any) -> str | None:
-        """Why a process cannot take an action in a state, if that can be said."""
+    def explain_disabled(self, key: Any, signature: Signature, given: Any, /) -> str | None:
+        """Why an action is disabled, if that can be said. `given`: plain arguments by name."""
 
     def make_report(self, path: Path) -> TraceReport:
         """Confirms a path with the reference interpreter."""

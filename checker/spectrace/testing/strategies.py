@@ -8,6 +8,7 @@ from __future__ import annotations
 import random
 from collections import deque
 from collections.abc import Hashable, Iterator, Sequence
+from functools import lru_cache
 
 from spectrace.testing.graph import TURN, Plan, Situation, Stimulus
 from spectrace.testing.player import Behaviour, Player
@@ -49,25 +50,33 @@ class Walker:
         return group[int(self.rng.random() * len(group))]
 
     def pick_group(self, situation: Situation) -> list[Stimulus]:
-        groups = situation.groups or _group_by_signature(situation)
+        groups = situation.groups
+        if groups is None:
+            groups = situation.groups = _group_by_signature(situation.stimuli)
         draw = self.rng.random
-        while True:
-            group = groups[int(draw() * len(groups))]
-            if not self.is_biased or len(groups) == 1:
-                return group
+        if not self.is_biased:
+            return groups[int(draw() * len(groups))]
+        chosen = groups[0]
+        total = 0.0
+        for group in groups:  # a weighted draw in one pass
             signature = group[0].signature
-            if signature not in self._weights:
-                self._weights[signature] = self.rng.choice(WEIGHTS)
-            if draw() < self._weights[signature]:
-                return group
+            weight = self._weights.get(signature) or self._draw_weight(signature)
+            total += weight
+            if draw() * total < weight:
+                chosen = group
+        return chosen
+
+    def _draw_weight(self, signature: Signature | None) -> float:
+        self._weights[signature] = self.rng.choice(WEIGHTS)
+        return self._weights[signature]
 
 
-def _group_by_signature(situation: Situation) -> list[list[Stimulus]]:
+@lru_cache(maxsize=4096)  # many states offer the same stimuli
+def _group_by_signature(stimuli: tuple[Stimulus, ...]) -> list[list[Stimulus]]:
     groups: dict[Signature | None, list[Stimulus]] = {}
-    for stimulus in situation.stimuli:
+    for stimulus in stimuli:
         groups.setdefault(stimulus.signature, []).append(stimulus)
-    situation.groups = list(groups.values())
-    return situation.groups
+    return list(groups.values())
 
 
 class Strategies:
@@ -79,7 +88,7 @@ class Strategies:
         self.rng = random.Random(seed)
         self.depth = depth
         self.is_tour_complete = False
-        self._origins: dict[Situation, tuple[Plan, int]] = {}  # how each was reached first
+        self._reached: list[Situation] = []
 
     def _draw_start(self) -> tuple[int, int]:
         return self.rng.randrange(len(self.graph.starts)), self.rng.getrandbits(32)
@@ -90,14 +99,15 @@ class Strategies:
 
     def _note_origins(self, behaviour: Behaviour) -> Behaviour:
         for length, situation in enumerate(behaviour.situations):
-            if situation not in self._origins:
-                self._origins[situation] = (behaviour.plan, length)
+            if situation.origin is None:
+                situation.origin = (behaviour.plan, length)
+                self._reached.append(situation)
         return behaviour
 
     def _limit_memory(self) -> None:
         if self.graph.stored_edges > MAX_STORED_EDGES:
             self.graph.forget_steps()
-            self._origins.clear()
+            self._reached.clear()
 
     def walks(self, steps: int) -> Iterator[Behaviour]:
         while steps > 0:
@@ -113,7 +123,7 @@ class Strategies:
         """Tries every stimulus in every situation that the code reaches, the nearest first."""
         parents: dict[Situation, tuple[Situation, Stimulus] | int] = {}
         queue: deque[Situation] = deque()
-        decided = set()
+        decided: set[Hashable] = set()
         for start, key in enumerate(self.graph.starts):
             if key in decided:
                 continue
@@ -135,7 +145,7 @@ class Strategies:
                     parents[target] = (situation, stimulus)
                     queue.append(target)
         yield from self._revisit()
-        self.is_tour_complete = not any(situation.untried for situation in self._origins)
+        self.is_tour_complete = not any(situation.untried for situation in self._reached)
 
     def _shortest_plan(
         self, situation: Situation, parents: dict[Situation, tuple[Situation, Stimulus] | int]
@@ -153,9 +163,10 @@ class Strategies:
         The shortest way does not lead there if the code decides by chance or by private state.
         """
         abandoned = set()
-        while left := [s for s in self._origins if s not in abandoned and s.untried]:
+        while left := [s for s in self._reached if s not in abandoned and s.untried]:
             for situation in left:
-                plan, length = self._origins[situation]
+                assert situation.origin is not None
+                plan, length = situation.origin
                 while situation.untried and situation not in abandoned:
                     tried = len(situation.results)
                     yield self._extend(Plan(plan.start, plan.seed, plan.stimuli[:length]))

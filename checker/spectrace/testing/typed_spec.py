@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from spectrace.base.command_result import to_lines
+from spectrace.core.instantiate.switches import find_disabled_actions
 from spectrace.core.semantics.bounds import BEYOND, describes_cut
 from spectrace.core.typed import ir, types
 from spectrace.core.typed.instance import Instance, MessageType, Transition
@@ -29,6 +30,7 @@ from spectrace.testing.specs import (
     Signature,
     Variable,
 )
+from spectrace.testing.values import ConversionError
 
 if TYPE_CHECKING:
     from spectrace.report.coverage import SpecCoverage
@@ -38,16 +40,18 @@ def list_signatures(instance: Instance) -> list[Signature]:
     """The signature of each action of an instance. Handlers of one message share theirs."""
     by_name: dict[tuple[str, str, str | None], Signature] = {}
     names = [_identify(instance, action) for action in instance.actions]
+    disabled = find_disabled_actions(instance, {action.name for action in instance.actions})
     for action, (kind, name, process) in zip(instance.actions, names):
         parameters = tuple(ir.base_name(n) for n, _ in action.params if n != "self")
         if kind == "handler":
             parameters = tuple(n for n, _ in instance.messages[name].payload.fields)
         has_identity = process is not None and instance.model.processes[process].ident is not None
-        new = Signature(kind, name, process, has_identity, parameters)
+        new = Signature(kind, name, process, has_identity, parameters, is_switched_off=True)
         known = by_name.get((kind, name, process), new)
         chosen = [ir.base_name(s.name) for s in statements(action.body) if isinstance(s, ir.Choose)]
         choices = tuple(dict.fromkeys([*known.choices, *chosen]))
-        by_name[kind, name, process] = replace(known, choices=choices)
+        is_off = known.is_switched_off and action.name in disabled
+        by_name[kind, name, process] = replace(known, choices=choices, is_switched_off=is_off)
     return [by_name[name] for name in names]
 
 
@@ -77,6 +81,7 @@ class TypedSpec:
         self._shapes: dict[types.Type, TypedShape] = {}
         self._signatures = list_signatures(instance)
         self._recorded: set[int] = set()
+        self._uncounted = [0] * len(instance.actions)  # transitions that the coverage lacks
         self.actions = list(dict.fromkeys(self._signatures))
         self.params = {n: x for n, x in instance.sizes.items() if n not in instance.sorts}
         self.sorts = self._list_identities()
@@ -200,8 +205,15 @@ class TypedSpec:
 
     # coverage
 
-    @cached_property
+    @property
     def coverage(self) -> SpecCoverage:
+        for number, action in enumerate(self.instance.actions):
+            self._coverage.add(action, steps=self._uncounted[number])
+            self._uncounted[number] = 0
+        return self._coverage
+
+    @cached_property
+    def _coverage(self) -> SpecCoverage:
         from spectrace.report.coverage import SpecCoverage
 
         return SpecCoverage(self.instance)
@@ -210,12 +222,12 @@ class TypedSpec:
         found = self.system.labels[label]
         action = self.instance.actions[found.action]
         if label in self._recorded:
-            self.coverage.add(action)
+            self._uncounted[found.action] += 1
             return
         if found.branches is not None:  # so the label says all about the way through the action
             self._recorded.add(label)
         received = found.message if action.receive else None
-        self.coverage.record(action, self.system.state(source), dict(found.choices), received)
+        self._coverage.record(action, self.system.state(source), dict(found.choices), received)
 
     # text
 
@@ -233,15 +245,28 @@ class TypedSpec:
     def describe_message(self, message: Rec, with_sender: bool) -> str:
         return self.display.message(message) if with_sender else self.display.sent(message)
 
-    def explain_disabled(self, key: Any, signature: Signature, actor: Any) -> str | None:
-        from spectrace.report.stuck import StuckStateExplainer
+    def explain_disabled(self, key: Any, signature: Signature, given: Any) -> str | None:
+        from spectrace.report.explain import Explainer
+        from spectrace.report.stuck import obstacle, run_action
 
-        who = self.display.process(signature.process, actor)
-        for row in StuckStateExplainer(self.instance).blocked(self.system.state(key)):
-            is_own = not signature.has_identity or who is None or who in row.who
-            if is_own and row.action.partition("(")[0] == signature.name:
-                return row.why
+        state = self.system.state(key)
+        actions = zip(self.instance.actions, self._signatures)
+        for action in (action for action, own in actions if own is signature):
+            ends = [
+                end
+                for arguments, end in run_action(self.instance, action, state)
+                if all(self._is_given(given, n, t, arguments[n]) for n, t in action.params)
+            ]
+            if ends and all(end.kind == "blocked" for end in ends):
+                return obstacle(Explainer(self.instance), ends[0])
         return None
+
+    def _is_given(self, given: Mapping[str, Any], name: str, t: types.Type, value: Value) -> bool:
+        """Is a parameter left out, or given with this value?"""
+        try:
+            return bool(self._shape(t).from_plain(given.get(ir.base_name(name), ...)) == value)
+        except ConversionError:
+            return False
 
     def make_report(self, path: Path) -> TypedTraceReport:
         first, edges = path

@@ -5,7 +5,7 @@ from __future__ import annotations
 import copy
 import dataclasses
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from enum import Enum
 from typing import Any
 
@@ -62,8 +62,12 @@ def is_plain(value: Any) -> bool:
     if type(value) in SCALARS or isinstance(value, Enum):
         return True
     if isinstance(value, dict):
-        return all(map(is_plain, value)) and all(map(is_plain, value.values()))
-    return isinstance(value, list | tuple | set | frozenset) and all(map(is_plain, value))
+        return _are_plain(value) and _are_plain(value.values())
+    return isinstance(value, list | tuple | set | frozenset) and _are_plain(value)
+
+
+def _are_plain(values: Collection[Any]) -> bool:
+    return SCALARS.issuperset(map(type, values)) or all(map(is_plain, values))
 
 
 def snapshot(value: Any) -> Any:
@@ -77,6 +81,8 @@ def snapshot(value: Any) -> Any:
     if kind is tuple or kind is list:
         return kind([x if type(x) in SCALARS else snapshot(x) for x in value])
     if kind is dict:
+        if SCALARS.issuperset(map(type, value.values())):
+            return value.copy()
         return {k: x if type(x) in SCALARS else snapshot(x) for k, x in value.items()}
     if isinstance(value, tuple) and hasattr(value, "_make"):
         return value._make(map(snapshot, value))
@@ -87,17 +93,19 @@ def snapshot(value: Any) -> Any:
         for key, part in value.items():
             dict.__setitem__(copied, key, snapshot(part))
         return copied
-    if dataclasses.is_dataclass(value) and not isinstance(value, type):
+    if hasattr(kind, "__dataclass_fields__"):
         return _snapshot_dataclass(value)
     return value
 
 
 def _snapshot_dataclass(value: Any) -> Any:
+    parts = {name: getattr(value, name, None) for name in value.__dataclass_fields__}
+    if value.__dataclass_params__.frozen and SCALARS.issuperset(map(type, parts.values())):
+        return value
     copied = copy.copy(value)
     for field in dataclasses.fields(value):
-        part = getattr(value, field.name, None)
-        if type(part) not in SCALARS:
-            object.__setattr__(copied, field.name, snapshot(part))
+        if type(parts[field.name]) not in SCALARS:
+            object.__setattr__(copied, field.name, snapshot(parts[field.name]))
     return copied
 
 

@@ -40,14 +40,22 @@ class Checker:
         `sizes` are given, or the instance has no `expect`, the verdict must be `holds`.
         """
         import spectrace
+        from spectrace.base.spec_files import is_tla
+        from spectrace.checking.tla_testing import find_expectation
         from spectrace.core.instantiate.sizes import find_declaration
         from spectrace.core.typed.model import Expect
         from spectrace.report.expectations import find_mismatches
 
         __tracebackhide__ = True
-        model = spectrace.load(self._found(spec))
-        result = spectrace.check(model, instance, sizes, **options)
-        expect = (None if sizes else find_declaration(model, instance).expect) or Expect("holds")
+        declared: Expect | None
+        if is_tla(spec):
+            result = spectrace.check(self._found(spec), instance, sizes, **options)
+            declared = find_expectation(result)
+        else:
+            model = spectrace.load(self._found(spec))
+            result = spectrace.check(model, instance, sizes, **options)
+            declared = find_declaration(model, instance).expect
+        expect = (None if sizes else declared) or Expect("holds")
         if wrong := find_mismatches(expect, result):
             pytest.fail("\n".join([*wrong, *result.lines()]))
         return result

@@ -61,12 +61,24 @@ def _limits(config: pytest.Config) -> Limits:
 # specs as tests
 
 
-def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> SpecFile | None:
+def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.File | None:
     from spectrace.base import spec_files
 
     if spec_files.is_named_spec(file_path) and spec_files.is_spec(file_path):
         return SpecFile.from_parent(parent, path=file_path)
+    if spec_files.is_tla_model(file_path):
+        return ModuleFile.from_parent(parent, path=file_path)
     return None
+
+
+class ModuleFile(pytest.File):
+    """A TLA+ module with configurations."""
+
+    def collect(self) -> Iterator[pytest.Item]:
+        from spectrace.base.spec_files import find_configs
+
+        for file in find_configs(self.path):
+            yield ModelTest.from_parent(self, name=file.name)
 
 
 class SpecFile(pytest.File):
@@ -155,3 +167,21 @@ class InstanceTest(SpecTest):
         self.check(
             testing.run_case(self.model, self.declared, slow=True, limits=_limits(self.config))
         )
+
+
+class ModelTest(SpecTest):
+    """A TLA+ module with the configuration whose file has the name of this test."""
+
+    def __init__(self, **given: Any) -> None:
+        from spectrace.checking.tla_testing import is_slow
+
+        super().__init__(**given)
+        self.file = self.path.with_name(self.name)
+        if is_slow(self.file) and not self.config.getoption("spectrace_slow"):
+            self.add_marker(pytest.mark.skip(reason="slow: --spectrace-slow runs it"))
+
+    @with_deep_stack
+    def runtest(self) -> None:
+        from spectrace.checking.tla_testing import run_model
+
+        self.check(run_model(self.path, self.file, slow=True, limits=_limits(self.config)))

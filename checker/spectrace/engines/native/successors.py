@@ -13,14 +13,15 @@ from dataclasses import replace
 from functools import cached_property
 
 from spectrace.core.lower import packing
-from spectrace.core.lower.layout import Slot
+from spectrace.core.lower.layout import WORD, Slot, layout
 from spectrace.core.lower.lowering import lower
 from spectrace.core.lower.packing import StateLayout, state_layout
 from spectrace.core.lower.program import Program
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.ir import Expr
-from spectrace.core.typed.types import is_member
-from spectrace.core.typed.values import Value
+from spectrace.core.typed.types import MapOf, Type, is_member
+from spectrace.core.typed.types import values as values_of
+from spectrace.core.typed.values import Map, Value
 from spectrace.engines.labels import StepLabel
 from spectrace.engines.native.kernels.event_fields import ERROR_SITE, EVENT_WORDS
 from spectrace.engines.native.labelling import LabelledInstance
@@ -35,10 +36,10 @@ MAX_CACHED_VALUES = 20_000  # of each variable
 class _LabelledCode(Exploration):
     """Compiles a labelled instance, and caches the code under the key of the original one."""
 
-    def __init__(self, labelled: LabelledInstance, layout: StateLayout) -> None:
+    def __init__(self, labelled: LabelledInstance, row_layout: StateLayout) -> None:
         super().__init__(labelled.original, symmetry=False, deadlock=False)
         self.labelled = labelled
-        self.layout = layout
+        self.row_layout = row_layout
 
     @property
     def _code_settings(self) -> object:
@@ -58,7 +59,7 @@ class _LabelledCode(Exploration):
         return []
 
     def _make_layout(self) -> StateLayout:
-        return self.layout
+        return self.row_layout
 
 
 class NativeSuccessors:
@@ -120,11 +121,11 @@ class NativeSuccessors:
 
     def _decode_label(self, bits: bytes) -> StepLabel:
         words = array("Q", bits).tolist()
-        layout = self._label_layout
+        variables = self._label_layout
 
         def read(name: str) -> Value:
-            slot = layout.slots[name]
-            return packing.read(words, slot.word, slot.shift, layout.types[name])
+            slot = variables.slots[name]
+            return packing.read(words, slot.word, slot.shift, variables.types[name])
 
         return self._labelled.read_label(read)
 
@@ -138,24 +139,48 @@ class NativeSuccessors:
         """A function that gives the value of one variable. Equal values are mostly identical."""
         slot = self.layout.slots[name]
         t = self.layout.types[name]
-        extent = list(self.layout.extent(t, 0, slot.shift))
-        mask = sum(bits << (8 * WORD_BYTES * word) for word, bits in extent)
         start = slot.word * WORD_BYTES
-        end = start + len(extent) * WORD_BYTES
-        values: dict[int, Value] = {}
+        end = start + _count_words(t) * WORD_BYTES
+        shift = slot.shift
+        mask = _mask(t)
+        values = _Decoded(t)
+        return lambda state: values[int.from_bytes(state[start:end], "little") >> shift & mask]
 
-        def read(state: bytes) -> Value:
-            bits = int.from_bytes(state[start:end], "little") & mask
-            try:
-                return values[bits]
-            except KeyError:
-                if len(values) >= MAX_CACHED_VALUES:
-                    values.clear()
-                words = array("Q", state).tolist()
-                values[bits] = packing.read(words, slot.word, slot.shift, t)
-                return values[bits]
 
-        return read
+class _Decoded(dict[int, Value]):
+    """The values of a type by their bits. The entries of a map recur more often than the map."""
+
+    def __init__(self, t: Type) -> None:
+        self.type = t
+        self.entries: list[tuple[Value, int]] = []  # each key, and where its bits begin
+        if isinstance(t, MapOf) and (cells := layout(t).array):
+            for i, key in enumerate(values_of(t.key)):
+                self.entries.append((key, cells.at(i).word * WORD + cells.at(i).shift))
+            self.cell = _Decoded(t.val)
+            self.cell_mask = _mask(t.val)
+
+    def __missing__(self, bits: int) -> Value:
+        if len(self) >= MAX_CACHED_VALUES:
+            self.clear()
+        value: Value
+        if self.entries:
+            cell = self.cell
+            mask = self.cell_mask
+            value = Map({key: cell[bits >> start & mask] for key, start in self.entries})
+            value._hash = None  # saves an exception in `__hash__`
+        else:
+            words = array("Q", bits.to_bytes(_count_words(self.type) * WORD_BYTES, "little"))
+            value = packing.read(words.tolist(), 0, 0, self.type)
+        self[bits] = value
+        return value
+
+
+def _count_words(t: Type) -> int:
+    return layout(t).words if layout(t).wide else 1
+
+
+def _mask(t: Type) -> int:
+    return (1 << (layout(t).words * WORD if layout(t).wide else layout(t).bits)) - 1
 
 
 def _join_layouts(first: StateLayout, second: StateLayout) -> StateLayout:

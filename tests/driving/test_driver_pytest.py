@@ -1,0 +1,78 @@
+"""Drivers under pytest, in a project without configuration; `new --driver`; the guide."""
+
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+import spectrace
+from spectrace.testing.methods import DriverMethods
+from spectrace.testing.typed_spec import TypedSpec
+
+GUIDE = Path(__file__).parents[2] / "docs" / "how-to" / "drive.md"
+
+MORE_TESTS = """
+
+class WithFixture(Lock):
+    def setup(self, tmp_path):
+        assert tmp_path.is_dir()
+        super().setup()
+
+
+def test_fixture(spectrace):
+    assert spectrace.drive(WithFixture, steps=50).verdict == "accept"
+
+
+def test_mistake(spectrace):
+    class Misspelt(Lock):
+        def observe(self):
+            return {"ownr": None}
+
+    spectrace.drive(Misspelt)
+"""
+
+
+def run_pytest(folder):
+    command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider"]
+    return subprocess.run(command, cwd=folder, capture_output=True, text=True).stdout
+
+
+@pytest.mark.slow(drafts=True)
+def test_the_guide(tmp_path, monkeypatch):
+    text = GUIDE.read_text(encoding="utf-8")
+    code, test = re.findall(r"```python\n(.*?)```", text, re.S)[:2]
+    shown = re.findall(r"```text\n(.*?)```", text, re.S)[0]
+    monkeypatch.chdir(tmp_path)
+    spectrace.new("lock", write=True)
+    Path("lock.py").write_text(code)
+    Path("test_lock.py").write_text(test)
+    output = run_pytest(tmp_path)
+    for line in shown.splitlines():
+        assert line == "..." or line in output
+    assert list((tmp_path / ".spectrace").glob("Lock-*.json"))
+
+    fixed = code.replace("# Forgotten: ", "")
+    assert fixed != code
+    Path("lock.py").write_text(fixed)
+    Path("test_lock.py").write_text(test + MORE_TESTS)
+    output = run_pytest(tmp_path)
+    assert "1 failed, 2 passed" in output and "did you mean `owner`" in output
+    assert "player.py" not in output
+
+
+@pytest.mark.mostly_slow(every=4)
+@pytest.mark.parametrize("name", ["two_phase_commit", "raft", "peterson", "ring_election"])
+def test_the_outline_fits_its_spec_and_fails_until_it_is_filled_in(name):
+    names = {"__name__": "outline"}
+    exec(spectrace.new(driver=name).text, names)
+    (driver,) = (x for n, x in names.items() if n.endswith("Driver") and n != "Driver")
+    DriverMethods(driver, TypedSpec(spectrace.bind(name)))
+    assert "NotImplementedError" in spectrace.drive(driver, saved=False).failure.text
+
+
+def test_the_outline_overwrites_nothing(tmp_path):
+    file = spectrace.new(driver="two_phase_commit", output=tmp_path / "test_commit.py").file
+    with pytest.raises(spectrace.UsageError, match="is there already"):
+        spectrace.new(driver="two_phase_commit", output=file)
