@@ -93,6 +93,13 @@ def command(
     html: options.Html = None,
     brief: options.Brief = False,
     json: options.Json = False,
+    isolation: Annotated[
+        str | None,
+        Option(
+            metavar="LEVEL",
+            help="Check transactions for serializable, snapshot-isolation or read-committed.",
+        ),
+    ] = None,
 ) -> int:
     """Is a history of clients linearizable?
 
@@ -111,5 +118,6 @@ def command(
         any_initial=any_initial,
         uncertainty=uncertainty,
         time_limit=seconds,
+        isolation=isolation,
     )
     return options.print_result(answer, json, html=html, brief=brief)

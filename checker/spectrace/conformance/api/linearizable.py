@@ -13,6 +13,7 @@ from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.base.errors import NoReplyError, UsageError
 from spectrace.conformance.api.history_objects import choose_objects, make_subhistories
 from spectrace.conformance.api.history_result import MAX_STATES, HistoryResult
+from spectrace.conformance.api.isolation import IsolationResult, check_isolation, parse_level
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.objects.clock import length_of
 from spectrace.conformance.objects.histories import read_history
@@ -23,6 +24,7 @@ from spectrace.core.typed.model import Model
 # configurations in the first search of each key, and the factor for each retry
 FIRST_SEARCH_STATES = 5_000
 RETRY_FACTOR = 10
+TOO_LATE = "time limit reached before the search started"
 
 
 @dataclass(frozen=True)
@@ -37,6 +39,7 @@ class LinearizableOptions:
     initial: InitialValues
     uncertainty: float  # the maximum clock skew, in seconds
     time_limit: float | None  # in seconds
+    isolation: str | None = None  # a weaker level than strict serializability
 
 
 @arguments.validate_arguments
@@ -51,7 +54,8 @@ def linearizable(
     any_initial: bool = False,
     uncertainty: float | str = 0.0,
     time_limit: float | None = None,
-) -> HistoryResult:
+    isolation: str | None = None,
+) -> HistoryResult | IsolationResult:
     """Is a history of clients linearizable?
 
         assert spectrace.linearizable("history.ndjson", "register", initial=0).verdict == "accept"
@@ -67,6 +71,8 @@ def linearizable(
         any_initial: keys without an initial value may hold anything.
         uncertainty: the maximum clock skew, in seconds or as "5ms".
         time_limit: in seconds.
+        isolation: check transactions for "serializable", "snapshot-isolation" or "read-committed"
+            instead of strict serializability.
 
     Raises UsageError for a history that cannot be read, whatever `bind` raises, and NoReplyError
     if the time limit is reached before the search starts.
@@ -81,11 +87,14 @@ def linearizable(
         max_states=max_states,
         initial=InitialValues.of_json(initial, any_initial),
         uncertainty=_parse_uncertainty(uncertainty),
+        isolation=parse_level(isolation),
     )
+    if options.isolation and (object or instance or whole):
+        raise UsageError("--isolation takes neither --object, --instance nor --whole")
     return _check_history(options)
 
 
-def _check_history(options: LinearizableOptions) -> HistoryResult:
+def _check_history(options: LinearizableOptions) -> HistoryResult | IsolationResult:
     started = time.perf_counter()
     deadline = None if options.time_limit is None else started + options.time_limit
     initial = options.initial
@@ -94,13 +103,19 @@ def _check_history(options: LinearizableOptions) -> HistoryResult:
         with enforce_deadline(deadline):
             logs = [Log(name) for name in options.histories]
             history = read_history(logs, options.whole, options.uncertainty, initial.values)
+    except TimeLimitExceeded:
+        raise NoReplyError(TOO_LATE) from None
+    if options.isolation:
+        return check_isolation(history, options.isolation, initial, started, deadline)
+    try:
+        with enforce_deadline(deadline):
             objects = choose_objects(
                 history.operations, options.object, options.instance, options.whole, initial
             )
             for obj, groups in objects:
                 parts |= make_subhistories(obj, groups, initial)
     except TimeLimitExceeded:
-        raise NoReplyError("time limit reached before the search started") from None
+        raise NoReplyError(TOO_LATE) from None
     results = {key: LinearizationResult("inconclusive", 0) for key in parts}
     with suppress(TimeLimitExceeded), enforce_deadline(deadline):
         _search(parts, options.max_states or arguments.MAX_COUNT, results)

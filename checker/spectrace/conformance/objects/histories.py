@@ -120,6 +120,7 @@ class History:
     unread: tuple[str, ...] = ()  # fields that could be keys, if no operation has one
     order_lost: bool = False  # only the uncertainty of the clocks makes all operations overlap
     warnings: list[str] = field(default_factory=list)
+    aborted: list[ClientOperation] = field(default_factory=list)  # those that `failed` counts
 
     @property
     def unknown(self) -> int:
@@ -177,7 +178,7 @@ def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequenc
             f"{shapes}. The first one has {fields or 'no fields'}",
         )
     if not whole:
-        _split_keys(history.operations)
+        _split_keys(history.operations, history.aborted)
     if all(operation.key is None for operation in history.operations):
         history.unread = tuple(find_unread_keys([x.data for x in lines]))
     return history
@@ -562,7 +563,8 @@ def _rank_times(history: History, spans: list[TimedOperation], margin: int) -> N
 
     `margin`: the ticks by which the interval of each operation is widened at both ends.
     """
-    history.failed = sum(span.operation.failed for span in spans)
+    history.aborted = [span.operation for span in spans if span.operation.failed]
+    history.failed = len(history.aborted)
     spans = [span for span in spans if not span.operation.failed]
     ends = [span.end for span in spans if span.end is not None]
     history.order_lost = (
@@ -677,7 +679,7 @@ def _read_success_flags(spans: list[TimedOperation]) -> None:
 # ── keys ──
 
 
-def _split_keys(operations: list[ClientOperation]) -> None:
+def _split_keys(operations: list[ClientOperation], aborted: list[ClientOperation]) -> None:
     """Splits [key, value] if all arguments are such pairs (Jepsen's independent keys)."""
     if any(map(_is_transaction, operations)) or are_transactions(operations):
         return
@@ -688,7 +690,7 @@ def _split_keys(operations: list[ClientOperation]) -> None:
         _is_key(op.given[0]) and _is_pair(op.given[1]) for op in operations
     ):
         return  # [old, new], and not [key, [old, new]]
-    for operation in operations:
+    for operation in [*operations, *(op for op in aborted if _is_pair(op.given))]:
         operation.key, operation.given = operation.given
         if _is_pair(operation.answer) and operation.answer[0] == operation.key:
             operation.answer = operation.answer[1]

@@ -237,7 +237,7 @@ class StoreObject:
         return self.classes[c]
 
     def _call(self, operation: ClientOperation) -> StoreCall:
-        txn = _transaction_of(operation)
+        txn = transaction_of(operation)
         if txn is None:
             raise UsageError(
                 f"{operation.at.place}: `{operation.f}` of {_text(operation.given)} "
@@ -445,11 +445,11 @@ def _without_reads(t: Txn) -> list[tuple[str, Any, Any]]:
 
 
 def _kinds(operation: ClientOperation) -> list[str]:
-    txn = _transaction_of(operation)
+    txn = transaction_of(operation)
     return [k for k, _, _ in txn.steps] if txn else []
 
 
-def _transaction_of(operation: ClientOperation) -> Txn | None:
+def transaction_of(operation: ClientOperation) -> Txn | None:
     match kind(operation.f):
         case "txn":
             return from_micro_operations(operation.given) or transaction("txn", operation.given)

@@ -1,0 +1,250 @@
+"""`linearizable --isolation`: its result as text, JSON and a diagram."""
+
+from __future__ import annotations
+
+import re
+import time
+from collections import Counter
+from typing import TYPE_CHECKING, Any
+
+from spectrace.base.arguments import suggest_name
+from spectrace.base.command_result import CommandResult
+from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
+from spectrace.base.errors import UsageError
+from spectrace.conformance.api.text import count_of, indent, section, truncate
+from spectrace.conformance.isolation.anomalies import (
+    LEVELS,
+    READ_COMMITTED,
+    SERIALIZABLE,
+    SNAPSHOT_ISOLATION,
+    Anomaly,
+    Dependency,
+)
+from spectrace.conformance.isolation.check import find_anomaly
+from spectrace.conformance.isolation.orders import TooManyOrders
+from spectrace.conformance.isolation.transactions import Transaction, key_text, read_transactions
+from spectrace.conformance.objects.histories import History
+from spectrace.conformance.objects.initial_values import InitialValues
+
+if TYPE_CHECKING:
+    from spectrace.report.diagrams.diagram import Diagram
+
+STRICT = "strict-serializable"
+SPELLINGS = {
+    "serializability": SERIALIZABLE,
+    "serialisable": SERIALIZABLE,
+    "snapshot": SNAPSHOT_ISOLATION,
+    "si": SNAPSHOT_ISOLATION,
+    "rc": READ_COMMITTED,
+    "strict-serializability": STRICT,
+}
+TITLES = {
+    READ_COMMITTED: "read committed",
+    SNAPSHOT_ISOLATION: "snapshot isolation",
+    SERIALIZABLE: "serializability",
+}
+REASONS = {
+    "ww": "{after} wrote {key} after {before} did",
+    "wr": "{after} read what {before} wrote to {key}",
+    "rw": "{before} read {key} without the write of {after}",
+}
+OPEN_ORDER = "* No read shows the order of these writes, but every other order also gives a cycle."
+
+
+def parse_level(text: str | None) -> str | None:
+    """The isolation level; None for strict serializability. Raises UsageError."""
+    name = re.sub(r"[\s_]+", "-", (text or STRICT).strip().lower())
+    name = SPELLINGS.get(name, name)
+    if name not in (*LEVELS, STRICT):
+        hint = suggest_name(name, (*LEVELS, STRICT)) or f"there are {', '.join(LEVELS)}, {STRICT}"
+        raise UsageError(f"`{text}` is not an isolation level", hint)
+    return None if name == STRICT else name
+
+
+class IsolationResult(CommandResult):
+    """The result of `linearizable` with an isolation level.
+
+    Attributes:
+        verdict: "accept", "reject", or "inconclusive" (a limit was reached, or nothing was read).
+        isolation: the level that was checked.
+        anomaly: why the history is rejected, if it is.
+        reason: why the result is inconclusive, if it is.
+    """
+
+    def __init__(self, history: History, transactions: list[Transaction], isolation: str) -> None:
+        self.verdict = "accept"
+        self.history = history
+        self.isolation = isolation
+        self.outcomes = Counter(transaction.status for transaction in transactions)
+        self.anomaly: Anomaly | None = None
+        self.reason: str | None = None
+        self.seconds = 0.0
+
+    def _names(self) -> dict[Transaction, str]:
+        transactions = dict.fromkeys(self.anomaly.transactions if self.anomaly else ())
+        return {transaction: f"T{i}" for i, transaction in enumerate(transactions, 1)}
+
+    def _claim(self) -> str:
+        title = TITLES[self.isolation]
+        if self.anomaly:
+            what = f"{self.anomaly.description} ({self.anomaly.name})"
+            return f"{self.history.name} violates {title}: {what}"
+        if self.reason:
+            return f"{self.history.name}, {title}: {self.reason}"
+        return f"{self.history.name} satisfies {title}"
+
+    def _facts(self) -> list[str]:
+        counts = self.outcomes
+        facts = [
+            f"{count_of(counts.total(), 'transaction')}: {counts['ok']:,} committed, "
+            f"{counts['fail']:,} aborted, {counts['info']:,} unknown; {self.seconds:.2f} s"
+        ]
+        is_certain = self.anomaly and not any(edge.is_inferred for edge in self.anomaly.cycle)
+        if self.anomaly and is_certain and self.anomaly.level != self.isolation:
+            facts.append(f"{TITLES[self.anomaly.level]} forbids this, too")
+        if self.anomaly and self.anomaly.name == "garbage-read":
+            facts.append("if a register began with this value, give --initial or --any-initial")
+        return facts + [f"warning: {warning}" for warning in self.history.warnings]
+
+    def _describe(self, edge: Dependency) -> str:
+        names = self._names()
+        key = key_text(edge.key)
+        return REASONS[edge.kind].format(
+            before=names[edge.before], after=names[edge.after], key=key
+        )
+
+    def _explanation(self) -> list[str]:
+        anomaly = self.anomaly
+        assert anomaly is not None
+        names = self._names()
+        if not anomaly.cycle:
+            first, last = (names[anomaly.transactions[i]] for i in (0, -1))
+            return [anomaly.explanation.format(first, last, *anomaly.details)]
+        lines = []
+        for edge in anomaly.cycle:
+            arrow = f"{names[edge.before]} -{edge.kind}-> {names[edge.after]}"
+            lines.append(f"{arrow}  {self._describe(edge)}{' *' if edge.is_inferred else ''}")
+        if any(edge.is_inferred for edge in anomaly.cycle):
+            lines.append(OPEN_ORDER)
+        return lines
+
+    def lines(self) -> list[str]:
+        lines = [f"{self.verdict.upper()}  {self._claim()}", *indent(self._facts())]
+        if self.anomaly:
+            rows = []
+            for transaction, name in self._names().items():
+                outcome = {"ok": "", "fail": ", aborted", "info": ", outcome unknown"}
+                rows.append(f"{name}  {transaction.place}{outcome[transaction.status]}")
+                rows += [f"      {access}" for access in transaction.accesses]
+            heading = "why:"
+            if self.anomaly.cycle:
+                heading = "shortest cycle:" if self.anomaly.is_shortest else "a short cycle:"
+            lines += section(heading, indent(self._explanation()))
+            lines += section("transactions:", indent(rows))
+        return [truncate(line) for line in lines]
+
+    def data(self) -> dict[str, Any]:
+        return {
+            "history": self.history.name,
+            "isolation": self.isolation,
+            "verdict": self.verdict,
+            "reason": self.reason,
+            "committed": self.outcomes["ok"],
+            "aborted": self.outcomes["fail"],
+            "unknown": self.outcomes["info"],
+            "seconds": round(self.seconds, 3),
+            "warnings": self.history.warnings,
+            "anomaly": self.anomaly and self._anomaly_data(self.anomaly),
+        }
+
+    def _anomaly_data(self, anomaly: Anomaly) -> dict[str, Any]:
+        names = self._names()
+        return {
+            "name": anomaly.name,
+            "description": anomaly.description,
+            "explanation": self._explanation(),
+            "transactions": [
+                {
+                    "name": name,
+                    "place": t.place,
+                    "status": t.status,
+                    "value": [*map(list, t.accesses)],
+                }
+                for t, name in names.items()
+            ],
+            "cycle": [
+                {
+                    "from": names[e.before],
+                    "to": names[e.after],
+                    "kind": e.kind,
+                    "key": e.key,
+                    "inferred": e.is_inferred,
+                }
+                for e in anomaly.cycle
+            ],
+        }
+
+    def pictured(self) -> bool:
+        return self.anomaly is not None
+
+    def draw(self, form: str = "html") -> str:
+        from spectrace.report.diagrams.formats import render_diagram
+
+        return render_diagram(self._diagram(), form)
+
+    def _diagram(self) -> Diagram:
+        """A lane for each transaction, and an arrow for each dependency of the cycle."""
+        from spectrace.report.diagrams.diagram import Diagram, DrawnStep, mark_failure
+        from spectrace.report.trace.events import TakenMessage, TraceEvent
+
+        if self.anomaly is None:
+            return Diagram(self.history.name, self._claim(), False, self._facts())
+        names = self._names()
+        cycle = self.anomaly.cycle
+        steps = []
+        for i, transaction in enumerate([*names, *(edge.after for edge in cycle[-1:])]):
+            name = names[transaction]
+            arrow = None
+            if cycle and i:
+                edge = cycle[i - 1]
+                arrow = TakenMessage(
+                    f"{edge.kind} {key_text(edge.key)}", names[edge.before], name, i
+                )
+            label = f"{name}: {', '.join(map(str, transaction.accesses))}"
+            if i == len(names):
+                label = f"{name} again: it would have to come before itself"
+            event = TraceEvent(name, "action", arrow.text if arrow else name, arrow)
+            steps.append(DrawnStep(label, event))
+        return Diagram(
+            self.history.name,
+            self._claim(),
+            True,
+            self._facts(),
+            processes=list(names.values()),
+            steps=mark_failure(steps),
+            why=self._explanation(),
+            begin="the cycle" if cycle else "the transactions",
+        )
+
+
+def check_isolation(
+    history: History, level: str, initial: InitialValues, started: float, deadline: float | None
+) -> IsolationResult:
+    """Checks a history that has been read. Raises UsageError."""
+    transactions = read_transactions(history)
+    result = IsolationResult(history, transactions, level)
+    try:
+        with enforce_deadline(deadline):
+            result.anomaly = find_anomaly(transactions, level, initial, deadline)
+    except TimeLimitExceeded:
+        result.reason = "time limit reached"
+    except TooManyOrders as limit:
+        result.reason = str(limit)
+    if not any(access.kind == "r" for t in transactions for access in t.accesses):
+        result.reason = "no committed transaction reads anything"
+    if result.anomaly:
+        result.verdict = "reject"
+    elif result.reason:
+        result.verdict = "inconclusive"
+    result.seconds = time.perf_counter() - started
+    return result

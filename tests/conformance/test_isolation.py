@@ -1,0 +1,175 @@
+"""`linearizable --isolation`."""
+
+import json
+import random
+import re
+from collections import Counter
+
+import pytest
+
+import spectrace
+from spectrace.cli import run
+from spectrace.conformance.isolation import orders
+from spectrace.conformance.isolation.anomalies import LEVELS
+
+from .isolation_histories import draw_history, satisfies, simulate_snapshots, write_history
+
+
+def parse(text):
+    """`ax1 rx12 | wy1 rx_ !` is two transactions; the second one aborts."""
+    transactions = []
+    for part in text.split("|"):
+        steps = []
+        for kind, key, value in re.findall(r"([arw])([a-z])(\d*|_)(?= |$)", part.strip()):
+            if kind == "r" and " a" in f" {text}":
+                steps.append(["r", key, [int(digit) for digit in value]])
+            else:
+                steps.append(
+                    [{"a": "append"}.get(kind, kind), key, None if value == "_" else int(value)]
+                )
+        transactions.append(("fail" if "!" in part else "info" if "?" in part else "ok", steps))
+    return transactions
+
+
+ANOMALIES = [  # the history, the anomaly, the weakest level that forbids it, and the length of the cycle
+    ("ax1 ay1 | ax2 ay2 | rx12 ry21", "G0", "write cycle", 0, 2),
+    ("ax1 ! | rx1", "G1a", "aborted read", 0, 0),
+    ("wx1 wx2 | rx1", "G1b", "intermediate read", 0, 0),
+    ("wx1 ry1 | wy1 rx1", "G1c", "circular information flow", 0, 2),
+    ("rx1 wx1", "future-read", "read of a later write", 0, 0),
+    ("wx1 | rx2", "garbage-read", "read of an unwritten value", 0, 0),
+    ("wx1 rx_", "internal", "a transaction misses its own write", 0, 0),
+    ("ax1 | ax2 | rx12 | rx2", "incompatible-order", "diverging lists", 0, 0),
+    ("ax1 | rx11", "duplicate-elements", "repeated item", 0, 0),
+    ("wx1 | rx_ rx1", "internal", "non-repeatable read", 1, 0),
+    ("rx_ wx1 | rx_ wx2", "G-single", "lost update", 1, 2),
+    ("ax1 ay1 ? | rx1 ry", "G-single", "read skew", 1, 2),
+    ("ax1 | ay1 | rx1 ry | ry1 rx", "G-nonadjacent", "long fork", 1, 4),
+    ("rx_ ry_ wx1 | rx_ ry_ wy1", "G2-item", "write skew", 2, 2),
+    ("rx_ ry_ wx1 | ry_ wy1 | rx_ ry1", "G2-item", "read-only anomaly", 2, 3),
+    ("ax1 ry | ay1 rz | az1 rt | at1 rx | au1 rv | av1 ru", "G2-item", "write skew", 2, 2),
+]
+
+
+@pytest.mark.parametrize(("text", "name", "description", "weakest", "length"), ANOMALIES)
+def test_an_anomaly_is_named_from_its_level_on(text, name, description, weakest, length, tmp_path):
+    path = write_history(tmp_path / "h.ndjson", parse(text))
+    for index, level in enumerate(LEVELS):
+        result = spectrace.linearizable(path, isolation=level)
+        assert result.verdict == ("accept" if index < weakest else "reject")
+        if index >= weakest:
+            anomaly = result.data()["anomaly"]
+            assert (anomaly["name"], anomaly["description"], len(anomaly["cycle"])) == (
+                name,
+                description,
+                length,
+            )
+            assert description in result.lines()[0] and description in result.html()
+
+
+def compare_with_brute_force(seeds, size, path):
+    seen = Counter()
+    for seed in seeds:
+        rng = random.Random(seed)
+        kind = rng.choice(["w", "append"])
+        transactions = draw_history(
+            rng, rng.randint(2, size), kind, kind == "w" and rng.random() < 0.3
+        )
+        write_history(path, transactions)
+        verdicts = []
+        for level in LEVELS:
+            result = spectrace.linearizable(path, isolation=level)
+            assert (result.verdict != "reject") == satisfies(transactions, level), (
+                seed,
+                level,
+                transactions,
+                str(result),
+            )
+            cycle = result.anomaly.cycle if result.anomaly else []
+            assert all(
+                edge.after is cycle[(i + 1) % len(cycle)].before for i, edge in enumerate(cycle)
+            )
+            verdicts.append(result.verdict)
+        seen[kind, verdicts.count("reject")] += 1
+    return seen
+
+
+def test_it_agrees_with_brute_force(tmp_path):
+    seen = compare_with_brute_force(range(150), 4, tmp_path / "h.ndjson")
+    assert {count for _, count in seen} == {0, 1, 2, 3}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("prunes", [True, False])
+def test_it_agrees_with_brute_force_on_larger_histories(prunes, tmp_path, monkeypatch):
+    if not prunes:  # so that Z3 decides
+        monkeypatch.setattr(orders._Part, "_rule_out", lambda self, pairs, order: pairs)
+    assert len(compare_with_brute_force(range(1000, 1300), 6, tmp_path / "h.ndjson")) >= 6
+
+
+def test_the_solver_decides_what_no_single_order_of_two_writes_does(tmp_path, monkeypatch):
+    answers = []
+    has_solution = orders._Part._has_solution
+    monkeypatch.setattr(orders._Part, "_rule_out", lambda self, pairs, order: pairs)
+    monkeypatch.setattr(
+        orders._Part, "_has_solution", lambda *a: answers.append(has_solution(*a)) or answers[-1]
+    )
+    for text in (
+        "wx1 wy1 | wx2 wy2 | rx1 ry2",
+        "wx1 wy1 | wx2 | rx2 ry1 | rx1 wz1 | rz1 ry1",
+        "wx1 | wx2 wy1 | ry1 rx1",
+    ):
+        path = write_history(tmp_path / "h.ndjson", parse(text))
+        result = spectrace.linearizable(path, isolation="serializable")
+        assert (result.verdict == "accept") == satisfies(parse(text), "serializable")
+    assert set(answers) == {True, False}
+
+
+@pytest.mark.parametrize("kind", ["append", "w"])
+def test_a_store_with_snapshots_has_snapshot_isolation_and_is_not_serializable(kind, tmp_path):
+    path = tmp_path / "h.ndjson"
+    path.write_text(
+        "".join(
+            json.dumps(event) + "\n" for event in simulate_snapshots(random.Random(1), 600, kind)
+        )
+    )
+    assert spectrace.linearizable(path, isolation="snapshot isolation").verdict == "accept"
+    assert spectrace.linearizable(path, isolation="serializable").anomaly.name == "G2-item"
+
+
+def test_real_time_does_not_count(tmp_path):
+    path = tmp_path / "h.ndjson"
+    rows = [{"op": "put", "key": "x", "value": 1}, {"op": "get", "key": "x", "result": None}]
+    path.write_text(
+        "".join(
+            json.dumps({**row, "start": 2 * i, "end": 2 * i + 1}) + "\n"
+            for i, row in enumerate(rows)
+        )
+    )
+    assert spectrace.linearizable(path, isolation="strict-serializable").verdict == "reject"
+    assert spectrace.linearizable(path, isolation="serializable").verdict == "accept"
+
+
+def test_initial_values(tmp_path):
+    path = write_history(tmp_path / "h.ndjson", parse("rx7 wx1 | rx1"))
+    verdicts = [
+        spectrace.linearizable(path, isolation="serializable", **options).verdict
+        for options in ({}, {"initial": 7}, {"initial": {"x": 8}}, {"any_initial": True})
+    ]
+    assert verdicts == ["reject", "accept", "reject", "accept"]
+
+
+@pytest.mark.parametrize(
+    ("text", "level", "code", "message"),
+    [
+        ("ax1 | ax1 | rx1", "serializable", 1, "1 is appended to x again"),
+        ("ax1 | wx1", "serializable", 1, "x is both written and appended to"),
+        ("ax1", "snapshot-isolatoin", 1, "did you mean `snapshot-isolation`?"),
+        ("ax1 | rx1 ?", "serializable", 20, "no committed transaction reads anything"),
+        ("ax1 ry | ay1 rx", "serializable", 14, "T1 -rw-> T2  T1 read y without the write of T2"),
+    ],
+)
+def test_the_command(text, level, code, message, tmp_path, capsys):
+    path = write_history(tmp_path / "h.ndjson", parse(text))
+    assert run(["linearizable", str(path), "--isolation", level]) == code
+    assert message in "".join(capsys.readouterr())
