@@ -50,6 +50,7 @@ nav:
           - how-to/validate.md
           - how-to/extract.md
           - how-to/linearizable.md
+          - how-to/isolation.md
           - how-to/real-systems.md
       - Run and measure:
           - how-to/run.md

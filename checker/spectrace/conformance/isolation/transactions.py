@@ -57,7 +57,7 @@ def hashable(value: Any) -> Any:
 def key_text(key: Any) -> str:
     if key is None:
         return "the value"
-    return key if isinstance(key, str) and key.isidentifier() else value_text(key)
+    return key if isinstance(key, str) and key.isidentifier() else f"key {value_text(key)}"
 
 
 def abbreviate(value: Any) -> str:

@@ -225,8 +225,11 @@ def find_interval_fields(lines: list[LogLine]) -> tuple[str, str, str] | None:
 
     None if calls and responses have separate lines. Raises UsageError.
     """
+    present = set().union(*(line.data for line in lines))
     for names in (TIMES, [(a, b) for a in (*FIRST, *LAST, *STAMPS) for b in LENGTHS]):
         for a, b in names:
+            if a not in present or b not in present:
+                continue
             both = next((x for x in lines if a in x.data and b in x.data), None)
             if (
                 both is None
