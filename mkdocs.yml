@@ -41,6 +41,7 @@ nav:
           - how-to/explore.md
           - how-to/scenario.md
           - how-to/liveness.md
+          - how-to/tla.md
           - how-to/refine.md
           - how-to/prove.md
           - how-to/weaken.md
@@ -77,6 +78,7 @@ nav:
       - reference/commands.md
       - reference/library.md
       - reference/bindings.md
+      - reference/tla-input.md
       - reference/audit.md
       - reference/coverage.md
       - reference/protocols.md
