@@ -58,7 +58,8 @@ ASSUME ReplaceAllSubSeqs(<<0>>, <<1>>, <<1, 2, 1>>) = <<0, 2, 0>>
 
 \* BagsExt
 ASSUME BagAdd(<<1>>, 1) = <<2>> /\ BagRemove(<<2, 1>>, 2) = <<2>> /\ BagRemoveAll(<<2>>, 1) = <<>>
-ASSUME BagOfAll(LAMBDA n : 0, <<2, 1>>) = (0 :> 3) /\ SumBag(<<2, 3>>) = 8 /\ ProductBag(<<2, 3>>) = 8
+ASSUME BagOfAll(Big, <<2, 1, 1>>) = (FALSE :> 2) @@ (TRUE :> 2)
+ASSUME SumBag(<<2, 3>>) = 8 /\ ProductBag(<<2, 3>>) = 8
 
 \* Relation
 S == 1..3
@@ -111,7 +112,7 @@ ASSUME Svg(<<>>, <<>>).name = "svg" /\ NodeOfRingNetwork(0, 0, 10, 0, 4) = [x |-
 ASSUME PointOnLine([x |-> 0, y |-> 0], [x |-> 4, y |-> 6], 2) = [x |-> 2, y |-> 3]
 
 \* TLCExt and Randomization
-ASSUME AssertEq(1, 1) /\ ~AssertError("", 1) /\ TLCNoOp(1) = 1 /\ TLCCache(1, {}) = 1
+ASSUME AssertEq(1, 1) /\ ~AssertError("", 1) /\ TLCNoOp(1) = 1 /\ TLCCache(0 + 1, {}) = 1
 ASSUME TLCGetOrDefault(7, 1) = 1 /\ TLCGetAndSet(7, +, 2, 1) = 1 /\ TLCGet(7) = 3
 ASSUME ToString(TLCModelValue("m3")) = "m3" /\ TLCFP({1, 2}) = TLCFP(1..2)
 ASSUME LET R == RandomSubset(3, [1..30 -> BOOLEAN]) IN Cardinality(R) = 3

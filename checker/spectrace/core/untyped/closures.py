@@ -65,26 +65,37 @@ def once(code: Code) -> Code:
     return constant
 
 
-def memoize(names: frozenset[Term], code: Code) -> Code:
+def memoize(names: frozenset[Term], code: Code, is_required: bool = False) -> Code:
+    """`is_required`: without the memo, the time might be exponential."""
     read_key = itemgetter(*names)
     memo: dict[Any, Value] = {}
 
+    hits = 0
+    pause = 0  # the calls that still bypass a memo that has filled up without being of use
+
     def memoized(env: Environment) -> Value:
+        nonlocal hits, pause
+        if pause:
+            pause -= 1
+            return code(env)
         try:
             key = read_key(env)
             result = memo.get(key)
         except FAILURES:  # a name has no value yet, which the term may not need
             key = None
             result = None
-        if result is None:
-            result = code(env)
-            if key is not None:
-                if len(memo) >= _MEMO_SIZE:
-                    memo.clear()
-                memo[key] = result
+        if result is not None:
+            hits += 1
+            return result
+        result = code(env)
+        if len(memo) >= _MEMO_SIZE:
+            pause = 0 if hits or is_required else 10 * _MEMO_SIZE
+            hits = 0
+            memo.clear()
+        if key is not None:
+            memo[key] = result
         return result
 
-    memoized.memo = memo  # type: ignore[attr-defined]
     return memoized
 
 

@@ -9,9 +9,9 @@ term therefore remembers its results, by the values of its free names.
 
 from __future__ import annotations
 
+import operator
 from collections.abc import Callable
 from functools import partial
-from operator import itemgetter
 from typing import Any
 
 from spectrace.core.untyped import operators, sets
@@ -30,7 +30,7 @@ from spectrace.core.untyped.closures import (
 from spectrace.core.untyped.context import Context
 from spectrace.core.untyped.errors import EvaluationError
 from spectrace.core.untyped.library import find_implementation
-from spectrace.core.untyped.operands import as_set, as_truth, equal, settle
+from spectrace.core.untyped.operands import as_number, as_set, as_truth, equal, settle
 from spectrace.core.untyped.printing import show_briefly
 from spectrace.core.untyped.terms import BINDERS, LITERALS, NAMES, Kind, Term
 from spectrace.core.untyped.values import (
@@ -79,6 +79,14 @@ _STRICT: dict[Kind, Callable[..., Any]] = {
 }
 """The operators that are functions of the values of all their operands."""
 
+_COMPARISONS = {
+    "Naturals!<": operator.lt,
+    "Naturals!<=": operator.le,
+    "Naturals!>": operator.gt,
+    "Naturals!>=": operator.ge,
+}
+"""Guards are full of these, so they skip the library."""
+
 
 def literal_value(term: Term) -> Value:
     if term.kind is Kind.BOOLEAN:
@@ -116,6 +124,8 @@ class Expressions:
         if test is None:
             if term.kind in _FORMULAS:
                 test = self._remember(term, self._translate(term))
+            elif term.kind is Kind.BUILTIN and term.data in _COMPARISONS:
+                test = self._remember(term, self._compare_numbers(term))
             else:
                 test = strict(term, as_truth, [self.value(term)])
             self._tests[term] = test
@@ -147,7 +157,7 @@ class Expressions:
     def _translate(self, term: Term) -> Code:
         kind = term.kind
         if kind in NAMES:
-            return itemgetter(term)
+            return operator.itemgetter(term)
         if kind in LITERALS:
             literal = literal_value(term)
             return lambda env: literal
@@ -207,6 +217,22 @@ class Expressions:
     def _translate_equivalent(self, term: Term) -> Test:
         left, right = map(self.test, term.operands)
         return lambda env: left(env) == right(env)
+
+    def _compare_numbers(self, term: Term) -> Test:
+        left_code, right_code = map(self.value, term.operands)
+        compare = _COMPARISONS[term.data]
+
+        def test(env: Environment) -> Any:
+            try:
+                left = left_code(env)
+                right = right_code(env)
+                if type(left) is int and type(right) is int:
+                    return compare(left, right)
+                return compare(as_number(left), as_number(right))
+            except FAILURES as error:
+                raise locate(error, term) from None
+
+        return test
 
     def _translate_if(self, term: Term) -> Code:
         return self._conditional(term, self.value)
@@ -300,7 +326,12 @@ class Expressions:
         def build(base: Value, test: Callable[[Value], bool]) -> Value:
             if type(base) is frozenset or not is_set(base):
                 return frozenset([element for element in elements(base) if test(element)])
-            return sets.Filter(base, test)
+
+            def metered_test(element: Value) -> bool:
+                self.context.spend(1)
+                return test(element)
+
+            return sets.Filter(base, metered_test)
 
         return self._over_set(term, self.test(term.operands[1]), build)
 
@@ -378,6 +409,8 @@ class Expressions:
                 key = key_code(env)
                 if type(function) is Function and key in function:
                     return function[key]
+                if type(function) is tuple and type(key) is int and 0 < key <= len(function):
+                    return function[key - 1]
                 return operators.apply(function, key)
             except FAILURES as error:
                 raise locate(error, term) from None
@@ -424,12 +457,12 @@ class Expressions:
         body = self.item(term.operands[0])
 
         def make_operator(env: Environment) -> Callable[..., Value]:
-            def operator(*arguments: Value) -> Value:
+            def call(*arguments: Value) -> Value:
                 inner = env.copy()
                 inner.update(zip(names, arguments, strict=True))
                 return body(inner)
 
-            return operator
+            return call
 
         return lambda env: make_operator(env.copy())
 
@@ -479,8 +512,8 @@ class Expressions:
         is_applied = is_applied and _may_build_function(body)
         if (body, is_applied) not in self._bodies:
             code = self.applied(body) if is_applied else self.value(body)
-            if body.free and not body.has_effects and not hasattr(code, "memo"):
-                code = memoize(body.free, code)
+            if body.free and not body.has_effects:
+                code = memoize(body.free, code, is_required=True)
             self._bodies[body, is_applied] = code
         return self._bodies[body, is_applied]
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from functools import lru_cache
 from typing import Any
 
 from spectrace.core.untyped.values import (
@@ -18,6 +19,11 @@ _CACHE_SIZE = 200_000
 
 # TLC cannot compare values of two kinds, except that model values come first
 _MODEL_VALUE, _BOOLEAN, _NUMBER, _STRING, _FUNCTION, _SET, _INFINITE = range(7)
+
+
+@lru_cache(maxsize=64)
+def _position_keys(length: int) -> list[tuple[int, int]]:
+    return [(_NUMBER, position) for position in range(1, length + 1)]
 
 
 class Order:
@@ -58,10 +64,12 @@ class Order:
             return (_MODEL_VALUE, self.rank(value.name))
         if kind is Boolean:
             return (_BOOLEAN, value.truth)
-        if kind is tuple or kind is Function:
-            items = self.items(value)
-            keys = [self.key(key) for key, _ in items]
-            return (_FUNCTION, len(items), keys, [self.key(item) for _, item in items])
+        if kind is tuple:
+            return (_FUNCTION, len(value), _position_keys(len(value)), list(map(self.key, value)))
+        if kind is Function:
+            domain = frozenset(value)
+            items = [self.key(value[key]) for key in self.sort(domain)]
+            return (_FUNCTION, len(value), self.key(domain)[2], items)
         if kind is frozenset:
             return (_SET, len(value), sorted(map(self.key, value)))
         assert isinstance(value, LazySet | LazyFunction), value

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 import itertools
 import math
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import lru_cache
 
 from spectrace.core.untyped.operands import (
-    as_finite_set,
     as_number,
     as_set,
     equal,
@@ -24,12 +23,13 @@ from spectrace.core.untyped.values import (
     ModelValue,
     Value,
     is_set,
-    make_function,
 )
 
 Show = Callable[[Value], str]
 
 _LONGEST_LISTED_INTERVAL = 1024
+_LARGEST_LISTED_AT_ONCE = 20_000
+_LARGEST_KEPT = 200_000
 _LARGEST_EXPONENT = 256
 """Bounds of sizes need not be exact above this power of two."""
 
@@ -135,17 +135,32 @@ def _list_interval(low: int, high: int) -> frozenset[int]:
 class OrderedSet(LazySet):
     """A lazy set that can list its elements in order, one at a time."""
 
+    _ordered: tuple[Value, ...] | None = None
+
     def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
         """Its elements: in order, if `listing` gives those of its parts in order."""
         raise NotImplementedError
 
     def members(self) -> Iterable[Value]:
-        return self.generate(_members) if self._expanded is None else self._expanded
+        return self._expanded or self._ordered or self.generate(_members)
 
     def ordered(self, order: Order) -> Iterable[Value]:
-        if self.max_size() > _LONGEST_LISTED_INTERVAL:
-            return self.generate(lambda part: elements(part, order))
-        return order.sort(self.expand())
+        if self._ordered is not None:
+            return self._ordered
+        generated = self.generate(lambda part: elements(part, order))
+        if self.max_size() > _LARGEST_LISTED_AT_ONCE:
+            return self._keep_if_finished(generated)
+        self._ordered = tuple(generated)
+        return self._ordered
+
+    def _keep_if_finished(self, generated: Iterable[Value]) -> Iterator[Value]:
+        kept = []
+        for element in generated:
+            if len(kept) <= _LARGEST_KEPT:
+                kept.append(element)
+            yield element
+        if len(kept) <= _LARGEST_KEPT:
+            self._ordered = tuple(kept)
 
 
 class Interval(OrderedSet):
@@ -289,8 +304,10 @@ class FunctionSet(OrderedSet):
     def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
         keys = list(listing(self.domain))
         targets = list(listing(self.target)) if keys else []
-        for items in itertools.product(targets, repeat=len(keys)):
-            yield make_function(dict(zip(keys, items, strict=True)))
+        rows = itertools.product(targets, repeat=len(keys))
+        if self.domain == interval(1, len(keys)):
+            return rows
+        return (Function(zip(keys, row, strict=True)) for row in rows)
 
     def size(self) -> int:
         return self._count(cardinality)
@@ -389,7 +406,7 @@ class Union(LazySet):
         return all(map(is_finite, self.sets))
 
     def members(self) -> Iterable[Value]:
-        return dict.fromkeys(itertools.chain.from_iterable(map(as_finite_set, self.sets)))
+        return dict.fromkeys(itertools.chain.from_iterable(map(_members, self.sets)))
 
     def max_size(self) -> int:
         return sum(map(max_size, self.sets))
@@ -418,9 +435,9 @@ class Filter(OrderedSet):
         return filter(self.test, listing(self.base))
 
     def ordered(self, order: Order) -> Iterable[Value]:
-        if self._expanded is None:
-            self._expanded = self.collect(filter(self.test, elements(self.base, order)))
-        return order.sort(self._expanded)
+        if isinstance(self.base, OrderedSet):
+            return super().ordered(order)
+        return order.sort(self.expand())
 
     def max_size(self) -> int:
         return max_size(self.base) if self._expanded is None else len(self._expanded)

@@ -66,7 +66,7 @@ define("Sequences!Seq")(lambda base: sets.SequenceSet(as_set(base)))
 
 @define("Sequences!Len")
 def length(sequence: Value) -> int:
-    return len(sequence if type(sequence) is str else as_sequence(sequence))
+    return len(sequence if type(sequence) in (tuple, str) else as_sequence(sequence))
 
 
 @define("Sequences!\\o")
