@@ -28,6 +28,7 @@ ASSUME Cardinality([1..3 -> BOOLEAN]) = 8 /\ [{} -> {}] = {<<>>} /\ [{1} -> {}] 
 ASSUME [n \in 1..40 |-> n] \in [1..40 -> Nat] /\ <<1>> \notin [1..2 -> Nat]
 ASSUME [u |-> 1] \in [u : Nat] /\ [u |-> 1, w |-> 1] \notin [u : Nat] /\ [u : {1}] = {[u |-> 1]}
 ASSUME <<1, 2>> \in UNION {[1..n -> 1..100] : n \in {2}} /\ {SUBSET {1}} = {{{}, {1}}}
+ASSUME Nat = Nat /\ Nat # Int /\ Seq({1}) # Seq({2}) /\ ~IsFiniteSet([u : Nat])
 ASSUME IsFiniteSet(SUBSET {1}) /\ ~IsFiniteSet(Nat) /\ 1 \in Any
 
 \* Functions, records and sequences are one kind

@@ -64,6 +64,15 @@ def is_finite(collection: Value) -> bool:
     return type(collection) is frozenset or bool(as_set(collection).is_finite())
 
 
+def is_infinite(collection: Value) -> bool:
+    return type(collection) is not frozenset and bool(as_set(collection).is_infinite())
+
+
+def _is_nonempty(collection: Value) -> bool:
+    """False if that is unknown."""
+    return is_infinite(collection) or (is_finite(collection) and cardinality(collection) > 0)
+
+
 def cardinality(collection: Value) -> int:
     if type(collection) is frozenset:
         return len(collection)
@@ -194,6 +203,8 @@ class Interval(OrderedSet):
 class InfiniteSet(LazySet):
     """`Nat`, `Int`, `STRING` or `Any`."""
 
+    has_unique_form = True
+
     def __init__(self, name: str, kind: type | None, least: int | None = None) -> None:
         self.name = name
         self.kind = kind
@@ -210,6 +221,9 @@ class InfiniteSet(LazySet):
     def parts(self) -> object:
         return self.name
 
+    def is_infinite(self) -> bool:
+        return True
+
     def describe(self, show: Show) -> str:
         return self.name
 
@@ -222,6 +236,8 @@ ANY = InfiniteSet("Any", None)
 
 class SequenceSet(LazySet):
     """`Seq(base)`."""
+
+    has_unique_form = True
 
     def __init__(self, base: Value) -> None:
         self.base = base
@@ -240,12 +256,17 @@ class SequenceSet(LazySet):
     def parts(self) -> object:
         return self.base
 
+    def is_infinite(self) -> bool:
+        return _is_nonempty(self.base)
+
     def describe(self, show: Show) -> str:
         return f"Seq({show(self.base)})"
 
 
 class PowerSet(OrderedSet):
     """`SUBSET base`."""
+
+    has_unique_form = True
 
     def __init__(self, base: Value) -> None:
         self.base = as_set(base)
@@ -271,6 +292,9 @@ class PowerSet(OrderedSet):
 
     def parts(self) -> object:
         return self.base
+
+    def is_infinite(self) -> bool:
+        return is_infinite(self.base)
 
     def describe(self, show: Show) -> str:
         return f"SUBSET ({show(self.base)})"
@@ -322,6 +346,9 @@ class FunctionSet(OrderedSet):
     def parts(self) -> object:
         return self.domain, self.target
 
+    def is_infinite(self) -> bool:
+        return is_infinite(self.target) and _is_nonempty(self.domain)
+
     def describe(self, show: Show) -> str:
         return f"[{show(self.domain)} -> {show(self.target)}]"
 
@@ -355,6 +382,9 @@ class Product(OrderedSet):
 
     def parts(self) -> object:
         return self.factors
+
+    def is_infinite(self) -> bool:
+        return any(map(is_infinite, self.factors)) and all(map(_is_nonempty, self.factors))
 
     def describe(self, show: Show) -> str:
         return "(" + " \\X ".join(map(show, self.factors)) + ")"
@@ -414,6 +444,9 @@ class Union(LazySet):
     def parts(self) -> object:
         return self.sets
 
+    def is_infinite(self) -> bool:
+        return any(map(is_infinite, self.sets))
+
     def describe(self, show: Show) -> str:
         return "(" + " \\cup ".join(map(show, self.sets)) + ")"
 
@@ -455,6 +488,9 @@ class Difference(Filter):
 
     def parts(self) -> object:
         return self.base, self.removed
+
+    def is_infinite(self) -> bool:
+        return is_infinite(self.base) and is_finite(self.removed)
 
     def describe(self, show: Show) -> str:
         return f"({show(self.base)} \\ {show(self.removed)})"

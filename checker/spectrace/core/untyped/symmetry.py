@@ -45,10 +45,10 @@ class Canonicalizer:
     ) -> bool:
         """Does the permuted state come before `least`?"""
         order_key = self._evaluator.order.key
-        for value, other in zip(state, least, strict=True):
-            image = permute(value, permutation, renamed)
-            if image != other:
-                return bool(order_key(image) < order_key(other))
+        for index in self._evaluator.model.comparison_order or range(len(state)):
+            image = permute(state[index], permutation, renamed)
+            if image != least[index]:
+                return bool(order_key(image) < order_key(least[index]))
         return False
 
 

@@ -114,6 +114,8 @@ def make_function(mapping: Mapping[Value, Value]) -> Value:
 class LazySet:
     """A set that is given by its form, such as `Nat` or `[S -> T]`. See `sets.py`."""
 
+    has_unique_form: ClassVar[bool] = False
+    """Are two sets of this class different if their parts are?"""
     _expanded: frozenset[Value] | None = None
 
     def contains(self, value: Value) -> bool:
@@ -122,6 +124,10 @@ class LazySet:
     def is_finite(self) -> bool:
         """Can its elements be listed?"""
         raise NotImplementedError
+
+    def is_infinite(self) -> bool:
+        """Is it certainly infinite? `{n \\in Nat : P(n)}` is neither this nor finite."""
+        return False
 
     def members(self) -> Iterable[Value]:
         """The elements of a finite set, each once, in any order."""
@@ -167,14 +173,23 @@ class LazySet:
         return 0
 
     def __eq__(self, other: object) -> bool:
+        """Raises EvaluationError where the forms do not decide it."""
         if isinstance(other, frozenset):
-            return self.is_finite() and self.size() == len(other) and self.expand() == other
+            if self.is_infinite():
+                return False
+            self.require_finite()
+            return self.size() == len(other) and self.expand() == other
         if not isinstance(other, LazySet):
             return False
-        if self is other or (type(self) is type(other) and self.parts() == other.parts()):
-            return True
-        if not (self.is_finite() and other.is_finite()):
+        if type(self) is type(other):
+            if self.parts() == other.parts():
+                return True
+            if self.has_unique_form:
+                return False
+        if (self.is_infinite() and other.is_finite()) or (other.is_infinite() and self.is_finite()):
             return False
+        self.require_finite()
+        other.require_finite()
         return self.size() == other.size() and self.expand() == other.expand()
 
     def parts(self) -> object:
@@ -216,7 +231,7 @@ class LazyFunction:
         return hash(self.expand()) if self.is_finite() else 0
 
     def __eq__(self, other: object) -> bool:
-        return self is other or (self.is_finite() and self.expand() == other)
+        return self is other or (is_function(other) and self.expand() == other)
 
 
 def is_set(value: Value) -> bool:

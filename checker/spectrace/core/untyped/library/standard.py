@@ -59,7 +59,13 @@ def power(base: Value, exponent: Value) -> int:
     return within_range(base**exponent)
 
 
-define("FiniteSets!IsFiniteSet")(lambda collection: boolean(sets.is_finite(collection)))
+@define("FiniteSets!IsFiniteSet")
+def is_finite_set(collection: Value) -> Value:
+    if not (sets.is_finite(collection) or sets.is_infinite(collection)):
+        raise EvaluationError(f"cannot decide whether {describe(collection)} is finite")
+    return boolean(sets.is_finite(collection))
+
+
 define("FiniteSets!Cardinality")(lambda collection: within_range(sets.cardinality(collection)))
 define("Sequences!Seq")(lambda base: sets.SequenceSet(as_set(base)))
 
