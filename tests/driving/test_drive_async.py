@@ -54,6 +54,7 @@ single process Server
         saved += 1
 instance faulty: fault crash(Server) <= 1, fault loss <= 1, fault duplication <= 1
 """
+UNTIL_FOUND = {"steps": 20_000, "shrink": False}
 
 
 @pytest.fixture(scope="module")
@@ -66,7 +67,7 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 def drive(driver: type[Driver], spec: Path, members: dict[str, Any], **options: Any) -> Any:
     variant = type(driver.__name__, (driver,), members, spec=spec)
-    return spectrace.drive(variant, steps=500, saved=False, **options)
+    return spectrace.drive(variant, saved=False, **{"steps": 500, **options})
 
 
 class HandOverLock:
@@ -129,14 +130,14 @@ def test_the_lock_of_asyncio_is_accepted(folder: Path, settle: bool) -> None:
 def test_only_single_turns_show_a_race_of_cancellation(folder: Path) -> None:
     members = {"make_lock": HandOverLock}
     assert drive(Mutex, folder / "mutex.spec", members).verdict == "accept"
-    result = drive(Mutex, folder / "mutex.spec", members | {"settle": False}, shrink=False)
+    result = drive(Mutex, folder / "mutex.spec", members | {"settle": False}, **UNTIL_FOUND)
     assert "a wake-up is lost" in result.failure.text
 
 
 @pytest.mark.slow
 def test_a_timer_does_not_hide_a_lost_wake_up(folder: Path) -> None:
     members = {"make_lock": HandOverLock, "settle": False, "has_heartbeat": True}
-    result = drive(Mutex, folder / "mutex.spec", members, depth=12, shrink=False)
+    result = drive(Mutex, folder / "mutex.spec", members, **UNTIL_FOUND)
     assert "a wake-up is lost" in result.failure.text
 
 

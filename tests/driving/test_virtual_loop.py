@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import gc
 import random
 import selectors
 import signal
@@ -342,3 +343,24 @@ def test_generators_are_closed_after_a_behaviour(code: AsyncControls) -> None:
     with Runtime(None) as runtime, runtime.behaviour(code):
         assert runtime.evaluate(first) == 1
     assert events == ["closed"]
+
+
+def test_a_call_without_arguments_is_found_by_its_process(
+    code: AsyncControls, runtime: Runtime
+) -> None:
+    store = code.gated("load")
+    for process in "ab":
+        runtime.act_as(process)
+        runtime.step(store.load)
+    runtime.step(code.release, "load", "b")
+    assert [len(code.held("load", process)) for process in "ab"] == [1, 0]
+
+
+def test_an_error_in_a_forgotten_gather_is_raised(runtime: Runtime) -> None:
+    def start() -> None:
+        asyncio.gather(fail())
+
+    with pytest.raises(KeyError):
+        runtime.step(start)
+        gc.collect()
+        runtime.settle()

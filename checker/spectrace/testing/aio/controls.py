@@ -48,6 +48,18 @@ class Scheduler:
             f"the event loop is still busy after {max_turns:,} turns (the limit is `max_turns`)"
         )
 
+    def move_clock(self, seconds: float | None, max_turns: int) -> None:
+        """Runs the timers before the new time, but not yet those that are due then."""
+        loop = self.loop
+        self.settle(max_turns)
+        end = loop.next_timer() if seconds is None else loop.now + seconds
+        if end is None:
+            raise Mismatch("time passes until the next timer, but the code has set none")
+        while (when := loop.next_timer()) is not None and when < end:
+            loop.now = max(loop.now, when)
+            self.settle(max_turns)
+        loop.now = max(loop.now, end)
+
     def patch_time(self) -> None:
         if self._patched_time is None:
             self._patched_time = PatchedTime(self.loop, self._is_in_code)
@@ -91,9 +103,12 @@ class AsyncControls:
         """Lets the oldest call of a gated coroutine whose arguments begin with `args` go on.
 
         The call returns `result` or raises `error`. It is a failure if the code waits in no such
-        call. Returns the call, which has `args` and `kwargs`.
+        call. A call without arguments counts as having the process that made it as its argument.
+        Returns the call, which has `args` and `kwargs`.
         """
-        return self._scheduler.gates.release(name, args, result, error)
+        call = self._scheduler.gates.oldest(name, args)
+        call.release(result, error)
+        return call
 
     def held(self, name: str, /, *args: Any) -> list[HeldCall]:
         """The waiting calls of a gated coroutine whose arguments begin with `args`."""
@@ -145,17 +160,10 @@ class AsyncControls:
 
         In an `async def` method, use `await asyncio.sleep(seconds)` instead.
         """
-        loop = self._outside_loop("advance", "await asyncio.sleep(seconds)")
+        self._outside_loop("advance", "await asyncio.sleep(seconds)")
         if seconds is not None and not 0 <= seconds < float("inf"):
             raise DriverError(f"`self.advance` cannot move the clock by {seconds} seconds")
-        self._scheduler.settle(self.max_turns)
-        end = loop.next_timer() if seconds is None else loop.now + seconds
-        if end is None:
-            raise Mismatch("time passes until the next timer, but the code has set none")
-        while (when := loop.next_timer()) is not None and when < end:
-            loop.now = max(loop.now, when)
-            self._scheduler.settle(self.max_turns)
-        loop.now = max(loop.now, end)
+        self._scheduler.move_clock(seconds, self.max_turns)
         if self.settle:
             self._scheduler.settle(self.max_turns)
 

@@ -31,7 +31,20 @@ class HeldCall:
 
     def matches(self, name: str, first_args: tuple[Any, ...]) -> bool:
         values = (*self.args, *self.kwargs.values())
+        if not values and self.incarnation is not None:
+            values = (self.incarnation.process,)
         return self.name == name and values[: len(first_args)] == first_args
+
+    def release(
+        self, result: object = None, error: BaseException | type[BaseException] | None = None
+    ) -> None:
+        """Lets the call return `result`, or raise `error`."""
+        if result is not None and error is not None:
+            raise DriverError("`release` takes a result or an error, not both")
+        if error is None:
+            self.future.set_result(result)
+        else:
+            self.future.set_exception(error)
 
     def __str__(self) -> str:
         named = [f"{key}={value!r}" for key, value in self.kwargs.items()]
@@ -92,23 +105,11 @@ class Gates:
         self._calls = [call for call in self._calls if call.is_waiting]
         return [call for call in self._calls if call.matches(name, first_args)]
 
-    def release(
-        self,
-        name: str,
-        first_args: tuple[Any, ...],
-        result: object,
-        error: BaseException | type[BaseException] | None,
-    ) -> HeldCall:
-        if result is not None and error is not None:
-            raise DriverError("`self.release` takes a result or an error, not both")
+    def oldest(self, name: str, first_args: tuple[Any, ...]) -> HeldCall:
+        """Raises Mismatch if the code waits in no such call."""
         matching = self.held(name, first_args)
         if not matching:
             wanted = ", ".join(map(repr, first_args))
             waiting = ", ".join(map(str, self._calls)) or "no gated call"
             raise Mismatch(f"the code does not wait in {name}({wanted}); it waits in {waiting}")
-        call = matching[0]
-        if error is None:
-            call.future.set_result(result)
-        else:
-            call.future.set_exception(error)
-        return call
+        return matching[0]

@@ -12,9 +12,11 @@ from collections import deque
 from collections.abc import Callable, Hashable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from typing import Any, NoReturn
+from typing import Any, NoReturn, TypeVarTuple
 
 from spectrace.testing.errors import DriverError
+
+Ts = TypeVarTuple("Ts")
 
 # Timers that are closer together than this are due at once, so that 0.1 + 0.2 is not after 0.3.
 CLOCK_RESOLUTION = 1e-9
@@ -23,7 +25,8 @@ CLOCK_RESOLUTION = 1e-9
 class Incarnation:
     """A process between two crashes. Tasks and callbacks inherit it through their context."""
 
-    def __init__(self) -> None:
+    def __init__(self, process: Hashable) -> None:
+        self.process = process
         self.killed = False
 
 
@@ -109,18 +112,20 @@ class VirtualLoop(asyncio.BaseEventLoop):
         return task
 
     def call_exception_handler(self, context: dict[str, Any]) -> None:
-        """Keeps the errors of callbacks, even if the code has installed a handler.
+        """Keeps the errors that asyncio would log, even if the code has installed a handler.
 
-        Reports that come from the garbage collector are ignored, because their time is not
-        reproducible.
+        A plain future whose error nobody wanted is no failure, unlike a task or a `gather`.
         """
         error = context.get("exception")
-        if error is not None and "future" not in context:
+        is_plain_future = type(context.get("future")) is asyncio.Future
+        if error is None or is_plain_future:
+            return
+        if not isinstance(error, asyncio.CancelledError):
             self.errors.append(error)
 
     def incarnation(self, process: Hashable) -> Incarnation:
         if process not in self._incarnations:
-            self._incarnations[process] = Incarnation()
+            self._incarnations[process] = Incarnation(process)
         return self._incarnations[process]
 
     def kill(self, process: Hashable) -> None:
@@ -161,7 +166,7 @@ class VirtualLoop(asyncio.BaseEventLoop):
                 self._thread_id = None
                 sys.set_asyncgen_hooks(*hooks)
 
-    def run_in_executor(self, executor: Any, func: Callable[..., Any], *args: Any) -> Any:
+    def run_in_executor(self, executor: Any, func: Callable[[*Ts], Any], *args: *Ts) -> Any:
         """Calls the function in the next turn, because a thread would not be reproducible."""
         future = self.create_future()
 
@@ -179,7 +184,7 @@ class VirtualLoop(asyncio.BaseEventLoop):
         self.call_soon(call)
         return future
 
-    def add_signal_handler(self, sig: Any, callback: Any, *args: Any) -> None:
+    def add_signal_handler(self, sig: Any, callback: Callable[[*Ts], Any], *args: *Ts) -> None:
         """Does nothing: no signal reaches the code under test."""
 
     def remove_signal_handler(self, sig: Any) -> bool:
@@ -197,7 +202,8 @@ class VirtualLoop(asyncio.BaseEventLoop):
             "give it a stand-in such as `self.gated(...)`, or use `spectrace drive -- COMMAND`",
         )
 
-    add_reader = add_writer = getaddrinfo = getnameinfo = _refuse_io
+    add_reader = add_writer = _refuse_io  # type: ignore[assignment]
+    getaddrinfo = getnameinfo = _refuse_io
     create_connection = create_server = create_datagram_endpoint = _refuse_io
     create_unix_connection = create_unix_server = connect_accepted_socket = _refuse_io
     connect_read_pipe = connect_write_pipe = subprocess_exec = subprocess_shell = _refuse_io

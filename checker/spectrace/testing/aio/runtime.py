@@ -98,7 +98,7 @@ class Runtime:
 
     def fire_next_timer(self) -> None:
         """Moves the clock to the next timer, and runs the loop until it is at rest."""
-        self._watch(self._run_and_check, self._driver.advance)
+        self._watch(self._run_and_check, self._fire_next_timer)
 
     def _watch(self, function: Callable[..., T], *args: Any) -> T:
         watchdog = self._watchdog
@@ -147,7 +147,7 @@ class Runtime:
         self._raise_background_error()
         raise DriverError(
             f"`{coroutine.__name__}` waits for something that never happens",
-            "start what has to wait with `self.spawn(...)`",
+            "start what has to wait with `self.spawn(...)`; the driver does not wait for threads",
         )
 
     def _step(
@@ -189,10 +189,14 @@ class Runtime:
         for _ in range(self._driver.max_turns):
             if not _is_sleeping(task) or self._loop.next_timer() is None:
                 return
-            self._driver.advance()
+            self._fire_next_timer()
         raise Mismatch(
             "the step never stops sleeping; start an endless coroutine with `self.spawn(...)`"
         )
+
+    def _fire_next_timer(self) -> None:
+        self._scheduler.move_clock(None, self._driver.max_turns)
+        self._settle()
 
     def _settle(self) -> None:
         self._scheduler.settle(self._driver.max_turns)
@@ -204,8 +208,8 @@ class Runtime:
     def _raise_background_error(self) -> None:
         """Raises the first error that the code has not handled."""
         loop = self._loop
-        if loop.errors:
-            raise loop.errors.pop(0)
+        while loop.errors:
+            self._raise_unless_allowed(loop.errors.pop(0))
         # While callbacks are ready, one of them may be about to take the error of a task.
         if not loop.tasks or loop.has_ready:
             return
@@ -214,9 +218,11 @@ class Runtime:
             loop.tasks = [task for task in loop.tasks if not task.done()]
         for task in finished:
             if task._log_traceback:  # it has an exception that nobody has retrieved
-                error = task.exception()
-                if error is not None and not isinstance(error, self._driver.allowed_errors):
-                    raise error
+                self._raise_unless_allowed(task.exception())
+
+    def _raise_unless_allowed(self, error: BaseException | None) -> None:
+        if error is not None and not isinstance(error, tuple(self._driver.allowed_errors)):
+            raise error
 
     def _cancel_tasks(self) -> None:
         loop = self._loop
