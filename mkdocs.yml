@@ -75,6 +75,7 @@ nav:
       - reference/language.md
       - reference/expressions.md
       - reference/semantics.md
+      - reference/tla-evaluation.md
       - reference/commands.md
       - reference/library.md
       - reference/bindings.md
