@@ -48,6 +48,7 @@ nav:
           - how-to/long-runs.md
           - how-to/several-machines.md
       - Check an implementation:
+          - how-to/drive.md
           - how-to/validate.md
           - how-to/extract.md
           - how-to/linearizable.md
@@ -78,6 +79,7 @@ nav:
       - reference/tla-evaluation.md
       - reference/commands.md
       - reference/library.md
+      - reference/drivers.md
       - reference/bindings.md
       - reference/tla-input.md
       - reference/audit.md

@@ -272,7 +272,7 @@ def test_a_mistake_of_the_analysis_is_noticed() -> None:
     instance = bind(load("paxos"), "small")
     found, _ = build_reduction(instance)
     check(instance, found)
-    with pytest.raises(AssertionError, match="is not like"):
+    with pytest.raises(AssertionError, match="differs from"):
         check(instance, broken(found))
 
 
