@@ -27,6 +27,7 @@ KEYWORDS = {
     "-D": "sizes",
     "check --all": "every",
     "check --witness": "witnesses",
+    "drive --verbose": "echo",
     "explore --counterexample": "start",
     "explore --from": "start",
     "fmt --check": "write",

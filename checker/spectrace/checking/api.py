@@ -28,11 +28,11 @@ from spectrace.loading.tla_options import find_tla_options
 
 if TYPE_CHECKING:
     from spectrace.base.command_result import CommandResult
+    from spectrace.checking.state_space import StateGraphWithEdges
     from spectrace.core.typed.instance import Instance
     from spectrace.core.typed.model import Model
     from spectrace.engines.results import Limits, Progress, Result
     from spectrace.report.crosscheck import CrossCheck
-    from spectrace.report.diagrams.state_graph import StateGraph
     from spectrace.report.watch import WatchedExpressions
 
 
@@ -199,8 +199,8 @@ def graph(
     sizes: Mapping[str, int | bool | str] | None = None,
     *,
     every: bool = False,
-) -> StateGraph:
-    """The state graph of a small instance, which a notebook shows.
+) -> StateGraphWithEdges:
+    """The state graph of a small instance, which a notebook shows. It has `nodes` and `edges`.
 
         page = spectrace.graph("die_hard").html()
 
@@ -208,10 +208,10 @@ def graph(
     properties are merged. Raises what `bind` does, and UsageError if there are too many states to
     draw.
     """
+    from spectrace.checking.state_space import StateGraphWithEdges
     from spectrace.engines.results import Limits
-    from spectrace.report.diagrams.state_graph import StateGraph
 
-    return StateGraph(bind_within(spec, instance, sizes, Limits())[0], every)
+    return StateGraphWithEdges(bind_within(spec, instance, sizes, Limits())[0], every)
 
 
 @arguments.validate_arguments
