@@ -7,9 +7,20 @@ from functools import cache
 from itertools import takewhile
 from operator import attrgetter
 
-from spectrace.core.untyped.terms import BINDERS, LITERALS, NAMES, Kind, Term
+from spectrace.core.untyped.terms import (
+    BINDERS,
+    LITERALS,
+    NAMES,
+    TRUE,
+    Kind,
+    Term,
+    conjuncts,
+    make,
+    string,
+)
 
 MAX_KEYS = 7  # of a memo
+MAX_FIELD = 99  # the greatest position in a tuple to select by
 MAX_ENTRIES_AS_KEYS = 3  # a term that reads more entries of a variable has it whole as a key
 
 # Costs, in units of about one comparison.
@@ -36,7 +47,15 @@ _LAZY_FORMS = frozenset(
 )
 
 Paths = frozenset[Term]
-"""A path is a name, or a path that is applied to a path or a literal, such as `log[i].term`."""
+"""A path is a name; the domain of a path; a path that is applied to a path or a literal, such as
+`log[i].term`; or a selection from a path."""
+
+SELECTION = "selection"
+"""The operator of a term (set, field, value) for the elements whose field has that value.
+
+Such terms are never evaluated. They name the part of a set, often of messages, that a quantifier
+has to look at. That part changes more rarely than the set, so it is the better key for a memo.
+"""
 
 
 def operator_of(term: Term) -> Kind | str:
@@ -59,6 +78,7 @@ class Analysis:
         self.is_lazy = cache(self._is_lazy)
         self.cost = cache(self._cost)
         self.is_path = cache(self._is_path)
+        self.narrow = cache(self._narrow)
         self.reads = cache(self._reads)
         self.keys = cache(self._keys)
         self.has_ways = cache(self._has_ways)
@@ -100,10 +120,31 @@ class Analysis:
         return term.kind in (Kind.AND, Kind.ACTION) and any(map(self.has_ways, term.operands))
 
     def _is_path(self, term: Term) -> bool:
-        if term.kind is not Kind.APPLY:
-            return term.kind in NAMES
-        function, key = term.operands
-        return self.is_path(function) and (key.kind in LITERALS or self.is_path(key))
+        if term.kind in (Kind.APPLY, Kind.DOMAIN) or operator_of(term) == SELECTION:
+            return self.is_path(term.operands[0]) and all(map(self._is_index, term.operands[1:]))
+        return term.kind in NAMES
+
+    def _is_index(self, term: Term) -> bool:
+        return term.kind in LITERALS or self.is_path(term)
+
+    def _narrow(self, binder: Term) -> Term:
+        """The set of a binder, or a selection without the elements that cannot matter."""
+        elements, formula = binder.operands
+        name = binder.data
+        if binder.kind is Kind.FORALL:
+            formula = _premise(formula)
+        if binder.kind in (Kind.MAP, Kind.FUNCTION) or binder.has_effects:
+            return elements
+        for test in conjuncts(formula):
+            sides = test.operands if test.kind is Kind.EQUAL else ()
+            fields = [side for side in sides if _is_field_of(side, name)]
+            values = [side for side in sides if name not in side.free and self._is_index(side)]
+            if not fields or not values:
+                break
+            elements = make(
+                Kind.BUILTIN, elements, fields[0].operands[1], values[0], data=SELECTION
+            )
+        return elements
 
     def _reads(self, term: Term) -> Paths:
         """Paths whose values decide the value of a term."""
@@ -114,6 +155,10 @@ class Analysis:
         paths = [self.reads(operand) for operand in term.operands]
         if term.kind in BINDERS:
             paths[1] = _without_names(paths[1], {term.data})
+            if self.is_path(self.narrow(term)):
+                paths[0] = frozenset((self.narrow(term),))
+        elif term.kind is Kind.IN and self.is_path(term.operands[1]):
+            paths[1] = frozenset((_narrow_to_record(*term.operands),))
         elif term.kind in (Kind.LAMBDA, Kind.ENABLED):
             paths[0] = _without_names(paths[0], set(term.data))
         elif term.kind is Kind.CALL:
@@ -138,6 +183,31 @@ def are_parallel_tuples(left: Term, right: Term) -> bool:
     """Can these be compared part by part, without building them?"""
     is_tuple = left.kind is right.kind is Kind.TUPLE
     return is_tuple and len(left.operands) == len(right.operands)
+
+
+def _premise(formula: Term) -> Term:
+    """A formula is true if this is false."""
+    if formula.kind is Kind.IF and formula.operands[2] is TRUE:
+        return formula.operands[0]
+    if formula.kind is Kind.OR and formula.operands:
+        return _premise(formula.operands[0])
+    return formula.operands[0] if formula.kind is Kind.NOT else TRUE
+
+
+def _is_field_of(term: Term, name: Term) -> bool:
+    if term.kind is not Kind.APPLY or term.operands[0] is not name:
+        return False
+    key = term.operands[1]
+    return key.kind is Kind.STRING or (key.kind is Kind.NUMBER and 0 <= key.data <= MAX_FIELD)
+
+
+def _narrow_to_record(element: Term, elements: Term) -> Term:
+    """The part of a set in which to look for an element."""
+    if element.kind is Kind.RECORD:
+        for field, value in zip(element.data, element.operands, strict=True):
+            if value.kind in (Kind.STRING, Kind.MODEL_VALUE):
+                return make(Kind.BUILTIN, elements, string(field), value, data=SELECTION)
+    return elements
 
 
 def _without_names(paths: Paths, names: set[Term]) -> Paths:
@@ -174,6 +244,6 @@ def _merge_paths(paths: Paths) -> Paths:
         for group in groups:
             common = list(takewhile(lambda level: len(set(level)) == 1, zip(*group, strict=False)))
             merged.add(common[-1][0])
-            indices = (path.operands[1] for chain in group for path in chain[len(common) :])
-            merged.update(index for index in indices if index.free)
+            dropped = [path for chain in group for path in chain[len(common) :]]
+            merged.update(index for path in dropped for index in path.operands[1:] if index.free)
     return frozenset(merged)

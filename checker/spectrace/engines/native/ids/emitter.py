@@ -10,14 +10,19 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 
-from spectrace.core.untyped.terms import LITERALS, NAMES, Kind, Term, make
-from spectrace.engines.native.ids.analysis import is_constant, operator_of
+from spectrace.core.untyped.terms import NAMES, Kind, Term, make
+from spectrace.engines.native.ids.analysis import SELECTION, is_constant, operator_of
 from spectrace.engines.native.ids.units import Mode, Unit, Units, is_in_state
 from spectrace.engines.native.ids.writer import Operand, Writer
 from spectrace.engines.native.kernels import heap_fields as h
 
 MEMO_COST = 12  # from this cost on, looking a term up is likely to be faster than evaluating it
 KEY_COUNTS = (0, 1, 3, 7)  # there is a kernel for each
+_PEEKS: dict[Kind | str, str] = {
+    Kind.APPLY: "peek",
+    Kind.DOMAIN: "peek_domain",
+    SELECTION: "select",
+}
 
 Rule = Callable[["Emitter", Term], Operand]
 
@@ -44,6 +49,8 @@ class Emitter(Writer):
         self.units = units
         self.analysis = units.analysis
         self.unit = unit
+        self.written: set[Term] = set()
+        """The terms whose code is a part of this unit."""
         self._rules = rules
 
     # terms
@@ -58,11 +65,13 @@ class Emitter(Writer):
         return result
 
     def test(self, term: Term) -> Operand:
-        """The condition that a formula is true."""
-        if term.kind is Kind.BOOLEAN:
-            return int(term.data)
+        """The condition that a formula is true. That is a number if it is known already."""
+        known = self.units.encode_constant(term) if is_constant(term) else 0
+        if known in (h.FALSE, h.TRUE):
+            return int(known == h.TRUE)
         rule = self._rules.tests.get(operator_of(term))
         if rule and term not in self.known and not self._is_separate(term):
+            self.written.add(term)
             return rule(self, term)
         if rule:
             return self.compare("eq", self.value(term), h.TRUE)
@@ -71,6 +80,7 @@ class Emitter(Writer):
     def evaluate(self, term: Term) -> Operand:
         """Like `value`, but applies the operator here, whatever that costs."""
         operator = operator_of(term)
+        self.written.add(term)
         if term.kind in NAMES:
             return self._read(term)
         if operator in self._rules.tests:
@@ -94,11 +104,15 @@ class Emitter(Writer):
         return is_constant(term) or term.kind is Kind.ENABLED or self.deserves_unit(term)
 
     def deserves_unit(self, term: Term) -> bool:
-        """Is a term costly, and either used elsewhere or more often the same than this unit?"""
+        """Is a term costly, and either written before or more often the same than this unit?"""
         if self.analysis.cost(term) < MEMO_COST or term.kind is Kind.CALL:
             return False
         keys = self.analysis.keys(term)
-        return self.units.uses[term] > 1 or (keys is not None and keys != self.unit.keys)
+        if keys is not None and keys != self.unit.keys:
+            return True
+        # Its first use is written in place. More copies could make the code exponentially long.
+        is_first = self.units.homes.setdefault(term, self.unit) is self.unit
+        return not is_first or term in self.written
 
     def _ask_reference(self, term: Term) -> Operand:
         """Leaves an operator to the reference evaluator, but not its operands, if possible."""
@@ -126,12 +140,30 @@ class Emitter(Writer):
 
     def _peek(self, path: Term) -> Operand:
         """The value of a path, or 0 if it has none."""
-        if path in self.known or path.kind in NAMES or path.kind in LITERALS:
+        is_selection = operator_of(path) == SELECTION
+        if (
+            path in self.known
+            or path.kind in NAMES
+            or not (is_selection or self.analysis.is_path(path))
+        ):
             return self.value(path)
         alias = make(Kind.ACTION, path, data="peek")  # only a key that has the same free names
         if alias not in self.known:
-            self.known[alias] = self.call("peek", *map(self._peek, path.operands))
+            operands = [self._peek(operand) for operand in path.operands]
+            if is_selection:
+                operands.append(int(operator_of(path.operands[0]) == SELECTION))
+            self.known[alias] = self.call(_PEEKS[operator_of(path)], *operands)
         return self.known[alias]
+
+    def list_candidates(self, binder: Term) -> tuple[Operand, Operand]:
+        """The elements of a binder's set that can matter, and their number."""
+        elements = self.value(binder.operands[0])
+        size = self.call("count_elements", elements)
+        selection = self.analysis.narrow(binder)
+        if selection is binder.operands[0]:
+            return elements, size
+        elements = self.compute(f"and i64 {self._peek(selection)}, -2")
+        return elements, self.call("count_elements", elements)
 
     # names
 

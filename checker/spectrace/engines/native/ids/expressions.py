@@ -78,12 +78,12 @@ def list_set(code: Emitter, term: Term) -> tuple[Operand, Operand]:
 
 
 def _test_forall(code: Emitter, term: Term) -> Operand:
-    return code.for_all(term.data, *list_set(code, term.operands[0]), term.operands[1])
+    return code.for_all(term.data, *code.list_candidates(term), term.operands[1])
 
 
 def _find_witness(code: Emitter, term: Term) -> tuple[Operand, Operand, Operand]:
     """The set of a binder, the position of its first witness, and whether there is one."""
-    elements, size = list_set(code, term.operands[0])
+    elements, size = code.list_candidates(term)
     index = code.each(term.data, elements, size, lambda _: code.test(term.operands[1]))
     return elements, index, code.compare("slt", index, size)
 
@@ -113,7 +113,7 @@ def push_matches(
 
 
 def _evaluate_filter(code: Emitter, term: Term) -> Operand:
-    elements, size = list_set(code, term.operands[0])
+    elements, size = code.list_candidates(term)
     first = push_matches(code, term.data, elements, size, term.operands[1])
     return code.call("make_subset", first, elements)
 

@@ -39,23 +39,24 @@ def _negate(code: Emitter, term: Term) -> Operand:
 def _cardinality(code: Emitter, term: Term) -> Operand:
     elements = term.operands[0]
     if elements.kind is Kind.FILTER and code.units.uses[elements] == 1:
-        return _count_matches(code, elements.data, *elements.operands)
+        return _count_matches(code, elements)
     return code.to_id(list_set(code, elements)[1])
 
 
 def _quantify(code: Emitter, term: Term) -> Operand:
     elements, test = term.operands
-    return _count_matches(code, test.data[0], elements, test.operands[0])
+    return _count_matches(code, make(Kind.FILTER, elements, test.operands[0], data=test.data[0]))
 
 
-def _count_matches(code: Emitter, name: Term, elements: Term, formula: Term) -> Operand:
+def _count_matches(code: Emitter, matches: Term) -> Operand:
+    """The size of a FILTER."""
     total = code.cell(ZERO)
 
     def visit(_: str) -> None:
-        step = code.select(code.test(formula), ONE - ZERO, 0)
+        step = code.select(code.test(matches.operands[1]), ONE - ZERO, 0)
         code.store(total, code.compute(f"add i64 {code.load(total)}, {step}"))
 
-    code.each(name, *list_set(code, elements), visit)
+    code.each(matches.data, *code.list_candidates(matches), visit)
     return code.load(total)
 
 

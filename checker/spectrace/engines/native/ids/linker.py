@@ -33,6 +33,8 @@ RULES = Rules(
 BUSY_RUNS = 400_000
 LOOP_FACTOR = 8  # a run of a unit with a loop counts as this many
 MIN_LOOKUPS_PER_HIT = 8  # a memo with fewer hits than one in this many lookups is not worth it
+LARGE_MEMO = 1 << 22  # entries
+SMALL_MEMO = 1 << 12  # for a unit that takes less time than a read from main memory
 
 _DEFINITION = re.compile(r"^define i64 @(\w+)(\(.*?\)) nounwind \{$(.*?)^\}$", re.M | re.S)
 
@@ -43,6 +45,8 @@ class Linker:
     def __init__(self, units: Units, rules: Rules) -> None:
         self.functions = np.zeros(h.MAX_UNITS, np.int64)
         """The address of each unit's code."""
+        self.capacities = np.full(h.MAX_UNITS, LARGE_MEMO, np.int64)
+        """The most entries of each unit's memo."""
         self._units = units
         self._rules = rules
         self._engines: list[Any] = []  # they own the code
@@ -65,7 +69,7 @@ class Linker:
         records: the sums of the records of the units over all threads.
         """
         runs = records[:, h.RUNS].tolist()
-        hits = (records[:, h.HITS] + records[:, h.EARLIER_HITS]).tolist()
+        hits = records[:, h.HITS].tolist()
 
         def weigh(unit: Unit) -> int:
             return int(runs[unit.number] * (LOOP_FACTOR if unit.has_loop else 1))
@@ -94,6 +98,8 @@ class Linker:
             parts.append(code.finish(f"unit{unit.number}", _write_body(code, unit)))
             unit.has_loop = code.has_loop
             kernels |= code.kernels
+            is_quick = not code.has_loop and all(map(_is_quick, code.kernels))
+            self.capacities[unit.number] = SMALL_MEMO if is_quick else LARGE_MEMO
         definitions, declarations = _read_short_kernels() if inline else ({}, [])
         for kernel, arguments in kernels.items():
             parts.append(definitions.get(kernel) or _declare(kernel, arguments))
@@ -121,6 +127,11 @@ def _evaluate_alone(code: Emitter, term: Term) -> Operand:
     if term.kind is Kind.VARIABLE:
         return code.value(term)
     return code.recall(code.units.get(Mode.FORMULA, term))
+
+
+@cache
+def _is_quick(kernel: str) -> bool:
+    return kernel != "call" and ACCESS.defines(kernel)
 
 
 @cache

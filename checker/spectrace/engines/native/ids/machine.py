@@ -99,7 +99,9 @@ class Machine:
         self._linker = Linker(self.units, RULES.without(tuning.interpreted))
         self._constants = np.zeros(h.MAX_UNITS, np.int64)
         self._known_constants: dict[Term, int] = {}
-        self._variable_order = np.arange(len(model.variables), dtype=np.int64)
+        self._variable_order = np.array(
+            model.comparison_order or range(len(model.variables)), np.int64
+        )
         self._memo_bytes = min(MAX_MEMO_BYTES, memory // (MEMO_SHARE * threads))
         self._idle: list[Context] = []
         self._leases: weakref.WeakKeyDictionary[Partition, Context] = weakref.WeakKeyDictionary()
@@ -154,6 +156,7 @@ class Machine:
             unit = self.units.get(modes.get(field, Mode.FORMULA), term, goals.get(field))
             shared[field] = unit.number
         shared[h.FUNCTIONS] = address_of(self._linker.functions)
+        shared[h.CAPACITIES] = address_of(self._linker.capacities)
         shared[h.CONSTANTS] = address_of(self._constants)
         shared[h.VARIABLES] = len(variables)
         shared[h.STATE_WORDS] = self.state_words

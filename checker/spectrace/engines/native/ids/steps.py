@@ -103,13 +103,17 @@ def _share(code: Emitter, rest: Conjuncts) -> Conjuncts:
 
 
 def _solve_elsewhere(code: Emitter, todo: Conjuncts, goal: Goal) -> None:
-    code.recall(code.units.get(Mode.STEPS, make(Kind.AND, *todo), goal))
+    code.call("enter", code.units.get(Mode.STEPS, make(Kind.AND, *todo), goal).number)
 
 
 def _solve_guard(code: Emitter, guard: Term, rest: Conjuncts, goal: Goal, guards: int) -> None:
     if goal.is_test or not goal.missing or not code.analysis.has_ways(guard):
-        with code.when(code.test(guard)):
-            solve(code, rest, goal, guards + 1)
+        condition = code.test(guard)
+        if condition == 1:
+            solve(code, rest, goal, guards)
+        elif condition != 0:
+            with code.when(condition):
+                solve(code, rest, goal, guards + 1)
         return
     ways = count_ways(code, guard)
     with code.when(code.compare("ugt", ways, NO_WAY)):
@@ -154,7 +158,7 @@ def _solve_exists(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards
         solve(code, (body, *rest), goal, guards)
         return code.check("has_stopped")
 
-    code.each(name, *list_set(code, term.operands[0]), visit)
+    code.each(name, *code.list_candidates(term), visit)
 
 
 def _evaluate_enabled(code: Emitter, term: Term) -> Operand:
@@ -178,6 +182,7 @@ def count_ways(code: Emitter, guard: Term) -> Operand:
 def count_ways_here(code: Emitter, guard: Term) -> Operand:
     """Like `count_ways`, but without a unit for this guard."""
     operands = guard.operands
+    code.written.add(guard)
     if guard.kind is Kind.OR:
         total: Operand = NO_WAY
         for index, disjunct in enumerate(operands):
@@ -213,7 +218,7 @@ def _multiply_ways(code: Emitter, guards: Conjuncts) -> Operand:
 
 def _count_quantified(code: Emitter, guard: Term) -> Operand:
     is_sum = guard.kind is Kind.EXISTS
-    elements, size = list_set(code, guard.operands[0])
+    elements, size = code.list_candidates(guard)
     total = code.cell(NO_WAY if is_sum else ONE_WAY)
 
     def visit(index: str) -> Operand | None:

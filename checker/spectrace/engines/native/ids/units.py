@@ -64,6 +64,8 @@ class Units:
         self._memos = memos
         self.uses: Counter[Term] = Counter()
         """How often each term is an operand."""
+        self.homes: dict[Term, Unit] = {}
+        """For each costly term without a memo, the unit whose code includes it."""
         self.by_number: dict[int, Unit] = {}
         self.pending: list[Unit] = []
         """The units that have no code yet."""

@@ -63,7 +63,9 @@ class Writer:
     def compare(self, relation: str, left: Operand, right: Operand) -> str:
         return self.compute(f"icmp {relation} i64 {left}, {right}")
 
-    def negate(self, condition: Operand) -> str:
+    def negate(self, condition: Operand) -> Operand:
+        if isinstance(condition, int):
+            return 1 - condition
         return self.compute(f"xor i1 {condition}, 1")
 
     def select(self, condition: Operand, if_true: Operand, if_false: Operand) -> str:
@@ -113,7 +115,11 @@ class Writer:
         self._jump(after)
         self._start(after)
 
-    def choose(self, condition: Operand, if_true: Code, if_false: Code, kind: str = "i64") -> str:
+    def choose(
+        self, condition: Operand, if_true: Code, if_false: Code, kind: str = "i64"
+    ) -> Operand:
+        if isinstance(condition, int):
+            return if_true() if condition else if_false()
         labels = [self._new_label(), self._new_label()]
         after = self._new_label()
         self._branch(condition, *labels)
@@ -136,8 +142,10 @@ class Writer:
         if not tests:
             return int(not decisive)
         condition = tests[0]()
-        if len(tests) == 1:
+        if len(tests) == 1 or condition == int(decisive):
             return condition
+        if condition == int(not decisive):
+            return self._short_circuit(tests[1:], decisive)
         after = self._new_label()
         results = []
         with self.scope():

@@ -8,7 +8,7 @@ import numpy as np
 from numba import njit
 
 from . import heap_fields as h
-from .heap_instructions import SCAN_IDS, call7, match_id
+from .heap_instructions import SCAN_IDS, call1, call7, match_id
 from .heap_values import (
     address_of,
     are_comparable,
@@ -190,6 +190,11 @@ def peek(c, function, key):
     return get32(items_of(c, function), position) if position >= 0 else 0
 
 
+@kernel(UNARY)
+def peek_domain(c, function):
+    return domain_of(c, function) if is_function(function) else 0
+
+
 @kernel(BINARY)
 def apply(c, function, key):
     if is_function(function):
@@ -306,6 +311,16 @@ def has_stopped(c):
 def call(c, unit):
     """Runs a unit that has no memo."""
     return call2(load(c, h.RUN), c, unit)
+
+
+@kernel(UNARY)
+def enter(c, unit):
+    """Runs a unit of steps, for which the reference evaluator is no substitute."""
+    if load(c, h.STATUS) == 0:
+        record = unit_record(c, unit)
+        store(record, h.RUNS, load(record, h.RUNS) + 1)
+        call1(load(load(load(c, h.HEAP), h.FUNCTIONS), unit), c)
+    return 0
 
 
 @kernel(UNARY)

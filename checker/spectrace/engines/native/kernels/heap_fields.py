@@ -52,6 +52,7 @@ RELEASE_ADVICE = next(_shared)
 BIG_NUMBERS = next(_shared)  # the address of their values
 FUNCTIONS = next(_shared)  # of the machine code of each unit; 0 if it has none
 CONSTANTS = next(_shared)  # of the value of each constant unit; 0 until it is known
+CAPACITIES = next(_shared)  # of the most entries that the memo of each unit may have
 EVALUATE = next(_shared)  # of the reference evaluator's function (context, unit)
 EXPAND = next(_shared)  # of its function (context) that emits all steps
 
@@ -137,10 +138,10 @@ MEMOS = LEAST_CACHE + LEAST_CACHE_BYTES  # the offset of the tables of memos
 # the record of a unit
 TABLE = 0  # the offset of its memo in the context; for a constant, its value
 MASK = 1  # of the offsets in that table
-HITS = 2  # since the size of the table was last considered
-MISSES = 3
-RUNS = 4  # how often its code was run
-EARLIER_HITS = 5  # those that HITS no longer counts
+HITS = 2
+RUNS = 3  # how often its code was run
+MISSES = 4  # since the size of the table was last considered
+REPEATED = 5  # the sampled ones among them that a larger table would have avoided
 
 # STATUS. While it is not 0, values are meaningless, and no unit runs.
 DOUBT = 1  # the reference evaluator has to evaluate the current unit

@@ -25,6 +25,8 @@ from .heap_store import (
 )
 from .heap_symmetry import canonicalise
 from .heap_values import (
+    are_comparable,
+    class_of,
     domain_of,
     from_number,
     is_function,
@@ -45,7 +47,7 @@ BINARY = "int64(int64, int64, int64)"
 TERNARY = "int64(int64, int64, int64, int64)"
 
 # Tags in the cache end with the bits 10. `replace` uses those that end with 00, `subsequence` the
-# odd ones, and heap_symmetry.py the first.
+# odd ones, and heap_symmetry.py the first. `select` uses a string or, with a set, a number.
 TAGS = [np.int64(4 * number + 2) for number in range(4, 17)]
 INTERVAL, INSERT, REMOVE, UNION, INTERSECTION, DIFFERENCE, APPEND = TAGS[:7]
 CONCATENATE, SINGLETON, OVERRIDE, POWERSET, FUNCTIONS, PAIR = TAGS[7:]
@@ -244,6 +246,39 @@ def is_subset(c, left, right):
             check_absent(c, right, value)
             return 0
     return 1
+
+
+@kernel("int64(int64, int64, int64, int64, int64)")
+def select(c, elements, field, wanted, is_chained):
+    """The elements whose field has the wanted value. It never raises a doubt.
+
+    If that test fails for some element, the result is the whole set with its lowest bit set, which
+    a selection that `is_chained` to this one leaves as it is. The result is 0 for what is no set.
+    """
+    if not is_set(elements) or elements == 0:
+        return elements if elements & 7 == 1 and is_chained else 0
+    entry = cache_entry(c, elements, wanted, field)
+    result = read_cache(entry, elements, wanted, field)
+    if result:
+        return result
+    first = load(c, h.STACK)
+    wanted_class = class_of(wanted)
+    domain = NO_DOMAIN
+    position = np.int64(-1)
+    for index in range(length_of(c, elements)):
+        element = get32(items_of(c, elements), index)
+        if not is_function(element):
+            position = -1
+        elif domain_of(c, element) != domain:
+            domain = domain_of(c, element)
+            position = find_position(c, domain, field)
+        value = get32(items_of(c, element), position) if position >= 0 else 0
+        if value == 0 or wanted == 0 or not are_comparable(class_of(value), wanted_class):
+            store(c, h.STACK, first)
+            return write_cache(c, entry, elements, wanted, field, elements | 1)
+        if value == wanted:
+            push_id(c, element)
+    return write_cache(c, entry, elements, wanted, field, intern(c, first, NO_DOMAIN))
 
 
 @kernel(UNARY)

@@ -23,10 +23,12 @@ from .kernel_code import kernel
 from .table import CALLED, INLINED, copy, differ, find_owner, hash_row, home_group, seek
 
 FRAME_BYTES = 1 << 21  # of the processor's stack; deeper recursion is left to the reference
-FIRST_ENTRIES = 1 << 8  # of a memo
-MAX_USELESS_ENTRIES = 1 << 12  # a memo grows beyond this only if it has hits
-MAX_ENTRIES = 1 << 22
+FIRST_ENTRIES = 1 << 6  # of a memo
 GROWTH = 4
+MISSES_PER_ENTRY = 2  # after which the size of a memo is considered
+SAMPLING = 32  # one in this many keys that miss leaves a fingerprint
+ENTRIES_PER_FINGERPRINT = 4  # so the fingerprints stand for a table of 8 times the size
+SMALL_ENTRIES = 1 << 12  # up to this size a memo grows if a few of its misses are repeated
 PAGE_BYTES = 1 << 16  # a multiple of every page size
 
 
@@ -67,31 +69,45 @@ def call_unit(c, unit):
 
 
 @njit(**CALLED)
-def resize_memo(c, record, entry_bytes):
-    """Gives a memo its first table, or an empty larger one if that is likely to pay."""
+def resize_memo(c, unit, entry_bytes):
+    """Gives a memo its first table, or an empty larger one if that would avoid many misses.
+
+    The fingerprints of sampled keys follow the entries.
+    """
+    heap = load(c, h.HEAP)
+    record = unit_record(c, unit)
     old = load(record, h.TABLE)
-    old_bytes = load(record, h.MASK) + entry_bytes if old else 0
-    is_useful = 2 * load(record, h.HITS) > load(record, h.MISSES)
-    # most lookups hit, so the table is large enough
-    is_sufficient = load(record, h.HITS) > 64 * load(record, h.MISSES)
-    store(record, h.EARLIER_HITS, load(record, h.EARLIER_HITS) + load(record, h.HITS))
-    store(record, h.HITS, 0)
+    old_bytes = load(record, h.MASK) + entry_bytes
+    entries = GROWTH * old_bytes // entry_bytes if old else FIRST_ENTRIES
+    repeated = load(record, h.REPEATED) * SAMPLING * (16 if entries <= SMALL_ENTRIES else 3)
+    is_useful = repeated >= load(record, h.MISSES) or entries <= SAMPLING * SAMPLING
     store(record, h.MISSES, 0)
-    size = GROWTH * old_bytes if old else FIRST_ENTRIES * entry_bytes
-    if size > MAX_USELESS_ENTRIES * entry_bytes and (is_sufficient or not is_useful):
-        return
+    store(record, h.REPEATED, 0)
+    size = entries * entry_bytes
     alignment = min(size, PAGE_BYTES)
     start = load(c, h.MEMO_TOP) + alignment - 1 & -alignment
-    if size > MAX_ENTRIES * entry_bytes or start + size > load(c, h.MEMO_END):
+    end = start + size + 4 * entries // ENTRIES_PER_FINGERPRINT
+    if not is_useful or entries > load(load(heap, h.CAPACITIES), unit) or end > load(c, h.MEMO_END):
         return
-    store(c, h.MEMO_TOP, start + size)
-    store(c, h.MEMO_BYTES, load(c, h.MEMO_BYTES) + size)
+    store(c, h.MEMO_TOP, end)
+    store(c, h.MEMO_BYTES, load(c, h.MEMO_BYTES) + end - start)
     store(record, h.TABLE, start)
     store(record, h.MASK, size - entry_bytes)
     if old_bytes >= PAGE_BYTES:
-        heap = load(c, h.HEAP)
         call3(load(heap, h.RELEASE), c + old, old_bytes, load(heap, h.RELEASE_ADVICE))
         store(c, h.MEMO_BYTES, load(c, h.MEMO_BYTES) - old_bytes)
+
+
+@njit(**INLINED)
+def sample_miss(c, record, entry_bytes, hashed):
+    """Notes whether a key that has missed did so before."""
+    if hashed >> 58 & SAMPLING - 1 == 0:
+        size = load(record, h.MASK) + entry_bytes
+        fingerprints = c + load(record, h.TABLE) + size
+        slot = hashed >> 32 & size // (entry_bytes * ENTRIES_PER_FINGERPRINT) - 1
+        if get32(fingerprints, slot) == hashed & h.ID_MASK:
+            store(record, h.REPEATED, load(record, h.REPEATED) + 1)
+        put32(fingerprints, slot, hashed)
 
 
 @njit(**INLINED)
@@ -117,17 +133,20 @@ def remember(c, unit, words, first, second, third, fourth):
         return 0
     record = unit_record(c, unit)
     store(record, h.MISSES, load(record, h.MISSES) + 1)
-    if load(record, h.MISSES) * 8 * words > load(record, h.MASK):
-        resize_memo(c, record, 8 * words)
+    if load(record, h.MISSES) * 8 * words > MISSES_PER_ENTRY * load(record, h.MASK):
+        resize_memo(c, unit, 8 * words)
         if load(record, h.TABLE) == 0:
             return value
+    hashed = (
+        hash_four_words(first, second, third, fourth) if words == 4 else hash_words(first, second)
+    )
+    sample_miss(c, record, 8 * words, hashed)
+    entry = memo_entry(c, record, hashed)
     if words == 4:
-        entry = memo_entry(c, record, hash_four_words(first, second, third, fourth))
         store(entry, 1, second)
         store(entry, 2, third)
         store(entry, 3, fourth)
     else:
-        entry = memo_entry(c, record, hash_words(first, second))
         store(entry, words - 1, second)
     store(entry, 0, first)
     put32(entry, 2 * words - 1, value)

@@ -1,4 +1,4 @@
-; made from c59965f8fdee9b95f853fba693ae29b63eb937fa93011a8ab5fd9380cb67ce61
+; made from 6fc6ce462e3d4fd72882f6d4c1deda42069d28595c84f5818ac723f9d21abf7c
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257
@@ -517,6 +517,25 @@ define i64 @peek(i64 %0, i64 %1, i64 %2) nounwind {
 71:
   %72 = phi i64 [ 0, %3 ], [ %70, %61 ], [ 0, %56 ], [ 0, %41 ], [ 0, %20 ]
   ret i64 %72
+}
+define i64 @peek_domain(i64 %0, i64 %1) nounwind {
+  %3 = and i64 %1, 7
+  %4 = icmp eq i64 %3, 4
+  br i1 %4, label %5, label %15
+5:
+  %6 = add i64 %0, 32
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = shl nsw i64 %1, 1
+  %10 = or disjoint i64 %9, 4
+  %11 = add i64 %10, %8
+  %12 = inttoptr i64 %11 to ptr
+  %13 = load i32, ptr %12, align 4
+  %14 = zext i32 %13 to i64
+  br label %15
+15:
+  %16 = phi i64 [ %14, %5 ], [ 0, %2 ]
+  ret i64 %16
 }
 define i64 @apply(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 7
@@ -1065,6 +1084,36 @@ define i64 @call(i64 %0, i64 %1) nounwind {
   %6 = inttoptr i64 %5 to ptr
   %7 = tail call i64 %6(i64 %0, i64 %1)
   ret i64 %7
+}
+define noundef i64 @enter(i64 %0, i64 %1) nounwind {
+  %3 = add i64 %0, 40
+  %4 = inttoptr i64 %3 to ptr
+  %5 = load i64, ptr %4, align 8
+  %6 = icmp eq i64 %5, 0
+  br i1 %6, label %7, label %26
+7:
+  %8 = shl nsw i64 %1, 6
+  %9 = add i64 %0, 2097688
+  %10 = add i64 %9, %8
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i64, ptr %11, align 8
+  %13 = add nsw i64 %12, 1
+  store i64 %13, ptr %11, align 8
+  %14 = add i64 %0, 32
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i64, ptr %15, align 8
+  %17 = add i64 %16, 120
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i64, ptr %18, align 8
+  %20 = shl i64 %1, 3
+  %21 = add i64 %19, %20
+  %22 = inttoptr i64 %21 to ptr
+  %23 = load i64, ptr %22, align 8
+  %24 = inttoptr i64 %23 to ptr
+  %25 = tail call i64 %24(i64 %0)
+  br label %26
+26:
+  ret i64 0
 }
 define i64 @recall0(i64 %0, i64 %1) nounwind {
   %3 = add nsw i64 %0, 2097664

@@ -1,4 +1,4 @@
-; made from 6708f55f9d956eeb15cf3be36aa16574519f696a5d212a65499ba4d542a41c13
+; made from 3414714162804d13d079b8d12c75c81a88155dbf88aa5863c43b256f6cc057bc
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -1344,19 +1344,19 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %11 = add i64 %0, 32
   %12 = inttoptr i64 %11 to ptr
   %13 = load i64, ptr %12, align 8
-  %14 = add i64 %13, 256
+  %14 = add i64 %13, 264
   %15 = inttoptr i64 %14 to ptr
   %16 = load i64, ptr %15, align 8
   %17 = add i64 %0, 48
   %18 = inttoptr i64 %17 to ptr
   %19 = load i64, ptr %18, align 8
-  %20 = add i64 %13, 216
+  %20 = add i64 %13, 224
   %21 = inttoptr i64 %20 to ptr
   %22 = load i64, ptr %21, align 8
   %23 = icmp slt i64 %22, 1
   br i1 %23, label %111, label %24
 24:
-  %25 = add i64 %13, 264
+  %25 = add i64 %13, 272
   %26 = inttoptr i64 %25 to ptr
   %27 = icmp eq i64 %3, 0
   %28 = add nsw i64 %0, 20972032
@@ -2736,6 +2736,179 @@ define i64 @is_subset(i64 %0, i64 %1, i64 %2) nounwind {
 58:
   %59 = phi i64 [ 0, %42 ], [ 0, %22 ], [ 1, %19 ]
   ret i64 %59
+}
+define i64 @select(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+  %6 = alloca i64, align 8
+  %7 = alloca i64, align 8
+  %8 = and i64 %1, 7
+  %9 = icmp ne i64 %8, 0
+  %10 = icmp eq i64 %1, 0
+  %11 = or i1 %10, %9
+  br i1 %11, label %12, label %17
+12:
+  %13 = icmp ne i64 %8, 1
+  %14 = icmp eq i64 %4, 0
+  %15 = select i1 %13, i1 true, i1 %14
+  %16 = select i1 %15, i64 0, i64 %1
+  br label %145
+17:
+  %18 = shl i64 %3, 32
+  %19 = or i64 %18, %1
+  %20 = add nsw i64 %0, 18874880
+  %21 = xor i64 %19, -7046029254386353131
+  %22 = zext i64 %21 to i128
+  %23 = xor i64 %2, -2960836687051489901
+  %24 = zext i64 %23 to i128
+  %25 = mul nuw i128 %22, %24
+  %26 = lshr i128 %25, 64
+  %27 = xor i128 %26, %25
+  %28 = trunc i128 %27 to i64
+  %29 = and i64 %28, 2097136
+  %30 = add nsw i64 %20, %29
+  %31 = add i64 %30, 8
+  %32 = inttoptr i64 %31 to ptr
+  %33 = load i64, ptr %32, align 8
+  %34 = inttoptr i64 %30 to ptr
+  %35 = load i64, ptr %34, align 8
+  %36 = and i64 %33, 4294967295
+  %37 = icmp ne i64 %35, %19
+  %38 = icmp ne i64 %36, %2
+  %39 = or i1 %37, %38
+  %40 = lshr i64 %33, 32
+  %41 = icmp eq i64 %40, 0
+  %42 = or i1 %41, %39
+  br i1 %42, label %43, label %145
+43:
+  %44 = add i64 %0, 48
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i64, ptr %45, align 8
+  %47 = and i64 %3, 1
+  %48 = icmp eq i64 %47, 0
+  %49 = and i64 %3, 2
+  %50 = icmp eq i64 %49, 0
+  %51 = select i1 %50, i64 4, i64 255
+  %52 = and i64 %51, %3
+  %53 = select i1 %48, i64 %52, i64 1
+  %54 = add i64 %0, 32
+  %55 = inttoptr i64 %54 to ptr
+  %56 = shl nsw i64 %1, 1
+  %57 = load i64, ptr %55, align 8
+  %58 = add nsw i64 %57, %56
+  %59 = inttoptr i64 %58 to ptr
+  %60 = load i32, ptr %59, align 4
+  %61 = lshr i32 %60, 1
+  %62 = icmp eq i32 %61, 0
+  br i1 %62, label %122, label %63
+63:
+  %64 = zext nneg i32 %61 to i64
+  %65 = or disjoint i64 %56, 8
+  %66 = icmp eq i64 %3, 0
+  %67 = icmp eq i64 %53, 14
+  br label %128
+68:
+  %69 = shl nuw nsw i64 %139, 1
+  %70 = add i64 %134, 4
+  %71 = add i64 %70, %69
+  %72 = inttoptr i64 %71 to ptr
+  %73 = load i32, ptr %72, align 4
+  %74 = zext i32 %73 to i64
+  %75 = icmp eq i64 %130, %74
+  br i1 %75, label %78, label %76
+76:
+  store i64 0, ptr %6, align 8
+  call fastcc void @0(ptr %6, i64 %0, i64 %74, i64 %2)
+  %77 = load i64, ptr %6, align 8
+  br label %78
+78:
+  %79 = phi i64 [ %74, %76 ], [ %130, %68 ]
+  %80 = phi i64 [ %77, %76 ], [ %129, %68 ]
+  %81 = icmp sgt i64 %80, -1
+  br i1 %81, label %82, label %105
+82:
+  %83 = load i64, ptr %55, align 8
+  %84 = shl i64 %80, 2
+  %85 = add nuw nsw i64 %69, 8
+  %86 = add i64 %85, %84
+  %87 = add i64 %86, %83
+  %88 = inttoptr i64 %87 to ptr
+  %89 = load i32, ptr %88, align 4
+  %90 = zext i32 %89 to i64
+  %91 = icmp eq i32 %89, 0
+  %92 = select i1 %91, i1 true, i1 %66
+  br i1 %92, label %105, label %93
+93:
+  %94 = and i64 %90, 1
+  %95 = icmp eq i64 %94, 0
+  %96 = and i64 %90, 2
+  %97 = icmp eq i64 %96, 0
+  %98 = select i1 %97, i64 4, i64 255
+  %99 = and i64 %98, %90
+  %100 = select i1 %95, i64 %99, i64 1
+  %101 = icmp eq i64 %100, %53
+  %102 = icmp eq i64 %100, 14
+  %103 = or i1 %101, %102
+  %104 = or i1 %67, %103
+  br i1 %104, label %114, label %105
+105:
+  store i64 %46, ptr %45, align 8
+  %106 = or disjoint i64 %1, 1
+  %107 = add i64 %0, 40
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load i64, ptr %108, align 8
+  %110 = icmp eq i64 %109, 0
+  br i1 %110, label %111, label %145
+111:
+  store i64 %19, ptr %34, align 8
+  %112 = shl i64 %106, 32
+  %113 = or i64 %112, %2
+  store i64 %113, ptr %32, align 8
+  br label %145
+114:
+  %115 = icmp eq i64 %3, %90
+  br i1 %115, label %116, label %120
+116:
+  %117 = load i64, ptr %45, align 8
+  %118 = inttoptr i64 %117 to ptr
+  store i32 %138, ptr %118, align 4
+  %119 = add nsw i64 %117, 4
+  store i64 %119, ptr %45, align 8
+  br label %120
+120:
+  %121 = icmp eq i64 %132, %64
+  br i1 %121, label %122, label %128
+122:
+  store i64 0, ptr %7, align 8
+  call fastcc void @3(ptr %7, i64 %0, i64 %46, i64 0)
+  %123 = load i64, ptr %7, align 8
+  %124 = add i64 %0, 40
+  %125 = inttoptr i64 %124 to ptr
+  %126 = load i64, ptr %125, align 8
+  %127 = icmp eq i64 %126, 0
+  br i1 %127, label %142, label %145
+128:
+  %129 = phi i64 [ -1, %63 ], [ %80, %120 ]
+  %130 = phi i64 [ 0, %63 ], [ %79, %120 ]
+  %131 = phi i64 [ 0, %63 ], [ %132, %120 ]
+  %132 = add nuw nsw i64 %131, 1
+  %133 = shl i64 %131, 2
+  %134 = load i64, ptr %55, align 8
+  %135 = add i64 %65, %133
+  %136 = add i64 %135, %134
+  %137 = inttoptr i64 %136 to ptr
+  %138 = load i32, ptr %137, align 4
+  %139 = zext i32 %138 to i64
+  %140 = and i64 %139, 7
+  %141 = icmp eq i64 %140, 4
+  br i1 %141, label %68, label %105
+142:
+  store i64 %19, ptr %34, align 8
+  %143 = shl i64 %123, 32
+  %144 = or i64 %143, %2
+  store i64 %144, ptr %32, align 8
+  br label %145
+145:
+  %146 = phi i64 [ %106, %111 ], [ %40, %17 ], [ %16, %12 ], [ %106, %105 ], [ %123, %122 ], [ %123, %142 ]
+  ret i64 %146
 }
 define i64 @flatten(i64 %0, i64 %1) nounwind {
   %3 = alloca i64, align 8

@@ -1,4 +1,4 @@
-; made from c02c1515bea94f48e0ceded96e9d8839fb6acb42dbd940703a979e034ef40f64
+; made from 12590d64f3238fee8ab34365e92043f033c7687f4f2359bdf7c386bef4ceaf9a
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {
@@ -21,7 +21,7 @@ define i64 @run(i64 %0, i64 %1) nounwind {
   br label %58
 16:
   %17 = shl nsw i64 %1, 6
-  %18 = add i64 %0, 2097696
+  %18 = add i64 %0, 2097688
   %19 = add i64 %18, %17
   %20 = inttoptr i64 %19 to ptr
   %21 = load i64, ptr %20, align 8
@@ -64,7 +64,7 @@ define i64 @run(i64 %0, i64 %1) nounwind {
   br label %52
 52:
   store i64 2, ptr %4, align 8
-  %53 = add i64 %10, 136
+  %53 = add i64 %10, 144
   %54 = inttoptr i64 %53 to ptr
   %55 = load i64, ptr %54, align 8
   %56 = inttoptr i64 %55 to ptr
@@ -100,7 +100,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %28 = inttoptr i64 %27 to ptr
   %29 = load i64, ptr %28, align 8
   %30 = icmp eq i64 %29, 0
-  br i1 %30, label %31, label %229
+  br i1 %30, label %31, label %273
 31:
   store atomic i64 %26, ptr %18 release, align 8
   br label %32
@@ -111,13 +111,13 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %36 = add nsw i64 %34, %35
   %37 = inttoptr i64 %36 to ptr
   store i64 %33, ptr %37, align 8
-  br label %229
+  br label %273
 38:
   %39 = add i64 %0, 40
   %40 = inttoptr i64 %39 to ptr
   %41 = load i64, ptr %40, align 8
   %42 = icmp eq i64 %41, 0
-  br i1 %42, label %43, label %229
+  br i1 %42, label %43, label %273
 43:
   %44 = add i64 %0, 32
   %45 = inttoptr i64 %44 to ptr
@@ -129,10 +129,10 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   br i1 %50, label %52, label %51
 51:
   store i64 2, ptr %40, align 8
-  br label %229
+  br label %273
 52:
   %53 = shl nsw i64 %1, 6
-  %54 = add i64 %0, 2097696
+  %54 = add i64 %0, 2097688
   %55 = add i64 %54, %53
   %56 = inttoptr i64 %55 to ptr
   %57 = load i64, ptr %56, align 8
@@ -169,23 +169,23 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %84 = tail call i64 %83(i64 %0)
   %85 = load i64, ptr %40, align 8
   %86 = icmp eq i64 %85, 1
-  br i1 %86, label %87, label %189
+  br i1 %86, label %87, label %247
 87:
   store i64 %68, ptr %67, align 8
   br label %88
 88:
   store i64 2, ptr %40, align 8
-  %89 = add i64 %46, 136
+  %89 = add i64 %46, 144
   %90 = inttoptr i64 %89 to ptr
   %91 = load i64, ptr %90, align 8
   %92 = inttoptr i64 %91 to ptr
   %93 = tail call i64 %92(i64 %0, i64 %1)
   %94 = load i64, ptr %40, align 8
-  br label %189
+  br label %247
 95:
   %96 = add nsw i64 %0, 2097664
   %97 = add nsw i64 %96, %53
-  %98 = add i64 %97, 24
+  %98 = add i64 %97, 32
   %99 = inttoptr i64 %98 to ptr
   %100 = load i64, ptr %99, align 8
   %101 = add nsw i64 %100, 1
@@ -195,157 +195,211 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %104 = add i64 %97, 8
   %105 = inttoptr i64 %104 to ptr
   %106 = load i64, ptr %105, align 8
-  %107 = icmp sgt i64 %103, %106
-  %108 = inttoptr i64 %97 to ptr
-  br i1 %107, label %109, label %174
+  %107 = shl nsw i64 %106, 1
+  %108 = icmp sgt i64 %103, %107
+  br i1 %108, label %109, label %184
 109:
-  %110 = load i64, ptr %108, align 8
-  %111 = icmp eq i64 %110, 0
-  %112 = add nsw i64 %106, %102
-  %113 = select i1 %111, i64 0, i64 %112
-  %114 = add i64 %97, 16
-  %115 = inttoptr i64 %114 to ptr
-  %116 = load i64, ptr %115, align 8
-  %117 = shl nsw i64 %116, 1
-  %118 = icmp sle i64 %117, %101
-  %119 = shl nsw i64 %101, 6
-  %120 = icmp sgt i64 %116, %119
-  %121 = add i64 %97, 40
-  %122 = inttoptr i64 %121 to ptr
-  %123 = load i64, ptr %122, align 8
-  %124 = add nsw i64 %123, %116
-  store i64 %124, ptr %122, align 8
-  store i64 0, ptr %115, align 8
+  %110 = load i64, ptr %45, align 8
+  %111 = inttoptr i64 %97 to ptr
+  %112 = load i64, ptr %111, align 8
+  %113 = add nsw i64 %106, %102
+  %114 = icmp eq i64 %112, 0
+  br i1 %114, label %115, label %168
+115:
+  %116 = phi i64 [ %178, %168 ], [ 64, %109 ]
+  %117 = phi i64 [ %180, %168 ], [ 512, %109 ]
+  %118 = add i64 %97, 40
+  %119 = inttoptr i64 %118 to ptr
+  %120 = load i64, ptr %119, align 8
+  %121 = mul i64 %120, %117
+  %122 = icmp sgt i64 %121, %100
+  %123 = icmp slt i64 %116, 1025
+  %124 = or i1 %123, %122
   store i64 0, ptr %99, align 8
-  %125 = shl nsw i64 %112, 2
-  %126 = shl nsw i64 %2, 11
-  %127 = select i1 %111, i64 %126, i64 %125
-  %128 = shl nsw i64 %2, 15
-  %129 = icmp sgt i64 %127, %128
-  %130 = select i1 %120, i1 true, i1 %118
-  %131 = select i1 %129, i1 %130, i1 false
-  br i1 %131, label %169, label %132
-132:
-  %133 = tail call i64 @llvm.smin.i64(i64 %127, i64 65536)
-  %134 = add i64 %0, 136
-  %135 = inttoptr i64 %134 to ptr
-  %136 = load i64, ptr %135, align 8
-  %137 = add i64 %133, -1
-  %138 = add i64 %137, %136
-  %139 = sub i64 0, %133
-  %140 = and i64 %138, %139
-  %141 = shl nsw i64 %2, 25
-  %142 = icmp sgt i64 %127, %141
-  br i1 %142, label %169, label %143
-143:
-  %144 = add nsw i64 %140, %127
+  store i64 0, ptr %119, align 8
+  %125 = mul nsw i64 %116, %102
+  %126 = tail call i64 @llvm.smin.i64(i64 %125, i64 65536)
+  %127 = add i64 %0, 136
+  %128 = inttoptr i64 %127 to ptr
+  %129 = load i64, ptr %128, align 8
+  %130 = add i64 %126, -1
+  %131 = add i64 %130, %129
+  %132 = sub i64 0, %126
+  %133 = and i64 %131, %132
+  %134 = add i64 %125, %116
+  %135 = add i64 %133, %134
+  br i1 %124, label %136, label %181
+136:
+  %137 = add i64 %110, 136
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load i64, ptr %138, align 8
+  %140 = add i64 %139, %62
+  %141 = inttoptr i64 %140 to ptr
+  %142 = load i64, ptr %141, align 8
+  %143 = icmp sgt i64 %116, %142
+  br i1 %143, label %181, label %144
+144:
   %145 = add i64 %0, 144
   %146 = inttoptr i64 %145 to ptr
   %147 = load i64, ptr %146, align 8
-  %148 = icmp sgt i64 %144, %147
-  br i1 %148, label %169, label %149
+  %148 = icmp sgt i64 %135, %147
+  br i1 %148, label %181, label %149
 149:
-  store i64 %144, ptr %135, align 8
+  store i64 %135, ptr %128, align 8
   %150 = add i64 %0, 152
   %151 = inttoptr i64 %150 to ptr
   %152 = load i64, ptr %151, align 8
-  %153 = add nsw i64 %152, %127
+  %153 = add i64 %152, %134
   store i64 %153, ptr %151, align 8
-  store i64 %140, ptr %108, align 8
-  %154 = sub nsw i64 %127, %102
+  store i64 %133, ptr %111, align 8
+  %154 = sub nsw i64 %125, %102
   store i64 %154, ptr %105, align 8
   %155 = icmp sgt i64 %113, 65535
-  br i1 %155, label %156, label %169
+  br i1 %155, label %156, label %181
 156:
-  %157 = load i64, ptr %45, align 8
-  %158 = add i64 %157, 96
-  %159 = inttoptr i64 %158 to ptr
-  %160 = load i64, ptr %159, align 8
-  %161 = add nsw i64 %110, %0
-  %162 = add i64 %157, 104
-  %163 = inttoptr i64 %162 to ptr
-  %164 = load i64, ptr %163, align 8
-  %165 = inttoptr i64 %160 to ptr
-  %166 = tail call i64 %165(i64 %161, i64 %113, i64 %164)
-  %167 = load i64, ptr %151, align 8
-  %168 = sub nsw i64 %167, %113
-  store i64 %168, ptr %151, align 8
-  br label %169
-169:
-  %170 = load i64, ptr %108, align 8
-  %171 = icmp eq i64 %170, 0
-  br i1 %171, label %229, label %172
-172:
-  %173 = load i64, ptr %105, align 8
-  br label %174
-174:
-  %175 = phi i64 [ %173, %172 ], [ %106, %95 ]
-  %176 = icmp eq i64 %2, 4
-  %177 = load i64, ptr %108, align 8
-  %178 = add nsw i64 %177, %0
-  br i1 %176, label %193, label %216
-179:
-  %180 = phi i64 [ %228, %216 ], [ %215, %193 ]
-  %181 = phi i64 [ %4, %216 ], [ %6, %193 ]
-  %182 = phi i64 [ %226, %216 ], [ %210, %193 ]
-  %183 = inttoptr i64 %180 to ptr
-  store i64 %181, ptr %183, align 8
-  %184 = inttoptr i64 %182 to ptr
-  store i64 %3, ptr %184, align 8
-  %185 = trunc i64 %191 to i32
-  %186 = add i64 %102, -4
-  %187 = add i64 %186, %182
-  %188 = inttoptr i64 %187 to ptr
-  store i32 %185, ptr %188, align 4
-  br label %229
-189:
-  %190 = phi i64 [ %85, %82 ], [ %94, %88 ]
-  %191 = phi i64 [ %84, %82 ], [ %93, %88 ]
-  %192 = icmp eq i64 %190, 0
-  br i1 %192, label %95, label %229
-193:
-  %194 = xor i64 %5, -6884282663029611473
-  %195 = zext i64 %194 to i128
-  %196 = xor i64 %6, -7046029254386353131
-  %197 = zext i64 %196 to i128
-  %198 = mul nuw i128 %197, %195
-  %199 = xor i64 %3, -7046029254386353131
-  %200 = zext i64 %199 to i128
-  %201 = xor i64 %4, -2960836687051489901
-  %202 = zext i64 %201 to i128
-  %203 = mul nuw i128 %202, %200
-  %204 = xor i128 %198, %203
-  %205 = lshr i128 %204, 64
-  %206 = xor i128 %203, %205
-  %207 = xor i128 %206, %198
-  %208 = trunc i128 %207 to i64
-  %209 = and i64 %175, %208
-  %210 = add nsw i64 %209, %178
-  %211 = add i64 %210, 8
-  %212 = inttoptr i64 %211 to ptr
-  store i64 %4, ptr %212, align 8
-  %213 = add i64 %210, 16
-  %214 = inttoptr i64 %213 to ptr
-  store i64 %5, ptr %214, align 8
-  %215 = add i64 %210, 24
-  br label %179
-216:
-  %217 = xor i64 %3, -7046029254386353131
-  %218 = zext i64 %217 to i128
-  %219 = xor i64 %4, -2960836687051489901
-  %220 = zext i64 %219 to i128
-  %221 = mul nuw i128 %220, %218
-  %222 = lshr i128 %221, 64
-  %223 = xor i128 %222, %221
-  %224 = trunc i128 %223 to i64
-  %225 = and i64 %175, %224
-  %226 = add nsw i64 %225, %178
-  %227 = add i64 %102, -8
-  %228 = add i64 %227, %226
-  br label %179
+  %157 = add i64 %110, 96
+  %158 = inttoptr i64 %157 to ptr
+  %159 = load i64, ptr %158, align 8
+  %160 = add nsw i64 %112, %0
+  %161 = add i64 %110, 104
+  %162 = inttoptr i64 %161 to ptr
+  %163 = load i64, ptr %162, align 8
+  %164 = inttoptr i64 %159 to ptr
+  %165 = tail call i64 %164(i64 %160, i64 %113, i64 %163)
+  %166 = load i64, ptr %151, align 8
+  %167 = sub nsw i64 %166, %113
+  store i64 %167, ptr %151, align 8
+  br label %181
+168:
+  %169 = shl nsw i64 %113, 2
+  %170 = sdiv i64 %169, %102
+  %171 = srem i64 %169, %102
+  %172 = xor i64 %171, %102
+  %173 = icmp slt i64 %172, 0
+  %174 = icmp ne i64 %171, 0
+  %175 = and i1 %174, %173
+  %176 = sext i1 %175 to i64
+  %177 = add i64 %170, %176
+  %178 = freeze i64 %177
+  %179 = icmp slt i64 %178, 4097
+  %180 = select i1 %179, i64 512, i64 96
+  br label %115
+181:
+  %182 = load i64, ptr %111, align 8
+  %183 = icmp eq i64 %182, 0
+  br i1 %183, label %273, label %184
+184:
+  %185 = icmp eq i64 %2, 4
+  %186 = xor i64 %3, -7046029254386353131
+  %187 = zext i64 %186 to i128
+  %188 = xor i64 %4, -2960836687051489901
+  %189 = zext i64 %188 to i128
+  %190 = mul nuw i128 %189, %187
+  br i1 %185, label %251, label %262
+191:
+  %192 = phi i64 [ %265, %262 ], [ %261, %251 ]
+  %193 = and i64 %192, 8935141660703064064
+  %194 = icmp eq i64 %193, 0
+  %195 = load i64, ptr %105, align 8
+  br i1 %194, label %198, label %196
+196:
+  %197 = inttoptr i64 %97 to ptr
+  br label %266
+198:
+  %199 = add nsw i64 %195, %102
+  %200 = inttoptr i64 %97 to ptr
+  %201 = load i64, ptr %200, align 8
+  %202 = ashr i64 %192, 32
+  %203 = shl nsw i64 %2, 5
+  %204 = sdiv i64 %199, %203
+  %205 = srem i64 %199, %203
+  %206 = xor i64 %205, %203
+  %207 = icmp slt i64 %206, 0
+  %208 = icmp ne i64 %205, 0
+  %209 = and i1 %208, %207
+  %210 = sext i1 %209 to i64
+  %211 = add i64 %204, 4611686018427387903
+  %212 = add i64 %211, %210
+  %213 = and i64 %212, %202
+  %214 = shl i64 %213, 2
+  %215 = add i64 %199, %0
+  %216 = add i64 %215, %201
+  %217 = add i64 %216, %214
+  %218 = inttoptr i64 %217 to ptr
+  %219 = load i32, ptr %218, align 4
+  %220 = trunc i64 %192 to i32
+  %221 = icmp eq i32 %219, %220
+  br i1 %221, label %222, label %227
+222:
+  %223 = add i64 %97, 40
+  %224 = inttoptr i64 %223 to ptr
+  %225 = load i64, ptr %224, align 8
+  %226 = add nsw i64 %225, 1
+  store i64 %226, ptr %224, align 8
+  br label %227
+227:
+  store i32 %220, ptr %218, align 4
+  %228 = load i64, ptr %105, align 8
+  br label %266
 229:
-  %230 = phi i64 [ %191, %169 ], [ %191, %179 ], [ 0, %189 ], [ 0, %38 ], [ 0, %51 ], [ %33, %32 ], [ 0, %21 ]
-  ret i64 %230
+  %230 = add i64 %272, 8
+  %231 = inttoptr i64 %230 to ptr
+  store i64 %4, ptr %231, align 8
+  %232 = add i64 %272, 16
+  %233 = inttoptr i64 %232 to ptr
+  store i64 %5, ptr %233, align 8
+  %234 = add i64 %272, 24
+  br label %238
+235:
+  %236 = add i64 %102, -8
+  %237 = add i64 %236, %272
+  br label %238
+238:
+  %239 = phi i64 [ %237, %235 ], [ %234, %229 ]
+  %240 = phi i64 [ %4, %235 ], [ %6, %229 ]
+  %241 = inttoptr i64 %239 to ptr
+  store i64 %240, ptr %241, align 8
+  %242 = inttoptr i64 %272 to ptr
+  store i64 %3, ptr %242, align 8
+  %243 = trunc i64 %249 to i32
+  %244 = add i64 %102, -4
+  %245 = add i64 %244, %272
+  %246 = inttoptr i64 %245 to ptr
+  store i32 %243, ptr %246, align 4
+  br label %273
+247:
+  %248 = phi i64 [ %85, %82 ], [ %94, %88 ]
+  %249 = phi i64 [ %84, %82 ], [ %93, %88 ]
+  %250 = icmp eq i64 %248, 0
+  br i1 %250, label %95, label %273
+251:
+  %252 = xor i64 %5, -6884282663029611473
+  %253 = zext i64 %252 to i128
+  %254 = xor i64 %6, -7046029254386353131
+  %255 = zext i64 %254 to i128
+  %256 = mul nuw i128 %255, %253
+  %257 = xor i128 %256, %190
+  %258 = lshr i128 %257, 64
+  %259 = xor i128 %190, %258
+  %260 = xor i128 %259, %256
+  %261 = trunc i128 %260 to i64
+  br label %191
+262:
+  %263 = lshr i128 %190, 64
+  %264 = xor i128 %263, %190
+  %265 = trunc i128 %264 to i64
+  br label %191
+266:
+  %267 = phi ptr [ %197, %196 ], [ %200, %227 ]
+  %268 = phi i64 [ %195, %196 ], [ %228, %227 ]
+  %269 = load i64, ptr %267, align 8
+  %270 = add nsw i64 %269, %0
+  %271 = and i64 %268, %192
+  %272 = add nsw i64 %270, %271
+  br i1 %185, label %229, label %235
+273:
+  %274 = phi i64 [ %249, %181 ], [ %249, %238 ], [ 0, %247 ], [ 0, %38 ], [ 0, %51 ], [ %33, %32 ], [ 0, %21 ]
+  ret i64 %274
 }
 define noundef i64 @emit(i64 %0) nounwind {
   %2 = add i64 %0, 40
@@ -389,13 +443,13 @@ define noundef i64 @emit(i64 %0) nounwind {
   %37 = icmp eq i64 %12, 0
   br i1 %37, label %145, label %38
 38:
-  %39 = add i64 %9, 280
+  %39 = add i64 %9, 288
   %40 = inttoptr i64 %39 to ptr
   %41 = load i64, ptr %40, align 8
   %42 = icmp eq i64 %41, 0
   br i1 %42, label %145, label %43
 43:
-  %44 = add i64 %9, 224
+  %44 = add i64 %9, 232
   %45 = inttoptr i64 %44 to ptr
   %46 = load i64, ptr %45, align 8
   %47 = icmp sgt i64 %46, 3
@@ -511,7 +565,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   %148 = add i64 %0, 64
   %149 = inttoptr i64 %148 to ptr
   store i64 %18, ptr %149, align 8
-  %150 = add i64 %9, 192
+  %150 = add i64 %9, 200
   %151 = inttoptr i64 %150 to ptr
   %152 = load i64, ptr %151, align 8
   %153 = icmp eq i64 %152, 0
@@ -519,7 +573,7 @@ define noundef i64 @emit(i64 %0) nounwind {
 154:
   store i64 %12, ptr %147, align 8
   store i64 %15, ptr %149, align 8
-  %155 = add i64 %9, 200
+  %155 = add i64 %9, 208
   %156 = inttoptr i64 %155 to ptr
   %157 = load i64, ptr %156, align 8
   %158 = icmp eq i64 %157, 0
@@ -541,10 +595,10 @@ define noundef i64 @emit(i64 %0) nounwind {
   %171 = icmp slt i64 %166, %170
   br i1 %171, label %172, label %299
 172:
-  %173 = add i64 %163, 232
+  %173 = add i64 %163, 240
   %174 = inttoptr i64 %173 to ptr
   %175 = load i64, ptr %174, align 8
-  %176 = add i64 %163, 224
+  %176 = add i64 %163, 232
   %177 = inttoptr i64 %176 to ptr
   %178 = load i64, ptr %177, align 8
   %179 = add i64 %0, 192
@@ -605,13 +659,13 @@ define noundef i64 @emit(i64 %0) nounwind {
   br i1 %224, label %299, label %225
 225:
   %226 = load i64, ptr %8, align 8
-  %227 = add i64 %226, 216
+  %227 = add i64 %226, 224
   %228 = inttoptr i64 %227 to ptr
   %229 = load i64, ptr %228, align 8
-  %230 = add i64 %226, 208
+  %230 = add i64 %226, 216
   %231 = inttoptr i64 %230 to ptr
   %232 = load i64, ptr %231, align 8
-  %233 = add i64 %226, 256
+  %233 = add i64 %226, 264
   %234 = inttoptr i64 %233 to ptr
   %235 = load i64, ptr %234, align 8
   %236 = icmp eq i64 %235, 0
@@ -627,7 +681,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   %245 = add i64 %240, %241
   %246 = inttoptr i64 %245 to ptr
   store i32 %244, ptr %246, align 4
-  %247 = add i64 %226, 248
+  %247 = add i64 %226, 256
   %248 = inttoptr i64 %247 to ptr
   %249 = load i64, ptr %248, align 8
   %250 = inttoptr i64 %249 to ptr
@@ -664,7 +718,7 @@ define noundef i64 @emit(i64 %0) nounwind {
 273:
   %274 = phi i64 [ %272, %271 ], [ %229, %252 ]
   %275 = phi i64 [ %259, %271 ], [ %253, %252 ]
-  %276 = add i64 %226, 232
+  %276 = add i64 %226, 240
   %277 = inttoptr i64 %276 to ptr
   %278 = load i64, ptr %277, align 8
   %279 = shl i64 %278, 3
@@ -711,7 +765,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   store i64 %18, ptr %149, align 8
   br i1 %300, label %327, label %311
 311:
-  %312 = add i64 %9, 168
+  %312 = add i64 %9, 176
   %313 = inttoptr i64 %312 to ptr
   %314 = load i64, ptr %313, align 8
   %315 = icmp eq i64 %314, 0
@@ -741,7 +795,7 @@ define noundef i64 @emit(i64 %0) nounwind {
 330:
   br i1 %328, label %331, label %348
 331:
-  %332 = select i1 %37, i64 176, i64 184
+  %332 = select i1 %37, i64 184, i64 192
   %333 = add i64 %332, %9
   %334 = inttoptr i64 %333 to ptr
   %335 = load i64, ptr %334, align 8
@@ -847,7 +901,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %9 = icmp eq i64 %2, 0
   br i1 %9, label %16, label %10
 10:
-  %11 = add i64 %8, 232
+  %11 = add i64 %8, 240
   %12 = inttoptr i64 %11 to ptr
   %13 = load i64, ptr %12, align 8
   %14 = shl nsw i64 %13, 3
@@ -896,7 +950,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %48 = add i64 %1, 64
   %49 = inttoptr i64 %48 to ptr
   store i64 %45, ptr %49, align 8
-  %50 = add i64 %36, 240
+  %50 = add i64 %36, 248
   %51 = inttoptr i64 %50 to ptr
   %52 = load i64, ptr %51, align 8
   %53 = icmp eq i64 %52, 0
@@ -908,19 +962,19 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %57 = add i64 %1, 64
   %58 = inttoptr i64 %57 to ptr
   store i64 %40, ptr %58, align 8
-  %59 = add i64 %36, 240
+  %59 = add i64 %36, 248
   %60 = inttoptr i64 %59 to ptr
   %61 = load i64, ptr %60, align 8
   %62 = icmp eq i64 %61, 0
   br i1 %62, label %82, label %68
 63:
-  %64 = add i64 %36, 216
+  %64 = add i64 %36, 224
   %65 = inttoptr i64 %64 to ptr
   %66 = load i64, ptr %65, align 8
   %67 = shl i64 %66, 2
   br label %77
 68:
-  %69 = add i64 %36, 216
+  %69 = add i64 %36, 224
   %70 = inttoptr i64 %69 to ptr
   %71 = load i64, ptr %70, align 8
   %72 = shl i64 %71, 2
@@ -955,7 +1009,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %93 = add i64 %1, 232
   %94 = inttoptr i64 %93 to ptr
   store i64 0, ptr %94, align 8
-  %95 = add i64 %36, 272
+  %95 = add i64 %36, 280
   %96 = inttoptr i64 %95 to ptr
   %97 = load i64, ptr %96, align 8
   %98 = icmp slt i64 %97, 1
@@ -1011,7 +1065,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %135 = add i64 %1, 64
   %136 = inttoptr i64 %135 to ptr
   store i64 %132, ptr %136, align 8
-  %137 = add i64 %125, 240
+  %137 = add i64 %125, 248
   %138 = inttoptr i64 %137 to ptr
   %139 = load i64, ptr %138, align 8
   %140 = icmp eq i64 %139, 0
@@ -1023,19 +1077,19 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %144 = add i64 %1, 64
   %145 = inttoptr i64 %144 to ptr
   store i64 %127, ptr %145, align 8
-  %146 = add i64 %125, 240
+  %146 = add i64 %125, 248
   %147 = inttoptr i64 %146 to ptr
   %148 = load i64, ptr %147, align 8
   %149 = icmp eq i64 %148, 0
   br i1 %149, label %169, label %155
 150:
-  %151 = add i64 %125, 216
+  %151 = add i64 %125, 224
   %152 = inttoptr i64 %151 to ptr
   %153 = load i64, ptr %152, align 8
   %154 = shl i64 %153, 2
   br label %164
 155:
-  %156 = add i64 %125, 216
+  %156 = add i64 %125, 224
   %157 = inttoptr i64 %156 to ptr
   %158 = load i64, ptr %157, align 8
   %159 = shl i64 %158, 2
@@ -1058,7 +1112,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 0, ptr %90, align 8
   store i64 0, ptr %92, align 8
   store i64 0, ptr %94, align 8
-  %170 = add i64 %125, 272
+  %170 = add i64 %125, 280
   %171 = inttoptr i64 %170 to ptr
   %172 = load i64, ptr %171, align 8
   %173 = icmp slt i64 %172, 1
@@ -1078,7 +1132,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %184 = icmp eq i64 %179, %172
   br i1 %184, label %200, label %177
 185:
-  %186 = select i1 %9, i64 152, i64 160
+  %186 = select i1 %9, i64 160, i64 168
   %187 = add i64 %8, %186
   %188 = inttoptr i64 %187 to ptr
   %189 = load i64, ptr %188, align 8
@@ -1095,7 +1149,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %199, label %112, label %110
 200:
   store i64 2, ptr %25, align 8
-  %201 = add i64 %8, 144
+  %201 = add i64 %8, 152
   %202 = inttoptr i64 %201 to ptr
   %203 = load i64, ptr %202, align 8
   %204 = inttoptr i64 %203 to ptr
@@ -1179,7 +1233,7 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %48 = add i64 %10, 32
   %49 = inttoptr i64 %48 to ptr
   %50 = load i64, ptr %49, align 8
-  %51 = add i64 %50, 272
+  %51 = add i64 %50, 280
   %52 = inttoptr i64 %51 to ptr
   %53 = load i64, ptr %52, align 8
   %54 = icmp slt i64 %53, 1
@@ -1269,7 +1323,7 @@ define i64 @screen(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %27 = add i64 %7, 128
   %28 = inttoptr i64 %27 to ptr
   store i64 %26, ptr %28, align 8
-  %29 = add i64 %16, 232
+  %29 = add i64 %16, 240
   %30 = inttoptr i64 %29 to ptr
   %31 = load i64, ptr %30, align 8
   %32 = shl nsw i64 %31, 3
@@ -1283,7 +1337,7 @@ define i64 @screen(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %39 = add i64 %7, 64
   %40 = inttoptr i64 %39 to ptr
   store i64 %36, ptr %40, align 8
-  %41 = add i64 %16, 168
+  %41 = add i64 %16, 176
   %42 = inttoptr i64 %41 to ptr
   %43 = load i64, ptr %42, align 8
   %44 = icmp eq i64 %43, 0
@@ -1337,7 +1391,7 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
   %15 = add i64 %0, 32
   %16 = inttoptr i64 %15 to ptr
   %17 = load i64, ptr %16, align 8
-  %18 = add i64 %17, 232
+  %18 = add i64 %17, 240
   %19 = inttoptr i64 %18 to ptr
   %20 = load i64, ptr %19, align 8
   %21 = icmp eq i64 %20, 0
@@ -1345,13 +1399,13 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
 22:
   %23 = shl nsw i64 %20, 3
   %24 = add nsw i64 %23, %1
-  %25 = add i64 %17, 216
+  %25 = add i64 %17, 224
   %26 = inttoptr i64 %25 to ptr
   %27 = load i64, ptr %26, align 8
-  %28 = add i64 %17, 208
+  %28 = add i64 %17, 216
   %29 = inttoptr i64 %28 to ptr
   %30 = load i64, ptr %29, align 8
-  %31 = add i64 %17, 256
+  %31 = add i64 %17, 264
   %32 = inttoptr i64 %31 to ptr
   %33 = load i64, ptr %32, align 8
   %34 = icmp eq i64 %33, 0
@@ -1367,7 +1421,7 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
   %43 = add i64 %38, %39
   %44 = inttoptr i64 %43 to ptr
   store i32 %42, ptr %44, align 4
-  %45 = add i64 %17, 248
+  %45 = add i64 %17, 256
   %46 = inttoptr i64 %45 to ptr
   %47 = load i64, ptr %46, align 8
   %48 = inttoptr i64 %47 to ptr
@@ -1907,7 +1961,7 @@ define i64 @evaluate_formula(i64 %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   %13 = add i64 %0, 32
   %14 = inttoptr i64 %13 to ptr
   %15 = load i64, ptr %14, align 8
-  %16 = add i64 %15, 232
+  %16 = add i64 %15, 240
   %17 = inttoptr i64 %16 to ptr
   %18 = load i64, ptr %17, align 8
   %19 = shl nsw i64 %18, 3
@@ -1936,7 +1990,7 @@ define i64 @evaluate_formula(i64 %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   %39 = add i64 %0, 64
   %40 = inttoptr i64 %39 to ptr
   %41 = icmp eq i64 %9, 0
-  %42 = add i64 %15, 224
+  %42 = add i64 %15, 232
   %43 = inttoptr i64 %42 to ptr
   %44 = icmp eq i64 %1, 0
   %45 = add i64 %0, 88
