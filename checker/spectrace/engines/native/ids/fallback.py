@@ -66,7 +66,7 @@ class Fallback:
         self._meter = _HaltingMeter(heap)
         model = evaluator.model
         self._variables = len(model.variables)
-        self._actions = {action.term: index for index, action in enumerate(model.actions)}
+        self._actions = {action.term: index for index, action in enumerate(model.actions, 1)}
         self._callbacks = _EVALUATE(self._evaluate), _EXPAND(self._expand)
         for field, callback in zip((h.EVALUATE, h.EXPAND), self._callbacks, strict=True):
             heap.words[field] = ctypes.cast(callback, ctypes.c_void_p).value or 0
@@ -160,11 +160,14 @@ class Fallback:
         level = evaluator.level = source.pop() if self._level else evaluator.level
 
         def visit(step: Step) -> None:
-            context.words[h.ACTION] = self._actions.get(step.term, 0) if step.term else 0
+            context.words[h.ACTION] = self._actions.get(step.term, 1) if step.term else 1
             self._emit(context, step.state)
             evaluator.level = level
 
+        evaluator.context.intermediate_states = 0
         evaluator.visit_successors(tuple(source), visit)
+        counter = ctypes.c_int64.from_address(context.words[h.FIRED])
+        counter.value = evaluator.context.intermediate_states
 
     def _emit(self, context: Context, state: State) -> None:
         context.write_ids(h.SUCCESSOR, [self._heap.encode(value, context) for value in state])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from contextlib import nullcontext
 
 import numpy as np
 from numpy.typing import NDArray
@@ -16,6 +17,7 @@ from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Rows
 
 CHUNK = 1 << 16  # states or steps between two chances to optimise the code
+SAMPLE = 1 << 11  # so few states or steps are not worth interrupting
 
 Numbers = NDArray[np.int32]
 NO_TARGETS: Numbers = np.zeros(0, np.int32)
@@ -40,6 +42,7 @@ class IdGraph:
     ) -> None:
         self._machine = machine
         self._search = search
+        self._since_optimising = 0  # states and steps
         self._atoms = [*state_atoms, *action_atoms]
         self._first_action = len(state_atoms)
         self._units = machine.add_formulas(self._atoms)
@@ -109,7 +112,9 @@ class IdGraph:
     def _run_in_chunks(self, work: Callable[[int, int, int], int], count: int) -> int:
         """Calls `work(context, first, last)`, which returns how far it got. Returns the same."""
         done = 0
-        with self._machine.borrow() as context, self._search.halting():
+        # Many calls are for a small sample, and watching for a halt costs a thread.
+        watching = self._search.halting() if count > SAMPLE else nullcontext()
+        with self._machine.borrow() as context, watching:
             for first in range(0, count, CHUNK):
                 last = min(count, first + CHUNK)
                 done = work(context.address, first, last)
@@ -117,5 +122,8 @@ class IdGraph:
                 self._search.check_halt(True)
                 if done < last:
                     break
-                self._machine.optimise()
+                self._since_optimising += last - first
+                if self._since_optimising >= CHUNK:
+                    self._since_optimising = 0
+                    self._machine.optimise()
         return done

@@ -19,8 +19,7 @@ from spectrace.engines.native.ids.heap import ACCESS, OPERATORS, STEPS
 from spectrace.engines.native.ids.rewriting import count_uses
 from spectrace.engines.native.ids.units import Mode, Unit, Units
 from spectrace.engines.native.ids.writer import KERNEL_PREFIX, Operand
-from spectrace.engines.native.jit.child_process import compile_in_subprocess
-from spectrace.engines.native.jit.machine import create_engine
+from spectrace.engines.native.jit.machine import create_engine, create_target_machine
 from spectrace.engines.native.jit.objects import load_module
 from spectrace.engines.native.kernels import heap_fields as h
 
@@ -30,7 +29,7 @@ RULES = Rules(
 )
 
 # Optimising a unit takes about as long as it saves in this many runs, whatever its length.
-BUSY_RUNS = 400_000
+BUSY_RUNS = 200_000
 LOOP_FACTOR = 8  # a run of a unit with a loop counts as this many
 MIN_LOOKUPS_PER_HIT = 8  # a memo with fewer hits than one in this many lookups is not worth it
 LARGE_MEMO = 1 << 22  # entries
@@ -82,7 +81,7 @@ class Linker:
         busy = [unit for unit in self._unoptimised if weigh(unit) >= busy_runs]
         module = self._write_module(busy, inline=True)
         self.compile_pending()
-        self._install(create_engine(compile_in_subprocess(module, thorough=True)), busy)
+        self._install(create_engine(_compile_inlined(module)), busy)
         self._unoptimised = [unit for unit in self._unoptimised if unit not in busy]
 
     def _install(self, engine: Any, units: Iterable[Unit]) -> None:
@@ -104,6 +103,20 @@ class Linker:
         for kernel, arguments in kernels.items():
             parts.append(definitions.get(kernel) or _declare(kernel, arguments))
         return "\n".join([*parts, *declarations])
+
+
+def _compile_inlined(ir: str) -> bytes:
+    """Inlining and register allocation give the speed; LLVM's usual passes only triple the time."""
+    target = create_target_machine(opt=1)
+    module = llvm.parse_assembly(ir)
+    passes = llvm.create_new_module_pass_manager()
+    passes.add_always_inliner_pass()
+    passes.add_sroa_pass()
+    passes.add_instruction_combine_pass()
+    passes.add_jump_threading_pass()
+    passes.add_simplify_cfg_pass()
+    passes.run(module, llvm.create_pass_builder(target, llvm.create_pipeline_tuning_options(1)))
+    return bytes(target.emit_object(module))
 
 
 def _write_body(code: Emitter, unit: Unit) -> Operand:

@@ -84,19 +84,22 @@ class Machine:
         analysis = Analysis()
         level = make(Kind.VARIABLE, data=Variable("level", len(model.variables)))
         self._rewriter = Rewriter(analysis, level)
-        self._roots = self._rewrite_model(Rewriter(analysis, number(0)))
+        for_init = Rewriter(analysis, number(0))
+        self._roots = self._rewrite_model(for_init)
         self.has_level = self._rewriter.uses_level
-        self.sets_registers = self._rewriter.sets_registers
+        self.sets_registers = self._rewriter.sets_registers or for_init.sets_registers
         self.has_effects = any(term.has_effects for term in self._roots.values())
         self._group = Canonicalizer(evaluator).permutations
         self.state_words = (len(model.variables) + self.has_level + 1) // 2
         self.key_words = self._count_key_words()
         self.words = self.key_words + self.state_words
-        self.units = Units(analysis, self._encode_constant, tuning.memos)
+        self.units = Units(analysis, self._encode_constant, tuning.memos, model.variables)
         self.fallback = Fallback(
             evaluator, self.heap, self.units, level if self.has_level else None
         )
         self._linker = Linker(self.units, RULES.without(tuning.interpreted))
+        # the states in the middle of compositions, and then the steps of each action
+        self._counters = 1 + len(model.actions)
         self._constants = np.zeros(h.MAX_UNITS, np.int64)
         self._known_constants: dict[Term, int] = {}
         self._variable_order = np.array(
@@ -165,7 +168,7 @@ class Machine:
         shared[h.CANONICAL] = OPERATORS.address("canonical")
         shared[h.GROUP] = self._encode_group()
         shared[h.VARIABLE_ORDER] = address_of(self._variable_order)
-        shared[h.ACTIONS] = len(self.model.actions)
+        shared[h.ACTIONS] = self._counters
         shared[h.SKIPS_STUTTERING] = int(self._can_skip_stuttering())
         self._linker.compile_pending()
 
@@ -241,8 +244,7 @@ class Machine:
         try:
             return self._idle.pop()
         except IndexError:
-            actions = len(self.model.actions)
-            context = Context(self.heap, self.state_words, actions, self._memo_bytes)
+            context = Context(self.heap, self.state_words, self._counters, self._memo_bytes)
             self.fallback.contexts[context.address] = context
             return context
 
@@ -281,7 +283,7 @@ class Machine:
         assert initial and expand
         return Kernel(
             self.words,
-            len(self.model.actions),
+            self._counters,
             expand,
             initial,
             check=0,

@@ -104,8 +104,10 @@ def _in_product(code: Emitter, element: Term, elements: Term) -> Operand:
         key=lambda field: code.units.encode_constant(field[0]),
     )
     tests = [_member(code, make(Kind.APPLY, element, key), part) for key, part in fields]
-    has_domain = partial(code.check, "has_domain", code.value(element), code.value(keys))
-    return code.all_of([has_domain, *tests])
+    tests.insert(0, partial(code.check, "has_domain", code.value(element), code.value(keys)))
+    if elements.kind is Kind.PRODUCT:
+        tests.insert(0, partial(code.check, "is_any_sequence", code.value(element)))
+    return code.all_of(tests)
 
 
 def _in_union(code: Emitter, element: Term, elements: Term) -> Operand:

@@ -188,10 +188,10 @@ class IdExploration(SearchRunner):
         self._transitions = searched.transitions
         outcome = IdOutcome(
             replace(searched, peak_memory_bytes=searched.peak_memory_bytes + machine.used_bytes),
-            generated=initial + searched.transitions,
+            generated=initial + searched.transitions + int(searched.stats[0]),
             initial_generated=initial,
             levels=self.search.level_sizes,
-            fired=searched.stats[: len(self.model.actions)].tolist(),
+            fired=searched.stats[1:].tolist(),
             compile_seconds=self._compile_seconds,
             threads=threads,
             resumable=self._resumable_folder,

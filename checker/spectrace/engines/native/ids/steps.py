@@ -6,10 +6,12 @@ ways is passed once, and its ways multiply the weight of the step.
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import partial
 
 from spectrace.core.untyped.terms import Kind, Term, conjuncts, make, substitute
 from spectrace.engines.native.ids.analysis import in_order, is_constant
+from spectrace.engines.native.ids.composition import BEGIN, END
 from spectrace.engines.native.ids.emitter import MEMO_COST, Emitter, Rule
 from spectrace.engines.native.ids.expressions import list_set
 from spectrace.engines.native.ids.heap import encode_number
@@ -41,8 +43,10 @@ def solve(code: Emitter, todo: Conjuncts, goal: Goal, guards: int = 0) -> None:
     elif term.kind is Kind.ACTION and term.data is None:
         _solve_elsewhere(code, term.operands, goal)
     elif term.kind is Kind.ACTION:
-        code.store(code.word(h.ACTION), term.data)
+        code.store(code.word(h.ACTION), 1 + term.data)
         solve(code, (*term.operands, *rest), goal, guards)
+    elif term.kind is Kind.COMPOSE:
+        _solve_composition(code, term, rest, goal)
     elif _is_cold(code, todo, goal, guards):
         _solve_elsewhere(code, todo, goal)
     elif term.free.isdisjoint(goal.missing):
@@ -78,7 +82,7 @@ def _assigns(term: Term, goal: Goal) -> bool:
 
 
 def _without(goal: Goal, name: Term) -> Goal:
-    return Goal(goal.missing - {name}, goal.is_test)
+    return replace(goal, missing=goal.missing - {name})
 
 
 def _is_cheap(code: Emitter, todo: Conjuncts) -> bool:
@@ -159,6 +163,32 @@ def _solve_exists(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards
         return code.check("has_stopped")
 
     code.each(name, *code.list_candidates(term), visit)
+
+
+def _solve_composition(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -> None:
+    if term.data == BEGIN:
+        with code.preserve(term.operands):
+            solve(code, rest, Goal(frozenset(term.operands), goal.is_test, goal))
+    elif term.data == END:
+        assert goal.outer
+        half = len(term.operands) // 2
+        for name, default in zip(term.operands[:half], term.operands[half:], strict=True):
+            if name in goal.missing:
+                code.assign(name, code.value(default))
+        if not goal.is_test:
+            _count_intermediate_state(code)
+        solve(code, rest, goal.outer)
+    elif parts := code.units.expand_composition(term):
+        solve(code, (*parts, *rest), goal)
+    else:
+        code.call("doubt")
+
+
+def _count_intermediate_state(code: Emitter) -> None:
+    """TLC counts these as generated. Their counter comes before those of the actions."""
+    counter = code.compute(f"load ptr, ptr {code.word(h.FIRED)}")
+    total = code.compute(f"add i64 {code.load(counter)}, {code.load(code.word(h.WEIGHT))}")
+    code.store(counter, total)
 
 
 def _evaluate_enabled(code: Emitter, term: Term) -> Operand:

@@ -6,9 +6,11 @@ from collections import Counter
 from collections.abc import Callable, Hashable
 from dataclasses import dataclass
 from enum import Enum, auto
+from functools import cache, partial
 
-from spectrace.core.untyped.terms import Kind, Term, new_bound
+from spectrace.core.untyped.terms import Kind, Term, Variable, new_bound
 from spectrace.engines.native.ids.analysis import Analysis
+from spectrace.engines.native.ids.composition import expand_composition
 from spectrace.engines.native.ids.heap import NotCompilable
 from spectrace.engines.native.kernels import heap_fields as h
 
@@ -32,6 +34,8 @@ class Goal:
     """The VARIABLE or NEXT terms that have no value yet."""
     is_test: bool = False
     """Is this an ENABLED, for which the first way suffices?"""
+    outer: Goal | None = None
+    """Within the first action of a composition, the goal of the whole."""
 
 
 @dataclass(eq=False)
@@ -53,12 +57,18 @@ class Units:
     """Numbers units and bound names as they are needed.
 
     encode_constant: gives the id of a constant term's value, or 0 if it is not at hand.
+    variables: those of the model.
     memos: give units memos. Constants always have one.
     """
 
     def __init__(
-        self, analysis: Analysis, encode_constant: Callable[[Term], int], memos: bool
+        self,
+        analysis: Analysis,
+        encode_constant: Callable[[Term], int],
+        memos: bool,
+        variables: tuple[Variable, ...],
     ) -> None:
+        self.expand_composition = cache(partial(expand_composition, variables=variables))
         self.analysis = analysis
         self.encode_constant = encode_constant
         self._memos = memos

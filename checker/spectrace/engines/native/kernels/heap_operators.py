@@ -9,7 +9,7 @@ from numba import njit
 from . import heap_fields as h
 from .heap_store import (
     cache_entry,
-    check_absent,
+    check_comparable,
     count_smaller,
     find_position,
     first_difference,
@@ -166,10 +166,10 @@ def remove(c, elements, value):
         return result
     if not is_set(elements):
         return raise_doubt(c)
+    check_comparable(c, elements, value)
     position = find_position(c, elements, value)
     if position < 0:
-        check_absent(c, elements, value)
-        return elements
+        return write_cache(c, entry, elements, value, REMOVE, elements)
     items = items_of(c, elements)
     first = load(c, h.STACK)
     push_items(c, items, position)
@@ -220,7 +220,7 @@ def select_elements(c, left, right, tag):
         value = get32(items_of(c, left), position)
         is_common = find_position(c, right, value) >= 0
         if not is_common:
-            check_absent(c, right, value)
+            check_comparable(c, right, value)
         if is_common == (tag == INTERSECTION):
             push_id(c, value)
     return write_cache(c, entry, left, right, tag, intern(c, first, NO_DOMAIN))
@@ -243,7 +243,7 @@ def is_subset(c, left, right):
     for position in range(length_of(c, left)):
         value = get32(items_of(c, left), position)
         if find_position(c, right, value) < 0:
-            check_absent(c, right, value)
+            check_comparable(c, right, value)
             return 0
     return 1
 
@@ -524,7 +524,7 @@ def concatenate(c, left, right):
 
 @kernel(TERNARY)
 def subsequence(c, sequence, low, high):
-    if low & high & 1 == 0:
+    if low & high & 1 == 0 or not is_function(sequence):
         return raise_doubt(c)
     entry = cache_entry(c, sequence, low, high)
     result = read_cache(entry, sequence, low, high)

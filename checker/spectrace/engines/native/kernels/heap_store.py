@@ -317,8 +317,8 @@ def find_position(c, elements, value):
 
 
 @njit(**INLINED)
-def check_absent(c, elements, value):
-    """Raises a doubt if a value that a set lacks cannot be compared with its elements."""
+def check_comparable(c, elements, value):
+    """Raises a doubt if a value cannot be compared with the elements of a set."""
     if not are_comparable(element_class(c, elements), class_of(value)):
         raise_doubt(c)
 

@@ -1,4 +1,4 @@
-; made from 3414714162804d13d079b8d12c75c81a88155dbf88aa5863c43b256f6cc057bc
+; made from e0aaf4984727879a3ae7a095ce316b816bb13db7cfc8f6638cfa1ffec9c4a8e1
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -2252,7 +2252,7 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %26 = lshr i64 %19, 32
   %27 = icmp eq i64 %26, 0
   %28 = or i1 %27, %25
-  br i1 %28, label %29, label %129
+  br i1 %28, label %29, label %138
 29:
   %30 = and i64 %1, 7
   %31 = icmp eq i64 %30, 0
@@ -2263,122 +2263,135 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %35 = load i64, ptr %34, align 8
   %36 = or i64 %35, 1
   store i64 %36, ptr %34, align 8
-  br label %129
+  br label %138
 37:
+  %38 = add i64 %0, 32
+  %39 = inttoptr i64 %38 to ptr
+  %40 = load i64, ptr %39, align 8
+  %41 = shl nsw i64 %1, 1
+  %42 = or disjoint i64 %41, 4
+  %43 = add i64 %42, %40
+  %44 = inttoptr i64 %43 to ptr
+  %45 = load i32, ptr %44, align 4
+  %46 = zext i32 %45 to i64
+  %47 = and i64 %2, 1
+  %48 = icmp eq i64 %47, 0
+  %49 = and i64 %2, 2
+  %50 = icmp eq i64 %49, 0
+  %51 = select i1 %50, i64 4, i64 255
+  %52 = and i64 %51, %2
+  %53 = select i1 %48, i64 %52, i64 1
+  %54 = icmp eq i64 %53, %46
+  %55 = icmp eq i32 %45, 14
+  %56 = or i1 %55, %54
+  %57 = icmp eq i64 %53, 14
+  %58 = or i1 %57, %56
+  br i1 %58, label %82, label %59
+59:
+  %60 = add i64 %0, 40
+  %61 = inttoptr i64 %60 to ptr
+  %62 = load i64, ptr %61, align 8
+  %63 = or i64 %62, 1
+  store i64 %63, ptr %61, align 8
+  br label %82
+64:
+  %65 = add i64 %0, 40
+  %66 = inttoptr i64 %65 to ptr
+  %67 = load i64, ptr %66, align 8
+  %68 = icmp eq i64 %67, 0
+  br i1 %68, label %69, label %138
+69:
+  store i64 %7, ptr %20, align 8
+  %70 = shl i64 %1, 32
+  %71 = or disjoint i64 %70, 26
+  store i64 %71, ptr %18, align 8
+  br label %138
+72:
+  %73 = load i64, ptr %39, align 8
+  %74 = or disjoint i64 %41, 8
+  %75 = add i64 %73, %74
+  %76 = add i64 %0, 48
+  %77 = inttoptr i64 %76 to ptr
+  %78 = load i64, ptr %77, align 8
+  %79 = add nuw i64 %83, 7
+  %80 = lshr i64 %79, 3
+  %81 = icmp eq i64 %80, 0
+  br i1 %81, label %85, label %103
+82:
   store i64 0, ptr %4, align 8
   call fastcc void @0(ptr %4, i64 %0, i64 %1, i64 %2)
-  %38 = load i64, ptr %4, align 8
-  %39 = icmp slt i64 %38, 0
-  %40 = add i64 %0, 32
-  %41 = inttoptr i64 %40 to ptr
-  %42 = load i64, ptr %41, align 8
-  %43 = shl nsw i64 %1, 1
-  br i1 %39, label %44, label %67
-44:
-  %45 = or disjoint i64 %43, 4
-  %46 = add i64 %45, %42
-  %47 = inttoptr i64 %46 to ptr
-  %48 = load i32, ptr %47, align 4
-  %49 = zext i32 %48 to i64
-  %50 = and i64 %2, 1
-  %51 = icmp eq i64 %50, 0
-  %52 = and i64 %2, 2
-  %53 = icmp eq i64 %52, 0
-  %54 = select i1 %53, i64 4, i64 255
-  %55 = and i64 %54, %2
-  %56 = select i1 %51, i64 %55, i64 1
-  %57 = icmp eq i64 %56, %49
-  %58 = icmp eq i32 %48, 14
-  %59 = or i1 %58, %57
-  %60 = icmp eq i64 %56, 14
-  %61 = or i1 %60, %59
-  br i1 %61, label %129, label %62
-62:
-  %63 = add i64 %0, 40
-  %64 = inttoptr i64 %63 to ptr
-  %65 = load i64, ptr %64, align 8
-  %66 = or i64 %65, 1
-  store i64 %66, ptr %64, align 8
-  br label %129
-67:
-  %68 = or disjoint i64 %43, 8
-  %69 = add i64 %42, %68
-  %70 = add i64 %0, 48
-  %71 = inttoptr i64 %70 to ptr
-  %72 = load i64, ptr %71, align 8
-  %73 = add nuw i64 %38, 7
-  %74 = lshr i64 %73, 3
-  %75 = icmp eq i64 %74, 0
-  br i1 %75, label %76, label %94
-76:
-  %77 = shl i64 %38, 2
-  %78 = add nsw i64 %72, %77
-  store i64 %78, ptr %71, align 8
-  %79 = add i64 %77, 4
-  %80 = add nsw i64 %79, %69
-  %81 = load i64, ptr %41, align 8
-  %82 = add nsw i64 %81, %43
-  %83 = inttoptr i64 %82 to ptr
-  %84 = load i32, ptr %83, align 4
-  %85 = lshr i32 %84, 1
-  %86 = zext nneg i32 %85 to i64
-  %87 = xor i64 %38, -1
-  %88 = add nsw i64 %86, %87
-  %89 = add nuw nsw i64 %88, 7
-  %90 = lshr i64 %89, 3
-  %91 = icmp slt i64 %88, 1
-  %92 = icmp eq i64 %90, 0
-  %93 = select i1 %91, i1 true, i1 %92
-  br i1 %93, label %106, label %114
-94:
-  %95 = phi i64 [ %97, %94 ], [ %74, %67 ]
-  %96 = phi i64 [ %98, %94 ], [ 0, %67 ]
-  %97 = add nsw i64 %95, -1
-  %98 = add nuw i64 %96, 8
-  %99 = shl nsw i64 %96, 2
-  %100 = add nsw i64 %99, %69
-  %101 = add nsw i64 %99, %72
-  %102 = inttoptr i64 %101 to ptr
-  %103 = inttoptr i64 %100 to ptr
-  %104 = load <8 x i32>, ptr %103, align 4
-  store <8 x i32> %104, ptr %102, align 4
-  %105 = icmp samesign ugt i64 %95, 1
-  br i1 %105, label %94, label %76
-106:
-  %107 = shl nsw i64 %88, 2
-  %108 = add nsw i64 %107, %78
-  store i64 %108, ptr %71, align 8
-  store i64 0, ptr %5, align 8
-  call fastcc void @3(ptr %5, i64 %0, i64 %72, i64 0)
-  %109 = load i64, ptr %5, align 8
-  %110 = add i64 %0, 40
+  %83 = load i64, ptr %4, align 8
+  %84 = icmp slt i64 %83, 0
+  br i1 %84, label %64, label %72
+85:
+  %86 = shl i64 %83, 2
+  %87 = add nsw i64 %78, %86
+  store i64 %87, ptr %77, align 8
+  %88 = add i64 %86, 4
+  %89 = add nsw i64 %88, %75
+  %90 = load i64, ptr %39, align 8
+  %91 = add nsw i64 %90, %41
+  %92 = inttoptr i64 %91 to ptr
+  %93 = load i32, ptr %92, align 4
+  %94 = lshr i32 %93, 1
+  %95 = zext nneg i32 %94 to i64
+  %96 = xor i64 %83, -1
+  %97 = add nsw i64 %95, %96
+  %98 = add nuw nsw i64 %97, 7
+  %99 = lshr i64 %98, 3
+  %100 = icmp slt i64 %97, 1
+  %101 = icmp eq i64 %99, 0
+  %102 = select i1 %100, i1 true, i1 %101
+  br i1 %102, label %115, label %123
+103:
+  %104 = phi i64 [ %106, %103 ], [ %80, %72 ]
+  %105 = phi i64 [ %107, %103 ], [ 0, %72 ]
+  %106 = add nsw i64 %104, -1
+  %107 = add nuw i64 %105, 8
+  %108 = shl nsw i64 %105, 2
+  %109 = add nsw i64 %108, %75
+  %110 = add nsw i64 %108, %78
   %111 = inttoptr i64 %110 to ptr
-  %112 = load i64, ptr %111, align 8
-  %113 = icmp eq i64 %112, 0
-  br i1 %113, label %126, label %129
-114:
-  %115 = phi i64 [ %117, %114 ], [ %90, %76 ]
-  %116 = phi i64 [ %118, %114 ], [ 0, %76 ]
-  %117 = add nsw i64 %115, -1
-  %118 = add nuw i64 %116, 8
-  %119 = shl nsw i64 %116, 2
-  %120 = add nsw i64 %80, %119
-  %121 = add nsw i64 %119, %78
-  %122 = inttoptr i64 %121 to ptr
-  %123 = inttoptr i64 %120 to ptr
-  %124 = load <8 x i32>, ptr %123, align 4
-  store <8 x i32> %124, ptr %122, align 4
-  %125 = icmp samesign ugt i64 %115, 1
-  br i1 %125, label %114, label %106
-126:
+  %112 = inttoptr i64 %109 to ptr
+  %113 = load <8 x i32>, ptr %112, align 4
+  store <8 x i32> %113, ptr %111, align 4
+  %114 = icmp samesign ugt i64 %104, 1
+  br i1 %114, label %103, label %85
+115:
+  %116 = shl nsw i64 %97, 2
+  %117 = add nsw i64 %116, %87
+  store i64 %117, ptr %77, align 8
+  store i64 0, ptr %5, align 8
+  call fastcc void @3(ptr %5, i64 %0, i64 %78, i64 0)
+  %118 = load i64, ptr %5, align 8
+  %119 = add i64 %0, 40
+  %120 = inttoptr i64 %119 to ptr
+  %121 = load i64, ptr %120, align 8
+  %122 = icmp eq i64 %121, 0
+  br i1 %122, label %135, label %138
+123:
+  %124 = phi i64 [ %126, %123 ], [ %99, %85 ]
+  %125 = phi i64 [ %127, %123 ], [ 0, %85 ]
+  %126 = add nsw i64 %124, -1
+  %127 = add nuw i64 %125, 8
+  %128 = shl nsw i64 %125, 2
+  %129 = add nsw i64 %89, %128
+  %130 = add nsw i64 %128, %87
+  %131 = inttoptr i64 %130 to ptr
+  %132 = inttoptr i64 %129 to ptr
+  %133 = load <8 x i32>, ptr %132, align 4
+  store <8 x i32> %133, ptr %131, align 4
+  %134 = icmp samesign ugt i64 %124, 1
+  br i1 %134, label %123, label %115
+135:
   store i64 %7, ptr %20, align 8
-  %127 = shl i64 %109, 32
-  %128 = or disjoint i64 %127, 26
-  store i64 %128, ptr %18, align 8
-  br label %129
-129:
-  %130 = phi i64 [ %1, %44 ], [ %26, %3 ], [ 0, %32 ], [ %1, %62 ], [ %109, %106 ], [ %109, %126 ]
-  ret i64 %130
+  %136 = shl i64 %118, 32
+  %137 = or disjoint i64 %136, 26
+  store i64 %137, ptr %18, align 8
+  br label %138
+138:
+  %139 = phi i64 [ %1, %69 ], [ %26, %3 ], [ 0, %32 ], [ %1, %64 ], [ %118, %115 ], [ %118, %135 ]
+  ret i64 %139
 }
 define internal fastcc void @9(ptr noalias nonnull writeonly initializes((0, 8)) %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -4285,46 +4298,45 @@ define i64 @subsequence(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %6 = alloca i64, align 8
   %7 = and i64 %2, 1
   %8 = and i64 %7, %3
-  %9 = icmp eq i64 %8, 0
-  br i1 %9, label %10, label %15
-10:
-  %11 = add i64 %0, 40
-  %12 = inttoptr i64 %11 to ptr
-  %13 = load i64, ptr %12, align 8
-  %14 = or i64 %13, 1
-  store i64 %14, ptr %12, align 8
+  %9 = icmp ne i64 %8, 0
+  %10 = and i64 %1, 7
+  %11 = icmp eq i64 %10, 4
+  %12 = select i1 %9, i1 %11, i1 false
+  br i1 %12, label %18, label %13
+13:
+  %14 = add i64 %0, 40
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i64, ptr %15, align 8
+  %17 = or i64 %16, 1
+  store i64 %17, ptr %15, align 8
   br label %122
-15:
-  %16 = shl i64 %2, 32
-  %17 = or i64 %16, %1
-  %18 = add nsw i64 %0, 18874880
-  %19 = xor i64 %17, -7046029254386353131
-  %20 = zext i64 %19 to i128
-  %21 = xor i64 %3, -2960836687051489901
-  %22 = zext i64 %21 to i128
-  %23 = mul nuw i128 %20, %22
-  %24 = lshr i128 %23, 64
-  %25 = xor i128 %24, %23
-  %26 = trunc i128 %25 to i64
-  %27 = and i64 %26, 2097136
-  %28 = add nsw i64 %18, %27
-  %29 = add i64 %28, 8
-  %30 = inttoptr i64 %29 to ptr
-  %31 = load i64, ptr %30, align 8
-  %32 = inttoptr i64 %28 to ptr
-  %33 = load i64, ptr %32, align 8
-  %34 = and i64 %31, 4294967295
-  %35 = icmp ne i64 %33, %17
-  %36 = icmp ne i64 %34, %3
-  %37 = or i1 %35, %36
-  %38 = lshr i64 %31, 32
-  %39 = icmp eq i64 %38, 0
-  %40 = or i1 %39, %37
-  br i1 %40, label %41, label %122
-41:
-  %42 = and i64 %1, 7
-  %43 = icmp eq i64 %42, 4
-  br i1 %43, label %44, label %54
+18:
+  %19 = shl i64 %2, 32
+  %20 = or i64 %19, %1
+  %21 = add nsw i64 %0, 18874880
+  %22 = xor i64 %20, -7046029254386353131
+  %23 = zext i64 %22 to i128
+  %24 = xor i64 %3, -2960836687051489901
+  %25 = zext i64 %24 to i128
+  %26 = mul nuw i128 %23, %25
+  %27 = lshr i128 %26, 64
+  %28 = xor i128 %27, %26
+  %29 = trunc i128 %28 to i64
+  %30 = and i64 %29, 2097136
+  %31 = add nsw i64 %21, %30
+  %32 = add i64 %31, 8
+  %33 = inttoptr i64 %32 to ptr
+  %34 = load i64, ptr %33, align 8
+  %35 = inttoptr i64 %31 to ptr
+  %36 = load i64, ptr %35, align 8
+  %37 = and i64 %34, 4294967295
+  %38 = icmp ne i64 %36, %20
+  %39 = icmp ne i64 %37, %3
+  %40 = or i1 %38, %39
+  %41 = lshr i64 %34, 32
+  %42 = icmp eq i64 %41, 0
+  %43 = or i1 %42, %40
+  br i1 %43, label %44, label %122
 44:
   %45 = add i64 %0, 32
   %46 = inttoptr i64 %45 to ptr
@@ -4349,7 +4361,7 @@ define i64 @subsequence(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %62 = load i64, ptr %61, align 8
   %63 = shl i64 %3, 32
   %64 = ashr i64 %63, 33
-  %65 = ashr i64 %16, 33
+  %65 = ashr i64 %19, 33
   %66 = sub nsw i64 %64, %65
   %67 = icmp sgt i64 %66, -1
   br i1 %67, label %97, label %79
@@ -4422,13 +4434,13 @@ define i64 @subsequence(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %118 = icmp samesign ugt i64 %109, 1
   br i1 %118, label %107, label %103
 119:
-  store i64 %17, ptr %32, align 8
+  store i64 %20, ptr %35, align 8
   %120 = shl i64 %94, 32
   %121 = or i64 %120, %3
-  store i64 %121, ptr %30, align 8
+  store i64 %121, ptr %33, align 8
   br label %122
 122:
-  %123 = phi i64 [ %38, %15 ], [ 0, %68 ], [ 0, %54 ], [ 0, %10 ], [ %94, %93 ], [ %94, %119 ]
+  %123 = phi i64 [ %41, %18 ], [ 0, %68 ], [ 0, %54 ], [ 0, %13 ], [ %94, %93 ], [ %94, %119 ]
   ret i64 %123
 }
 define i64 @is_prefix(i64 %0, i64 %1, i64 %2) nounwind {
