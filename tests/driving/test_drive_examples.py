@@ -1,0 +1,115 @@
+"""The drivers in examples/: libraries from PyPI, and the shipped runtime with its planted bugs."""
+
+from __future__ import annotations
+
+from importlib.metadata import version
+from typing import Any
+from unittest import mock
+
+import pytest
+from called import REPO
+
+import spectrace
+from spectrace.testing.process.loading import load_driver
+from spectrace_impl.runtime.core import SpecFault
+from spectrace_impl.runtime.simulation.bugs import BUGS
+
+EXAMPLES = REPO / "examples"
+
+
+def drive(target: str, bug: str | None = None, **options: Any) -> Any:
+    with load_driver(str(EXAMPLES / target)) as driver:
+        return spectrace.drive(type("Example", (driver,), {"bug": bug}), saved=False, **options)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("spec", sorted(EXAMPLES.rglob("*.spec")), ids=lambda spec: spec.stem)
+def test_the_specs_hold(spec) -> None:
+    assert spectrace.test(spec).exit == 0
+
+
+def test_aiorwlock_leaves_a_reader_asleep_behind_a_cancelled_writer() -> None:
+    result = drive("drive_aiorwlock.py:Lock", steps=1000)
+    assert "a wake-up is lost" in result.failure.text
+    assert len(result.inputs) == 4 and any(step.startswith("Cancel") for step in result.inputs)
+
+
+def test_aiorwlock_is_corrupted_by_a_cancelled_waiter_until_it_was_fixed() -> None:
+    result = drive("drive_aiorwlock.py:Races", steps=1000)
+    assert result.verdict == {"1.4.0": "reject", "1.5.1": "accept"}[version("aiorwlock")]
+
+
+def test_aiorwlock_is_correct_without_cancellation() -> None:
+    with load_driver(str(EXAMPLES / "drive_aiorwlock.py:Lock")) as driver:
+        patient = type("Patient", (driver,), {"skip": ["Cancel"]})
+        assert spectrace.drive(patient, steps=500, saved=False).verdict == "accept"
+
+
+@pytest.mark.parametrize("file", ["drive_async_lru.py", "drive_cachetools.py"])
+def test_the_caches_take_every_transition(file: str) -> None:
+    result = drive(file, steps=500)
+    assert result.verdict == "accept" and result.transitions_taken == result.transitions
+
+
+@pytest.mark.slow
+def test_pysyncobj_follows_its_spec() -> None:
+    result = drive("drive_pysyncobj.py", steps=2000, tour=False)
+    assert result.verdict == "accept", result
+    assert {"Elect", "Append", "Work", "on NextIndex"}.isdisjoint(result.never_taken)
+
+
+@pytest.mark.slow
+def test_pysyncobj_is_rejected_if_it_forgets_its_vote() -> None:
+    with mock.patch("pysyncobj.journal.FileJournal.getVotedForNodeId", return_value=None):
+        result = drive("drive_pysyncobj.py", steps=2000, tour=False, shrink=False)
+    assert "ResponseVote" in result.failure.actual
+
+
+RAFT = "shipped/drive_nodes.py:Raft"
+ZAB = "shipped/drive_nodes.py:Zab"
+STORE = "shipped/drive_store.py"
+LEASE = "shipped/drive_lease.py"
+FOUND_BY = {
+    "unsynced_variable": RAFT,
+    "lost_write": RAFT,
+    "sent_before_sync": RAFT,
+    "torn_write": RAFT,
+    "old_snapshot": RAFT,
+    "kept_across_crash": RAFT,
+    "altered_message": RAFT,
+    "wrong_node": RAFT,
+    "vote_counted_twice": RAFT,
+    "delivered_twice": ZAB,
+    "overtaken": ZAB,
+    "interleaved": RAFT,
+    "half_a_step": RAFT,
+    "false_guard": RAFT,
+    "duplicate_command": STORE,
+    "forgotten_session": STORE,
+    "torn_transaction": STORE,
+    "unfenced": STORE,
+    "stale_read": STORE,
+    "early_answer": STORE,
+    "out_of_order": STORE,
+    "skipped_entry": STORE,
+    "clock_backwards": LEASE,
+    "clock_forwards": LEASE,
+    "new_number": STORE,
+}
+
+
+@pytest.mark.mostly_slow(every=25)
+@pytest.mark.parametrize("bug", BUGS)
+def test_a_planted_bug_is_found(bug: str) -> None:
+    result = drive(FOUND_BY[bug], bug, tour=False, shrink=False, steps=5000)
+    assert result.verdict == "reject"
+    assert isinstance(result.failure.error, AssertionError | SpecFault), result
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("target", "steps"), [(RAFT, 2000), (ZAB, 2000), (STORE, 500), (LEASE, 300)]
+)
+def test_without_a_bug_the_runtime_is_accepted(target: str, steps: int) -> None:
+    result = drive(target, tour=False, steps=steps)
+    assert result.verdict == "accept", result
