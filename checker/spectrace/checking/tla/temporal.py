@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator
-from contextlib import ExitStack, suppress
+from contextlib import AbstractContextManager, ExitStack, suppress
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
@@ -26,7 +26,7 @@ from spectrace.checking.tla.graphs import ModelGraph, PartialGraph, ReferenceGra
 from spectrace.core.semantics.lasso import Lasso
 from spectrace.core.temporal.evaluation import holds_on_lasso
 from spectrace.core.temporal.formulas import And, Atom, Fair, Formula, operands_of
-from spectrace.core.temporal.tableau import FormulaTooLarge
+from spectrace.core.temporal.tableau import name_formula
 from spectrace.core.untyped import model as untyped
 from spectrace.core.untyped.errors import EvaluationError
 from spectrace.core.untyped.evaluator import Evaluator, Step
@@ -165,10 +165,8 @@ class _TemporalCheck:
         unconfirmed = []
         for self.current, formula in properties:
             try:
-                with enforce_limits(self.end, memory_limit(self.limits.max_memory)):
+                with name_formula(self.current.name), self._within_limits():
                     outcome = self._check(graph, formula_search, fairness, formula)
-            except FormulaTooLarge:
-                raise FormulaTooLarge(self.current.name) from None
             except ReplayError:
                 if model.view is None:
                     raise
@@ -188,7 +186,7 @@ class _TemporalCheck:
         """None if the property holds."""
         try:
             lasso = finder.find_counterexample(formula)
-            return lasso and self._confirm(graph, lasso, fairness, formula)
+            return None if lasso is None else self._confirm(graph, lasso, fairness, formula)
         except UndefinedAtom as first:
             undefined = first
         with suppress(UndefinedAtom, EvaluationError, ReplayError):
@@ -204,6 +202,9 @@ class _TemporalCheck:
             path.append(undefined.target)
         behaviour = self._replay([graph.state(number) for number in path], loop=None)
         return TemporalOutcome(Failure("error", behaviour, self.current, undefined.error))
+
+    def _within_limits(self) -> AbstractContextManager[None]:
+        return enforce_limits(self.end, memory_limit(self.limits.max_memory))
 
     def _translate(self, formula: untyped.Formula) -> Formula:
         self.current = formula
@@ -231,7 +232,7 @@ class _TemporalCheck:
         return exploration
 
     def _build_reference_graph(self, searched: UntypedSearchResult | IdExploration) -> ModelGraph:
-        with enforce_limits(self.end, memory_limit(self.limits.max_memory)):
+        with self._within_limits():
             if (
                 isinstance(searched, UntypedSearchResult)
                 and searched.edges

@@ -13,7 +13,9 @@ all: a unified translation of LTL into ω-automata, 2018.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
 from functools import reduce
+from typing import TypeVar
 
 from spectrace.base.exits import Error, Exit
 from spectrace.base.fast_dataclass import dataclass
@@ -35,6 +37,7 @@ from spectrace.core.temporal.normal_form import conjoin, disjoin, ignores_prefix
 
 MAX_ALTERNATIVES = 20_000  # nodes of a tableau, and endings of a node
 
+T = TypeVar("T")
 Letter = frozenset[Atom]  # the atoms that are true at a position
 Obligations = frozenset[int]  # by their numbers in the tableau
 # A proposition that implies a subformula, if the cycle satisfies these formulas. Each of them is
@@ -54,6 +57,15 @@ class FormulaTooLarge(Error):
             f"{MAX_ALTERNATIVES:,} cases",
             "split the property, or use smaller sets in its quantifiers",
         )
+
+
+@contextmanager
+def name_formula(name: str) -> Iterator[None]:
+    """Gives FormulaTooLarge the name of the property that the block checks."""
+    try:
+        yield
+    except FormulaTooLarge:
+        raise FormulaTooLarge(name) from None
 
 
 @dataclass(frozen=True)
@@ -105,14 +117,16 @@ class Tableau:
         A cycle satisfies the obligations of a node if and only if it satisfies one of its endings.
         """
         nodes_by_ending: dict[Ending, list[int]] = {}
+        known: dict[frozenset[Formula], Ending] = {}
         for node, obligations in enumerate(self.nodes):
             choices: list[Choice] = [(TRUE, ())]
             for number in sorted(obligations):
                 if number not in self._choices:
                     self._choices[number] = _list_choices(self._obligations[number])
-                choices = _choose_both(choices, self._choices[number])
+                choices = _drop_stronger(_choose_both(choices, self._choices[number]))
             for _, constraints in choices:
-                nodes_by_ending.setdefault(_make_ending(constraints), []).append(node)
+                ending = known.setdefault(frozenset(constraints), _make_ending(constraints))
+                nodes_by_ending.setdefault(ending, []).append(node)
         return nodes_by_ending
 
     def _number_nodes(self, alternatives: list[Obligations]) -> list[int]:
@@ -196,9 +210,9 @@ def _combine(first: list[Obligations], second: list[Obligations]) -> list[Obliga
     return _minimize([left | right for left in first for right in second])
 
 
-def _minimize(alternatives: list[Obligations]) -> list[Obligations]:
+def _minimize(alternatives: list[frozenset[T]]) -> list[frozenset[T]]:
     """Drops the alternatives that demand more than another one."""
-    kept: list[Obligations] = []
+    kept: list[frozenset[T]] = []
     for obligations in sorted(alternatives, key=len):
         if not any(other <= obligations for other in kept):
             kept.append(obligations)
@@ -252,6 +266,14 @@ def _choose_either(first: list[Choice], second: list[Choice]) -> list[Choice]:
         if TRUE not in (left, right)
     ]
     return first + second + mixed
+
+
+def _drop_stronger(choices: list[Choice]) -> list[Choice]:
+    """Drops the choices that demand more than another one. All must have the same proposition."""
+    if len(choices) == 1:
+        return choices
+    by_constraints = {frozenset(choice[1]): choice for choice in choices}
+    return [by_constraints[constraints] for constraints in _minimize(list(by_constraints))]
 
 
 def _make_ending(constraints: Iterable[Formula]) -> Ending:

@@ -21,6 +21,7 @@ from spectrace.core.semantics.lasso import (
     keep_shorter,
     shortest_paths,
 )
+from spectrace.core.temporal.tableau import name_formula
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Temporal
 from spectrace.engines.liveness import (
@@ -55,7 +56,8 @@ def _check_properties(instance: Instance, result: Result) -> Result:
         if prop.kind == "recoverable":
             trace = _find_unrecoverable_trace(instance, graph, prop)
         else:
-            trace = _find_shortest_counterexample(instance, graph, prop)
+            with name_formula(prop.name):
+                trace = _find_shortest_counterexample(instance, graph, prop)
         if trace is not None:
             return report_liveness_violation(instance, result, prop, trace)
     return conclude_liveness(result)

@@ -16,6 +16,7 @@ from spectrace.core.semantics.formulas import ExpandedProperty
 from spectrace.core.semantics.lasso import Lasso
 from spectrace.core.semantics.liveness import SHAPES, Env, quantifier_cases
 from spectrace.core.temporal.formulas import Atom
+from spectrace.core.temporal.tableau import name_formula
 from spectrace.core.typed import ir
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Temporal
@@ -86,7 +87,8 @@ class LivenessChecker:
         started = time.perf_counter()
         with self.search.halting():
             for prop in self.instance.temporal:
-                trace = self.counterexample(prop)
+                with name_formula(prop.name):
+                    trace = self.counterexample(prop)
                 if trace is not None:
                     return report_liveness_violation(self.instance, result, prop, trace)
         result.seconds["endless"] = time.perf_counter() - started
@@ -232,7 +234,7 @@ class LivenessChecker:
             condition, _ = cases[0].atoms[atom.number]
             index = next(i for i, other in enumerate(conditions) if other is condition)
             values = [case.atoms[atom.number][1] for case in cases]
-            return self._evaluate_pair(prop, index, values).reshape(-1) & 1 != 0
+            return np.not_equal(self._evaluate_pair(prop, index, values).reshape(-1) & 1, 0)
 
         return NestedSearch(self.lassos, moves, truth).find(cases[0].formula)
 
