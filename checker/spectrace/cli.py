@@ -47,6 +47,7 @@ COMMANDS = {  # name: (package of its file, first line of its help)
     ),
     "simulate": (CHECKER, "Run random walks through an instance."),
     "sweep": (CHECKER, "Run commands over ranges of sizes, parameters, faults and seeds."),
+    "drive": (CHECKER, "Test code by taking the steps of a spec in it."),
     "validate": (CHECKER, "Check an implementation's log against a spec."),
     "mutate": (
         CHECKER,
