@@ -118,6 +118,11 @@ def test_a_missing_next_value_names_action_and_variable() -> None:
     assert "UNCHANGED" in result.error.hint
 
 
+def test_an_action_that_recurses_for_ever_is_an_error() -> None:
+    endless = "RECURSIVE A(_)\nA(n) == FALSE \\/ ((\\E k \\in {1} : A(n + k)) /\\ y' = 1)"
+    assert "too deep" in run(Case("A(0)", "", definitions=endless)).error.text
+
+
 def test_values_are_shown_in_tla_syntax_and_survive_pickling() -> None:
     text = r'<<[a |-> {1, 2}], (m1 :> "q\"\\" @@ m2 :> ""), ("a b" :> FALSE), <<>>>>'
     value = value_of(text.replace(">>>>", ">> >>"))

@@ -28,6 +28,9 @@ ACTION = "action"
 NEVER_COMPLETE = frozenset({None})
 """The targets within ENABLED."""
 
+_DEPTH = "depth"
+_DEEPEST_CALL = 1000
+"""Nested generators use the stack of C, which would overflow before Python's limit is reached."""
 _PLAIN_TYPES = frozenset({int, str, tuple, frozenset, Function})
 
 
@@ -250,6 +253,9 @@ class Actions:
 
         def solve(env: Environment) -> Iterator[Environment]:
             inner, errors = bind(env)
+            inner[_DEPTH] = env.get(_DEPTH, 0) + 1
+            if inner[_DEPTH] > _DEEPEST_CALL:
+                raise RecursionError
             try:
                 for solved in self.solver(term.data.body)(inner):
                     yield env | {name: solved[name] for name in assigned if name in solved}

@@ -116,15 +116,15 @@ def equal(left: Value, right: Value) -> bool:
 
 
 def require_comparable(left: Value, right: Value) -> None:
-    left_kind = _kind(left)
-    right_kind = _kind(right)
+    left_kind = comparable_kind(left)
+    right_kind = comparable_kind(right)
     if left_kind != right_kind and left_kind != "" and right_kind != "":
         raise EvaluationError(
             f"cannot compare {describe(left)} with {describe(right)}", _PLACEHOLDER_HINT
         )
 
 
-def _kind(value: Value) -> Any:
+def comparable_kind(value: Value) -> Any:
     """Equal for values that can be compared; "" for a model value without a type."""
     kind = type(value)
     if kind is ModelValue:

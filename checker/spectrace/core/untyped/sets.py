@@ -10,6 +10,7 @@ from functools import lru_cache
 from spectrace.core.untyped.operands import (
     as_number,
     as_set,
+    comparable_kind,
     equal,
     reject_element,
     require_comparable,
@@ -44,10 +45,15 @@ def member(value: Value, collection: Value) -> bool:
     kind = type(value)
     if kind is ModelValue and not value.type:
         return False
-    for element in collection:
+    for element in collection if len(collection) < 8 else _one_of_each_kind(collection):
         if type(element) is not kind or kind is ModelValue:
             require_comparable(value, element)
     return False
+
+
+@lru_cache(maxsize=256)
+def _one_of_each_kind(collection: frozenset[Value]) -> Iterable[Value]:
+    return {comparable_kind(element): element for element in collection}.values()
 
 
 def elements(collection: Value, order: Order) -> Iterable[Value]:
