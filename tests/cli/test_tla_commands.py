@@ -166,6 +166,26 @@ def test_an_alias_and_watched_expressions(cli: Command) -> None:
     assert (last["state"], last["alias"]) == ({"x": 2}, {"twice": 4, "next": 2})
 
 
+def test_steps_are_named_when_next_is_a_conjunction() -> None:
+    definitions = (
+        "Add(n) == x' = x + n\nN == (Up \\/ \\E k \\in 4..5 : Add(k)) /\\ x' < 9\nP == x # 8"
+    )
+    result = spectrace.check(
+        write_counter(definitions, "INIT Init NEXT N INVARIANT P"), deadlock=False
+    )
+    assert [(step.action, step.chosen) for step in result.trace] == [("Add", {"k": 4})] * 2
+    assert "2  Add for k = 4" in str(result)
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+def test_an_excluded_initial_state_limits_the_verdict(engine: str) -> None:
+    definitions = "I == x \\in 0..1\nN == x' = x\nC == x = 0"
+    result = spectrace.check(
+        write_counter(definitions, "INIT I NEXT N CONSTRAINT C"), engine=engine
+    )
+    assert (result.verdict, result.excluded, result.exhaustive) == ("holds", 1, False)
+
+
 def test_all_violations(cli: Command) -> None:
     module = write_counter("P == x < 1\nQ == x < 2", "INVARIANTS P Q")
     data = cli("check", module, "--all", "--json").json

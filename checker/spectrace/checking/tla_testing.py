@@ -156,5 +156,6 @@ def _explain(case: Case, report: UntypedReport) -> None:
         case.line = int(line)
     here = [action for action in report.model.actions if action.location.source.name == case.file]
     lines = {action.term: action.location.span.line for action in here}
-    steps = failure.behaviour.steps if failure.behaviour else ()
-    case.steps = [(report.display.label(step), lines.get(step.term)) for step in steps]
+    if report.shown:
+        steps = zip(report.shown.labels, report.shown.behaviour.steps, strict=True)
+        case.steps = [(label, step.term and lines.get(step.term)) for label, step in steps]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -84,7 +84,7 @@ def find_tla_options(arguments: Mapping[str, Any]) -> TlaOptions | None:
     )
 
 
-def _list_library(given: str | Path | list[str | Path]) -> tuple[Path, ...]:
+def _list_library(given: str | Path | Sequence[str | Path]) -> tuple[Path, ...]:
     entries = [given] if isinstance(given, str | Path) else given
     folders = [part for entry in entries for part in str(entry).split(os.pathsep) if part]
     for folder in folders:

@@ -18,7 +18,7 @@ from spectrace.core.semantics.meter import Meter, WorkLimitExceeded
 from spectrace.core.untyped.errors import EvaluationError
 from spectrace.engines.python import untyped as reference
 from spectrace.engines.results import Result, Verdict
-from spectrace.engines.untyped_replay import Behaviour, Failure, FailureKind, Inspector
+from spectrace.engines.untyped_replay import Behaviour, Failure, FailureKind, Inspector, rehearse
 from spectrace.loading.tla import OpenModel
 
 TRIAL_SECONDS = 0.25  # of CPU time for the reference search: about what compiling costs at least
@@ -142,9 +142,9 @@ class ModelSearch:
         conclusion = Conclusion(Result(Verdict.UNKNOWN, generated_states=0, engine="python"))
         started = time.perf_counter()
         cpu_started = time.process_time()
-        counting = meter.running() if meter else nullcontext()
-        with conclusion.within_limits(end, limits.max_memory), counting:
-            found = reference.search(self.evaluator, settings)
+        with conclusion.within_limits(end, limits.max_memory):
+            with meter.running() if meter else nullcontext():
+                found = reference.search(self.evaluator, settings)
             self._record(conclusion, found)
         if conclusion.holds:
             check_liveness(self.evaluator, found, conclusion, self.options, self.end)
@@ -164,6 +164,8 @@ class ModelSearch:
             fired={action.name: found.fired[action.name] for action in self.model.actions},
             levels=found.levels[:-1] if found.stopped_by else found.levels,
         )
+        if found.outcome == "complete" and self.model.constraints:
+            conclusion.result.excluded = self._count_excluded(found)
         if found.outcome in ("complete", "limit"):
             return
         trace = found.trace
@@ -171,6 +173,14 @@ class ModelSearch:
         kind = cast(FailureKind, found.outcome)
         conclusion.failure = Failure(kind, behaviour, found.violated, found.error)
         conclusion.result.stopped_by = "event"
+
+    def _count_excluded(self, found: reference.UntypedSearchResult) -> int:
+        """The number of initial states outside the constraints."""
+        if found.initial_generated == len(found.initial):
+            return 0
+        inspector = self.inspector
+        with rehearse(self.evaluator):
+            return sum(not inspector.allows_state(state, 1) for state in inspector.list_initial())
 
     # ── after the search ──
 

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from rich.text import Text
 
 from spectrace.core.untyped.errors import EvaluationError
-from spectrace.core.untyped.evaluator import Evaluator, Step
+from spectrace.core.untyped.evaluator import Evaluator
 from spectrace.core.untyped.model import Model
 from spectrace.core.untyped.terms import Term
 from spectrace.core.untyped.values import Function, ModelValue, Value, is_record
@@ -20,6 +20,7 @@ from spectrace.engines.untyped_replay import Behaviour
 from spectrace.report.display import REMOVED, StateChange
 from spectrace.report.text import traces as text
 from spectrace.report.text.styles import BOLD, Lines
+from spectrace.report.untyped.calls import Call, name_step
 from spectrace.report.untyped.display import UntypedDisplay, Values
 from spectrace.report.untyped.values import to_itf, to_json, to_python
 
@@ -46,7 +47,15 @@ class ShownBehaviour:
 
     @property
     def labels(self) -> list[str]:
-        return list(map(self.display.label, self.behaviour.steps))
+        return [call.label for call in self._calls]
+
+    @cached_property
+    def _calls(self) -> list[Call]:
+        calls = []
+        for step, before in zip(self.behaviour.steps, self.behaviour.states, strict=False):
+            self.evaluator.level = len(calls) + 1
+            calls.append(name_step(self.display, self.evaluator, before, step))
+        return calls
 
     @cached_property
     def _variables(self) -> list[Values]:
@@ -95,27 +104,27 @@ class ShownBehaviour:
         first = [Text(head, BOLD), *text.format_values(display.state(self._shown[0]))]
         first += text.format_watched_values(watched[0].items())
         steps = []
-        for number, step in enumerate(self.behaviour.steps):
+        for number, label in enumerate(self.labels):
             effects = text.format_changes(display.changes(*self._shown[number : number + 2]))
             effects += text.format_watched_changes(_compare(*watched[number : number + 2]))
-            steps.append((display.label(step), effects))
+            steps.append((label, effects))
         return text.lay_out_trace(first, steps, self.behaviour.loop)
 
     def data(self) -> list[dict[str, Any]]:
         """The initial state as step 0, then each step with the state after it."""
         rows: list[dict[str, Any]] = [{"step": 0, "action": None, "label": "initially"}]
-        for step in self.behaviour.steps:
+        for call in self._calls:
             rows.append(
                 {
                     "step": len(rows),
-                    "action": step.action,
+                    "action": call.action,
                     "kind": "action",
                     "process": None,
                     "self": None,
-                    "choices": self._to_json(self.display.name_arguments(step)),
+                    "choices": self._to_json(call.arguments),
                     "received": None,
                     "sent": [],
-                    "label": self.display.label(step),
+                    "label": call.label,
                 }
             )
         for row, variables, shown in zip(rows, self._variables, self._shown, strict=True):
@@ -130,9 +139,8 @@ class ShownBehaviour:
     def itf(self, description: str = "") -> dict[str, Any]:
         """The behaviour as an ITF object."""
         metas: list[dict[str, Any]] = [{"index": 0}]
-        for step in self.behaviour.steps:
-            label = self.display.label(step)
-            metas.append({"index": len(metas), "action": step.action, "label": label})
+        for call in self._calls:
+            metas.append({"index": len(metas), "action": call.action, "label": call.label})
         order = self.evaluator.order
         states = [
             {"#meta": meta, **{name: to_itf(value, order) for name, value in values.items()}}
@@ -150,9 +158,9 @@ class ShownBehaviour:
         """The behaviour in plain Python values."""
         initial, *states = map(_to_python, self._variables)
         steps = []
-        for step, state in zip(self.behaviour.steps, states, strict=True):
-            choices = tuple(_to_python(self.display.name_arguments(step)).items())
-            steps.append(results.Step(str(step.action), "action", None, choices, None, (), state))
+        for call, state in zip(self._calls, states, strict=True):
+            choices = tuple(_to_python(call.arguments).items())
+            steps.append(results.Step(call.action, "action", None, choices, None, (), state))
         return results.Trace(initial, tuple(steps), fault, self.behaviour.loop, drawer=self)
 
     # ── diagram ──
@@ -169,16 +177,16 @@ class ShownBehaviour:
         from spectrace.report.trace.events import TraceEvent
 
         display = self.display
-        actors = [self._find_actor(step) for step in self.behaviour.steps]
+        actors = [self._find_actor(call) for call in self._calls]
         owned = _find_owned(self._shown, {actor for actor in actors if actor is not None})
         cells = [display.cells(values, owned) for values in self._shown]
         steps = []
-        for number, (step, actor) in enumerate(zip(self.behaviour.steps, actors, strict=True)):
+        for number, (call, actor) in enumerate(zip(self._calls, actors, strict=True)):
             lane = None if actor is None else display.value(actor)
-            arguments = display.arguments(step.arguments[actor is not None :])
-            event = TraceEvent(lane, "action", str(step.action), arguments=arguments)
+            arguments = display.arguments(list(call.arguments.values())[actor is not None :])
+            event = TraceEvent(lane, "action", call.action, arguments=arguments)
             changes = tuple(_compare(*cells[number : number + 2]))
-            steps.append(DrawnStep(display.label(step), event, changes))
+            steps.append(DrawnStep(call.label, event, changes))
         return Diagram(
             first=list(cells[0].items()),
             steps=mark_failure(steps) if fields.get("wrong") else steps,
@@ -186,12 +194,12 @@ class ShownBehaviour:
             **fields,
         )
 
-    def _find_actor(self, step: Step) -> Value | None:
+    def _find_actor(self, call: Call) -> Value | None:
         """The first argument, if it is `self`, a model value, or a key of a variable's function."""
-        if not step.arguments:
+        if not call.arguments:
             return None
-        first = step.arguments[0]
-        is_self = next(iter(self.display.name_arguments(step)), None) == "self"
+        name, first = next(iter(call.arguments.items()))
+        is_self = name == "self"
         functions = [value for value in self.behaviour.initial if type(value) is Function]
         is_key = isinstance(first, int | str) and any(first in function for function in functions)
         return first if is_self or is_key or isinstance(first, ModelValue) else None

@@ -27,6 +27,7 @@ from spectrace.engines.untyped_replay import Behaviour, Inspector
 from spectrace.loading.tla import OpenModel
 from spectrace.report.stuck import BlockedAction
 from spectrace.report.text import format_reason
+from spectrace.report.untyped.calls import name_step
 from spectrace.report.untyped.check import UntypedReport
 from spectrace.report.untyped.explain import Scope, UntypedExplainer
 from spectrace.report.untyped.traces import ShownBehaviour
@@ -115,7 +116,7 @@ class TlaExplorer(Explorer):
 
     def _describe(self, behaviour: Behaviour, step: evaluator.Step) -> EnabledStep:
         display = self._display
-        label = display.label(step)
+        label = name_step(display, self._evaluator, behaviour.last, step).label
         try:
             is_allowed = self._inspector.allows_step(behaviour.last, step.state, behaviour.level)
         except EvaluationError as error:
