@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from collections.abc import Callable
 from contextlib import suppress
 from itertools import accumulate
@@ -37,20 +38,33 @@ class ReferenceGraph:
         self.targets = np.array([target for row in edges for target, _ in row], np.int32)
         self.initial = np.array(searched.initial, np.int32)
         self._successors = [state for row in edges for _, state in row]
+        self._parents = searched.parents
+        self._level_ends = list(accumulate(searched.levels))
 
     def state(self, number: int) -> State:
+        return self.states[number]
+
+    def enter(self, number: int) -> State:
+        """Lets `TLCGet` give what it does when TLC has just expanded a state, and returns that.
+
+        Trace specs ask for the length of the queue in a temporal property.
+        """
+        evaluator = self.translator.evaluator
+        evaluator.level = bisect_right(self._level_ends, number) + 1
+        evaluator.statistics.distinct = bisect_right(self._parents, number)
+        evaluator.statistics.queue = evaluator.statistics.distinct - number - 1
         return self.states[number]
 
     def state_truth(self, atom: int, states: Array) -> Array:
         holds = self.translator.evaluator.holds
         term = self.translator.state_terms[atom]
-        return np.array([holds(term, self.states[state]) for state in states.tolist()])
+        return np.array([holds(term, self.enter(state)) for state in states.tolist()])
 
     def step_truth(self, atom: int, sources: Array, edges: Array) -> Array:
         holds = self.translator.evaluator.holds
         term = self.translator.action_terms[atom]
         steps = zip(sources.tolist(), edges.tolist(), strict=True)
-        return np.array([holds(term, self.states[n], self._successors[edge]) for n, edge in steps])
+        return np.array([holds(term, self.enter(n), self._successors[edge]) for n, edge in steps])
 
 
 class UndefinedAtom(Exception):
@@ -76,7 +90,7 @@ class PartialGraph:
         self.ends = graph.ends
         self.targets = graph.targets
         self.initial = graph.initial
-        self.state = graph.state
+        self.state = graph.enter if isinstance(graph, ReferenceGraph) else graph.state
         # Two further atoms say that a state atom is false, and that it is true, without an error.
         self._first_total = len(translator.state_terms)
 

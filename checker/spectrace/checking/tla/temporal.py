@@ -8,7 +8,7 @@ says what that means for the verdict.
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, suppress
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
@@ -144,8 +144,9 @@ class _TemporalCheck:
         if isinstance(searched, UntypedSearchResult):
             most_states = searched.distinct * self.max_orbit
             is_native = may_compile and self.has_symmetry and most_states > MAX_REFERENCE_STATES
-        # Under a VIEW the native graph lacks the successors on which actions are evaluated.
-        if is_native and model.view is None:
+        # The native graph lacks what `TLCGet` reads, and under a VIEW the real successors.
+        atoms = (*self.translator.state_terms, *self.translator.action_terms)
+        if is_native and model.view is None and not any(term.has_effects for term in atoms):
             from spectrace.engines.native.ids.heap import NotCompilable
 
             with suppress(NotCompilable):
@@ -255,7 +256,7 @@ class _TemporalCheck:
         """Replays a lasso, and evaluates the fairness and the property on it."""
         path = [*lasso.stem, *(state for state, _ in lasso.cycle)]
         behaviour = self._replay([graph.state(number) for number in path], len(lasso.stem) - 1)
-        judged = _JudgedLasso(self.translator, behaviour)
+        judged = _JudgedLasso(self.translator, behaviour, lambda at: graph.state(path[at]))
         if not judged.satisfies(fairness):
             raise ReplayError("its cycle is not fair")
         if judged.satisfies(formula):
@@ -291,8 +292,12 @@ class _TemporalCheck:
 class _JudgedLasso:
     """Evaluates formulas on a behaviour that ends in a cycle, with the reference evaluator."""
 
-    def __init__(self, translator: Translator, behaviour: Behaviour) -> None:
+    def __init__(
+        self, translator: Translator, behaviour: Behaviour, enter: Callable[[int], object]
+    ) -> None:
+        """`enter` prepares `TLCGet` for the state at a position."""
         assert behaviour.loop is not None
+        self.enter = enter
         self.translator = translator
         self.loop = behaviour.loop
         self.states = behaviour.states
@@ -305,7 +310,7 @@ class _JudgedLasso:
 
     def _truth(self, atom: Atom, position: int) -> bool:
         evaluator = self.translator.evaluator
-        evaluator.level = position + 1
+        self.enter(position)
         following = self.states[position + 1] if atom.is_action else None
         return evaluator.holds(self.translator.term_of(atom), self.states[position], following)
 
