@@ -49,6 +49,7 @@ nav:
           - how-to/several-machines.md
       - Check an implementation:
           - how-to/drive.md
+          - how-to/drive-async.md
           - how-to/validate.md
           - how-to/extract.md
           - how-to/linearizable.md
@@ -80,6 +81,7 @@ nav:
       - reference/commands.md
       - reference/library.md
       - reference/drivers.md
+      - reference/drive-protocol.md
       - reference/bindings.md
       - reference/tla-input.md
       - reference/audit.md

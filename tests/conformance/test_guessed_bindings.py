@@ -61,6 +61,16 @@ def test_ids_and_their_entries_are_found(key, events, tmp_path):
     assert '"stage[t]" = "stage"' in binding.text
 
 
+def test_an_id_inside_an_object_is_found(tmp_path):
+    binding = guess(
+        tmp_path,
+        TICKETS,
+        [{"ev": "Open", "ticket": {"id": name}, "stage": "open"} for name in "ab"],
+    )
+    assert (binding.verdict, binding.to_edit) == ("accept", [])
+    assert 't = "Ticket = ticket.id"' in binding.text
+
+
 @pytest.mark.parametrize("manager", ["Manager", "man", "boss"])
 def test_a_single_process_is_known_by_its_name_or_its_actions(manager, tmp_path):
     granted = {"to": "c1", "mid": 1, "msg": {"type": "Granted", "n": 1}}

@@ -40,12 +40,13 @@ DEFAULT_NUMBER = 100  # a value for parameters that the log does not give
 def make_template(file: str, model: Model | None, log: Log | None = None) -> str:
     """The text of a binding for a log. Raises UsageError."""
     actions = [a.name for a in model.actions if not a.receive] if model else []
-    stats = FieldStatistics(log or Log(file), actions)
+    log = log or Log(file)
+    stats = FieldStatistics(log, actions)
     parts = [
         _head(stats, file, model),
         _fields(stats),
         _sizes(stats, model),
-        _order(stats),
+        [] if log.is_otlp() else _order(stats),  # spans are ordered by their intervals
         _after_section(stats, model),
         _messages(stats, model),
     ]
@@ -119,7 +120,11 @@ def _sort_size(sort: str, stats: FieldStatistics, model: Model) -> str:
         return f"{sort} = {json_text([n for n in dict.fromkeys(names) if n not in singles])}  # ?"
     if sort in model.processes and stats.node:
         fields.insert(0, stats.node)
-    elif not fields and (similar := similar_field(sort, stats)):
+    elif (
+        not fields
+        and (similar := similar_field(sort, stats))
+        and not stats.kinds[similar]["object"]
+    ):
         fields.append(similar)
     fields = list(dict.fromkeys(fields))
     if not fields:
@@ -167,12 +172,14 @@ def _field_of(name: str, t: types.Type, stats: FieldStatistics) -> str | None:
     like = [
         p
         for p in stats.count
-        if p not in ("i", "at", "ts", stats.event) and p.isidentifier() and _fits(stats.kinds[p], t)
+        if p not in ("i", "at", "ts", stats.event)
+        and all(part.isidentifier() for part in p.split("."))
+        and _fits(stats.kinds[p], t)
     ]
     kind = types.show(t)
     spellings = [normalize(kind) + ending for ending in ("", "id", "name", "key")]
-    same = [p for p in like if normalize(p) in spellings]
-    first = sorted(p for p in like if len(name) == 1 and p[0] == name)
+    same = [p for p in like if normalize(p) in spellings]  # `order.id` is spelt `orderid`
+    first = sorted(p for p in like if len(name) == 1 and p[0] == name and "." not in p)
     if name in like:
         return name
     if first and isinstance(t, types.Sort) and name != kind[0].lower():  # `c: Node`, a candidate
