@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from itertools import islice
+from itertools import accumulate, islice
 
 from spectrace.core.untyped import operators
 from spectrace.core.untyped.errors import EvaluationError
@@ -35,6 +35,9 @@ def quote(location: Location) -> str:
     lines[-1] = lines[-1][: span.end_column - 1]
     lines[0] = lines[0][span.column - 1 :]
     text = COMMENT.sub(lambda match: match[1] or "", "\n".join(lines))
+    # The location of a formula can begin or end inside the parentheses of an operand.
+    depths = [0, *accumulate({"(": 1, ")": -1}.get(c, 0) for c in COMMENT.sub("", text))]
+    text = "(" * -min(depths) + text + ")" * (depths[-1] - min(depths))
     return truncate(" ".join(text.split()), MAX_SNIPPET_LENGTH)
 
 
@@ -100,6 +103,11 @@ class UntypedExplainer:
             return replace(outer, parts=reason.parts, bindings=reason.bindings)
         return replace(outer, parts=[reason])
 
+    def _explain_body(self, term: Term, truth: bool, scope: Scope) -> Reason:
+        """Of a false conjunction, only the conjunct is quoted."""
+        reason = self._explain(term, truth, scope, None)
+        return reason.parts[0] if term.kind is Kind.AND and reason.parts else reason
+
     def _fill(self, reason: Reason, term: Term, scope: Scope) -> None:
         """Adds the parts or the values that decide a term."""
         truth = reason.truth
@@ -118,12 +126,12 @@ class UntypedExplainer:
                 premise = self._start(operands[0].location, operands[0], True)
                 if operands[0].kind not in CONNECTIVES:
                     self._fill(premise, operands[0], scope)
-                reason.parts = [premise, self._explain(operands[1], False, scope, None)]
+                reason.parts = [premise, self._explain_body(operands[1], False, scope)]
             case Kind.FORALL | Kind.EXISTS if truth == (term.kind is Kind.EXISTS):
                 self._fill_witness(reason, term, scope)
             case Kind.IF:
                 branch = operands[1] if self._holds(operands[0], scope) else operands[2]
-                reason.parts = [self._explain(branch, truth, scope, None)]
+                reason.parts = [self._explain_body(branch, truth, scope)]
             case Kind.NOT if operands[0].kind in CONNECTIVES:
                 reason.parts = [self._explain(operands[0], not truth, scope, None)]
             case Kind.NOT:
@@ -131,7 +139,8 @@ class UntypedExplainer:
             case Kind.ACTION:
                 self._fill(reason, operands[0], scope)
             case _:
-                reason.values = tuple(self._list_values(term, scope))
+                pairs = self._list_values(term, scope)
+                reason.values = tuple(x for x in pairs if format_pairs([x]) != reason.text)
 
     def _holds(self, term: Term, scope: Scope) -> bool:
         return bool(self._evaluate(term, scope))
@@ -148,7 +157,7 @@ class UntypedExplainer:
                 if body.kind is quantifier.kind:
                     self._fill_witness(reason, body, inner)
                 else:
-                    reason.parts = [self._explain(body, reason.truth, inner, None)]
+                    reason.parts = [self._explain_body(body, reason.truth, inner)]
                 return
 
     # ── values ──
