@@ -11,6 +11,7 @@ from spectrace.core.untyped.model import Model
 from spectrace.core.untyped.terms import Kind, Level, Location, Term, make
 
 _BRANCHING = (Kind.OR, Kind.EXISTS)
+_ASSIGNING = (Kind.AND, Kind.OR, Kind.EXISTS, Kind.FORALL, Kind.EQUAL, Kind.IN)
 _RANDOM = frozenset(
     {
         "TLC!RandomElement",
@@ -19,6 +20,17 @@ _RANDOM = frozenset(
         "Randomization!RandomSetOfSubsets",
     }
 )
+
+
+def is_draw(term: Term) -> bool:
+    return term.kind is Kind.EFFECT and term.data in _RANDOM
+
+
+def is_random(term: Term) -> bool:
+    """Is drawing values the term's only effect? A formula that may assign does not count."""
+    if not term.has_effects or term.level > Level.STATE or term.kind in _ASSIGNING:
+        return False
+    return all(is_draw(part) for part in terms.walk([term]) if part.kind is Kind.EFFECT)
 
 
 class ConstantFolder:
@@ -32,10 +44,7 @@ class ConstantFolder:
     def fold(self, body: Term) -> Term:
         if body.level is Level.CONSTANT and body.kind in _BRANCHING:
             return make(Kind.BUILTIN, body, data="TLC!TLCEval", location=body.location)
-        if not body.has_effects or body.free or body.level > Level.STATE:
-            return body
-        effects = {term.data for term in terms.walk([body]) if term.kind is Kind.EFFECT}
-        if not effects <= _RANDOM or self._finish(body).free:
+        if body.free or not is_random(body) or self._finish(body).free:
             return body
         self._evaluator = self._evaluator or Evaluator(self._declarations)
         try:

@@ -15,8 +15,9 @@ from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.untyped import terms
 from spectrace.core.untyped.terms import Function, Kind, Level, Location, Term, make, new_bound
 from spectrace.language.tla import errors, syntax
+from spectrace.language.tla.constants import is_draw, is_random
 from spectrace.language.tla.frames import Closure, Context, Frame, Value
-from spectrace.language.tla.primitives import apply_primitive, make_fairness
+from spectrace.language.tla.primitives import apply_primitive, bind_values, make_fairness
 from spectrace.language.tla.syntax import Definition, Expression, Reference, Symbol
 
 # How often the expansion of a definition may need that of the same definition.
@@ -87,7 +88,7 @@ class Expander:
             case syntax.Binding():
                 return self.expand_binding(expression, frame)
             case syntax.Let():
-                return self.expand(expression.body, frame.define(expression.units))
+                return self.expand_let(expression, frame)
             case syntax.Except():
                 function = self.expand(expression.function, frame)
                 for update in expression.updates:
@@ -140,6 +141,22 @@ class Expander:
         elif kind in (Kind.WEAK_FAIRNESS, Kind.STRONG_FAIRNESS):
             return make_fairness(kind, operands, frame.context, construct.location)
         return make(kind, *operands, data=construct.data, location=construct.location)
+
+    def expand_let(self, let: syntax.Let, outer: Frame) -> Term:
+        """A random definition is drawn once, however often the body mentions it."""
+        frame = outer.define(let.units)
+        body = self.expand(let.body, frame)
+        if not body.has_effects or not any(map(is_draw, terms.walk([body]))):
+            return body
+        drawn = outer.define(let.units)
+        draws = {}
+        for unit in let.units:
+            if isinstance(unit, Definition) and (unit, frame, ()) in self._calls:
+                value = self.apply_definition(unit, (), drawn, let.location)
+                if is_random(value) and not unit.is_function:
+                    name = self._calls[unit, drawn, ()] = new_bound(unit.name)
+                    draws[name] = value
+        return bind_values(draws, self.expand(let.body, drawn), let.location) if draws else body
 
     def expand_case(self, case: syntax.Case, frame: Frame) -> Term:
         message = "no condition of this CASE is true, and it has no OTHER"
@@ -332,10 +349,7 @@ class Expander:
             )
             raise errors.error(errors.UNSUPPORTED, message, location, hint)
         if not definition.is_recursive:
-            frame = home.bind(_pair(definition.parameters, arguments))
-            term = self.expand(definition.body, frame)
-            if frame is frame.context.top and definition.name:
-                term = self.fold_constant(term)
+            term = self.expand_body(definition, arguments, home)
             term = self._calls[key] = _label(definition, arguments, term)
         elif definition.is_function:
             term = self.define_recursive_function(definition, home)
@@ -343,6 +357,22 @@ class Expander:
             term = self.call_recursive(definition, arguments, home, location)
         self._entries[definition] -= 1
         return term
+
+    def expand_body(
+        self, definition: Definition, arguments: tuple[Value, ...], home: Frame
+    ) -> Term:
+        """A random argument is drawn once, however often the body mentions it."""
+        values = _pair(definition.parameters, arguments)
+        draws = {}
+        for parameter, argument in values.items():
+            if isinstance(argument, Term) and is_random(argument):
+                name = values[parameter] = new_bound(parameter.name)
+                draws[name] = argument
+        frame = home.bind(values)
+        term = self.expand(definition.body, frame)
+        if frame is frame.context.top and definition.name:
+            return self.fold_constant(term)
+        return bind_values(draws, term, definition.body.location)
 
     def define_recursive_function(self, definition: Definition, home: Frame) -> Term:
         binding = definition.body

@@ -51,7 +51,7 @@ class FunctionCloser:
         return self._rebuild(root, self._terms, True)
 
     def _find_new_functions(self, root: Term) -> list[Function]:
-        functions = {}
+        functions: dict[Function, None] = {}
         pending = [root]
         while pending:
             term = pending.pop()

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
 from spectrace.base.arguments import suggest_name
-from spectrace.base.errors import UsageError
+from spectrace.base.errors import SpecErrors, UsageError
 from spectrace.base.source import Source
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.core.untyped.model import Action, Formula, Model
@@ -77,7 +78,7 @@ def load(
         if not os.path.isdir(folder):
             raise UsageError(f"the library {folder} is not a folder")
     loader = ModuleLoader(source, [path.parent, *map(Path, library)])
-    with _limit_nesting(source):
+    with _limit_nesting(source), _notice_untranslated(loader):
         root = loader.load_root()
         if config_text is None:
             parsed = _read_config(path, source, Path(config) if config else None)
@@ -123,6 +124,25 @@ def _limit_nesting(source: Source) -> Iterator[None]:
         message = "expressions or definitions are nested too deeply"
         location = locate_offset(source, 0, 1)
         raise errors.error(errors.TOO_DEEP, message, location, "simplify the spec") from None
+
+
+@contextmanager
+def _notice_untranslated(loader: ModuleLoader) -> Iterator[None]:
+    """Explains a missing definition by a PlusCal algorithm that has not been translated."""
+    try:
+        yield
+    except SpecErrors as error:
+        if error.diagnostics[0].code not in (errors.UNKNOWN_NAME, errors.CONFIGURATION):
+            raise
+        for source in loader.sources:
+            algorithm = re.search(r"--(fair\s+)?algorithm\b", source.text)
+            if algorithm and not re.search(r"^\s*vars\s*(==|≜)", source.text, re.MULTILINE):
+                location = locate_offset(source, algorithm.start(), algorithm.start() + 2)
+                message = "this PlusCal algorithm has no translation in the file"
+                hint = "translate it with `pcal.trans`, or in the TLA+ extension of your editor"
+                missing = errors.error(errors.UNSUPPORTED, message, location, hint)
+                raise SpecErrors(error.diagnostics + missing.diagnostics) from None
+        raise
 
 
 class LoadedSpec:
@@ -262,6 +282,11 @@ class LoadedSpec:
         properties = formulas.Properties()
         for formula in self._expand_section("PROPERTY", Level.TEMPORAL):
             formulas.split_property(formula, properties)
+            if formula.term.level is Level.STATE:
+                self._loader.warnings.append(
+                    f"{formula.location}: the PROPERTY {formula.name} has no temporal operator, "
+                    "so it is checked in the initial states only; did you mean INVARIANT?"
+                )
         self._check_behavior(behavior)
         possible = map(formulas.track_possibility, self._section("_POSSIBLE", Level.ACTION))
         constraints = self._section("CONSTRAINT", Level.STATE)

@@ -80,6 +80,9 @@ class ModuleLoader:
             message = f"the module in {wanted.name}.tla is called {module.name}"
             hint = "a module and its file must have the same name"
             raise errors.error(errors.UNKNOWN_MODULE, message, module.location, hint)
+        compiled = Path(source.name).with_name(f"{module.name}.class")
+        if os.path.isfile(compiled):
+            self.warnings.append(f"{compiled} is not loaded: the definitions in TLA+ are used")
         self._open.append(module.name)
         Resolver(module, self.find, self.warnings, self._overrides_of(module.name)).resolve_module()
         self.levels.check_module(module)

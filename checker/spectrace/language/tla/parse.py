@@ -46,8 +46,10 @@ def parse_module(code: Code) -> syntax.Module:
 def parse_expression(source: Source) -> Expression:
     """Raises SpecErrors."""
     code = Code(source, source.text, "---- MODULE Expression ----\nValue ==\n", "\n====")
-    units = parse_module(code).units
-    if len(units) != 1 or not isinstance(units[0], syntax.Definition):
+    tree = parse_tree(code)
+    units = _Reader(code).read_module(tree).units
+    has_rest = bool(code.data[tree.end_byte :].strip())
+    if has_rest or len(units) != 1 or not isinstance(units[0], syntax.Definition):
         location = locate_offset(source, 0, 1)
         raise errors.error(errors.SYNTAX, "this is not one expression", location)
     return units[0].body
@@ -220,7 +222,7 @@ class _Reader:
             part = pending.pop()
             kind = part.type
             if kind in ("bound_infix_op", "bound_prefix_op"):
-                pending += reversed(part.named_children)
+                pending += reversed(_children(part))
             elif kind in OPERATORS:
                 is_prefix = not items or isinstance(items[-1], Occurrence)
                 items.append(Occurrence(OPERATORS[kind], self.locate(part), is_prefix))
@@ -231,11 +233,11 @@ class _Reader:
         return group(items)
 
     def read_postfix(self, node: Node) -> Expression:
-        operand, symbol = node.named_children
+        operand, symbol = _children(node)
         return Reference(self.locate(node), OPERATORS[symbol.type].spelling, [self.read(operand)])
 
     def read_path(self, node: Node) -> Expression:
-        prefix, last = node.named_children
+        prefix, last = _children(node)
         first, *rest = [self.read_selector(part) for part in [*prefix.named_children, last]]
         return Reference(self.locate(node), first.name, first.arguments, tuple(rest))
 

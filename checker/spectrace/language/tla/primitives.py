@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from spectrace.core.untyped.terms import FALSE, TRUE, Kind, Location, Term, make
+from spectrace.core.untyped.terms import FALSE, TRUE, Function, Kind, Location, Term, make
 from spectrace.language.tla import errors
 from spectrace.language.tla.frames import Context
 
@@ -59,6 +59,16 @@ def make_fairness(kind: Kind, operands: list[Term], context: Context, location: 
     subscript, action = operands
     taken = make(Kind.CHANGING_STEP, action, subscript, location=location)
     return make(kind, _make_enabled(taken, context, location), taken, location=location)
+
+
+def bind_values(values: dict[Term, Term], body: Term, location: Location) -> Term:
+    """The body, with bound names for values that are computed once."""
+    for name, value in reversed(values.items()):
+        function = Function(location.definition, (name,), level=body.level)
+        function.has_effects = body.has_effects
+        function.body = body
+        body = make(Kind.CALL, value, data=function, location=location)
+    return body
 
 
 def _make_enabled(action: Term, context: Context, location: Location) -> Term:

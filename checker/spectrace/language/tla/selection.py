@@ -28,7 +28,7 @@ def select(symbol: Symbol, selectors: tuple[Selector, ...]) -> Symbol:
         }
         if first.name not in members:
             message = f"the module {symbol.module.name} does not define `{first.name}`"
-            hint = suggest_name(first.name, members)
+            hint = suggest_name(first.name, members) or "LOCAL definitions are not visible"
             raise errors.error(errors.UNKNOWN_NAME, message, first.location, hint)
         return symbol.member(select(members[first.name], selectors[1:]))
     if not isinstance(symbol, Definition):
