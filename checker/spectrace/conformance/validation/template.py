@@ -46,7 +46,7 @@ def make_template(file: str, model: Model | None, log: Log | None = None) -> str
         _head(stats, file, model),
         _fields(stats),
         _sizes(stats, model),
-        [] if log.is_otlp() else _order(stats),  # spans are ordered by their intervals
+        [] if log.has_spans() else _order(stats),  # spans are ordered by their intervals
         _after_section(stats, model),
         _messages(stats, model),
     ]
