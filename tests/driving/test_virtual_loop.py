@@ -364,3 +364,19 @@ def test_an_error_in_a_forgotten_gather_is_raised(runtime: Runtime) -> None:
         runtime.step(start)
         gc.collect()
         runtime.settle()
+
+
+def test_a_step_sleeps_through_the_tasks_that_it_awaits(
+    code: AsyncControls, runtime: Runtime
+) -> None:
+    store = code.gated("load")
+
+    async def nested() -> None:
+        await asyncio.gather(asyncio.sleep(1), asyncio.wait_for(asyncio.sleep(2), 60))
+        await asyncio.create_task(asyncio.sleep(3))
+        async with asyncio.TaskGroup() as group:
+            group.create_task(asyncio.sleep(4))
+        await asyncio.gather(asyncio.sleep(5), asyncio.wait_for(store.load(), 60))
+
+    runtime.step(nested)
+    assert code.now() == 9 and code.held("load")

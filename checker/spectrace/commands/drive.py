@@ -19,13 +19,13 @@ def command(
     driver: Annotated[
         str,
         Argument(
-            metavar="SPEC|FILE.py[:CLASS]",
-            help="A spec to drive COMMAND with, or a Python file with a driver.",
+            metavar="SPEC",
+            help="A spec to drive COMMAND with, or a Python driver: FILE.py[:CLASS].",
         ),
     ],
     command: Annotated[
         list[str] | None,
-        Argument(metavar="[-- COMMAND...]", help="A program that speaks the JSON-lines protocol."),
+        Argument(metavar="COMMAND", help="After `--`: a program that speaks the protocol."),
     ] = None,
     instance: options.Instance = None,
     define: options.Defines = None,

@@ -6,7 +6,7 @@ import asyncio
 import inspect
 from collections.abc import Callable, Hashable, Iterator
 from contextlib import contextmanager, nullcontext, suppress
-from types import CoroutineType
+from types import CoroutineType, FrameType
 from typing import Any, TypeVar
 
 from spectrace.testing.aio.controls import AsyncControls, Scheduler
@@ -248,10 +248,30 @@ def _result_of(task: asyncio.Task[Any]) -> Any:
         raise Mismatch("the code raises CancelledError, but nothing has cancelled it") from error
 
 
-def _is_sleeping(task: asyncio.Task[Any]) -> bool:
+def _is_sleeping(future: Any, waiters: tuple[Any, ...] = ()) -> bool:
+    """Does a task wait in `asyncio.sleep`, or only for other tasks that do?"""
+    if future in waiters:  # a deadlock
+        return False
+    parts = [part for part in getattr(future, "_children", ()) if not part.done()]  # of `gather`
+    if isinstance(future, asyncio.Task):
+        frame = _innermost_frame(future)
+        if frame is None:
+            return False
+        if frame.f_code is asyncio.sleep.__code__:
+            return True
+        if frame.f_code is asyncio.wait_for.__code__:
+            parts = [frame.f_locals["fut"]]
+        elif isinstance(group := frame.f_locals.get("self"), asyncio.TaskGroup):
+            parts = list(group._tasks)
+        else:
+            parts = [future._fut_waiter]  # type: ignore[attr-defined]
+    return bool(parts) and all(_is_sleeping(part, (*waiters, future)) for part in parts)
+
+
+def _innermost_frame(task: asyncio.Task[Any]) -> FrameType | None:
+    frame = None
     awaited: Any = task.get_coro()
     while type(awaited) is CoroutineType:
-        if awaited.cr_code is asyncio.sleep.__code__:
-            return True
+        frame = awaited.cr_frame
         awaited = awaited.cr_await
-    return False
+    return frame
