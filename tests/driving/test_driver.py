@@ -271,6 +271,20 @@ def test_the_code_may_take_any_outcome(dice):
     assert (result.failure.expected, result.failure.actual) == ("1 or 2 or 3", "4")
 
 
+def test_steps_that_are_left_out_for_uncertainty_are_reported(dice, tmp_path):
+    spec = tmp_path / "dice.spec"
+    spec.write_text(DICE + "action Cheat\n    require start == 2\n    shown := 3\n")
+
+    class Unsure(dice, spec=spec):
+        @action
+        def Cheat(self):
+            self.shown = 3
+
+    result = spectrace.drive(Unsure, **QUICK)
+    assert result.never_taken == ["Cheat"] and not result.exhaustive
+    assert "some steps were not tried" in result.warnings[0]
+
+
 def test_outcomes_that_the_code_never_takes_are_not_covered(dice):
     class Fixed(dice):
         faces = (2,)

@@ -79,8 +79,8 @@ class Player:
         self.is_covering = True
         """Do the transitions count for the coverage?"""
         self.compares_messages = False
-        self.lost_track = 0
-        """The number of behaviours in which it was too uncertain what the code had chosen."""
+        self.was_uncertain = False
+        """Was a step left out, since it was unknown what the code had chosen?"""
         self._start_groups: dict[frozenset[str], dict[tuple[Any, ...], list[Node]]] = {}
 
     def play(self, start: int, seed: int, choose: Chooser) -> Behaviour:
@@ -180,7 +180,6 @@ class _Run:
                 self._perform(stimulus)
                 situation = results[stimulus] = self._compare()
             situations.append(situation)
-        self.player.lost_track += situation.is_restricted and not situation.stimuli
         self._finish()
 
     def _set_up(self) -> None:
@@ -262,6 +261,7 @@ class _Run:
         else:
             self._merge_links()
             situation = self._guard(self.graph.situation, tuple(link.node for link in self.links))
+            self.player.was_uncertain |= situation.is_restricted
         if situation.nodes[0].due and self.runtime.idle and self._is_due():
             raise self._lost_wake_up("the code is idle")
         return situation
@@ -357,7 +357,7 @@ class _Run:
 
     def _limit_links(self) -> None:
         if len(self.links) > MAX_CANDIDATES:
-            self.player.lost_track += 1
+            self.player.was_uncertain = True
             raise _Stop
 
     # progress

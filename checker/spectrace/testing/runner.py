@@ -6,7 +6,6 @@ import math
 import time
 from collections.abc import Iterator
 
-from spectrace.report.units import format_count
 from spectrace.testing.options import DriveOptions
 from spectrace.testing.player import Behaviour, Player
 from spectrace.testing.replay import Script, play_script
@@ -79,7 +78,7 @@ class Runner:
             yield "guided", strategies.guided_walks(GUIDED_FACTOR * options.steps)
         else:
             yield "tour", strategies.tour()
-            self.result.exhaustive = strategies.is_tour_complete
+            self.result.exhaustive = strategies.is_tour_complete and not self.player.was_uncertain
 
     def _add_counts(self) -> None:
         result = self.result
@@ -126,11 +125,11 @@ class Runner:
             )
         elif self.graph.spec.messages and not result.compared_messages:
             yield "messages are not compared, since the driver does not use `self.network`"
-        if self.player.lost_track:
+        if self.player.was_uncertain:
             yield (
-                f"{format_count(self.player.lost_track, 'behaviour')} ended early, since it was "
-                "unknown what the code had chosen; let `observe` return more, or let the test "
-                "choose: name a `choose` in the method, read initial values from `self.initial`"
+                "some steps were not tried, since it was unknown what the code had chosen; let "
+                "`observe` return more, or let the test choose: name a `choose` in the method, "
+                "read initial values from `self.initial`"
             )
 
     def replay(self, script: Script) -> DriveResult:

@@ -59,13 +59,13 @@ class Shrinker:
         if key in self._tried:
             return False
         self._tried.add(key)
-        return self._is_better(self._play(self.best.plan.seed, _follow(stimuli, is_lenient)))
+        return self._is_better(self._play(self.best.plan, _follow(stimuli, is_lenient)))
 
-    def _play(self, seed: int, choose: Chooser) -> Behaviour | None:
+    def _play(self, plan: Plan, choose: Chooser) -> Behaviour | None:
         if time.perf_counter() > self._end:
             raise _OutOfTime
         try:
-            return self.player.play(self.best.plan.start, seed, choose)
+            return self.player.play(plan.start, plan.seed, choose)
         except DriverError:
             return None  # it must not hide the failure that was found
 
@@ -170,8 +170,8 @@ class Shrinker:
         while steps > 0 and len(self._stimuli) > 1:
             steps -= max(MIN_COST, len(self._stimuli))
             walker = _SimilarWalker(rng, self._stimuli)
-            seed = rng.choice([self.best.plan.seed, rng.getrandbits(32)])
-            if self._is_better(self._play(seed, walker)):
+            other = Plan(rng.randrange(len(self.graph.starts)), rng.getrandbits(32))
+            if self._is_better(self._play(rng.choice([self.best.plan, other]), walker)):
                 return True
         return False
 

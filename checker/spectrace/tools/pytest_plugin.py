@@ -177,6 +177,7 @@ class ModelTest(SpecTest):
 
         super().__init__(**given)
         self.file = self.path.with_name(self.name)
+        self.line = 1
         if is_slow(self.file) and not self.config.getoption("spectrace_slow"):
             self.add_marker(pytest.mark.skip(reason="slow: --spectrace-slow runs it"))
 

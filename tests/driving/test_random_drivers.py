@@ -1,0 +1,135 @@
+"""Random specs: the steps are those of the reference, right code passes, and planted bugs fail."""
+
+import os
+import random
+from collections import Counter
+
+import pytest
+from fuzz.focus import draw_focus
+from fuzz.generator import generate
+from fuzz.product import Workspace
+from reference_code import Reference, freeze, make_driver
+from rotation import chunks
+
+import spectrace
+from spectrace.core.semantics.interpreter import EvaluationError
+from spectrace.sizing.transitions import TransitionSystem
+
+MAX_TRANSITIONS = 600
+FAST = {"saved": False, "steps": 100}
+
+
+def draw_spec(seed, folder):
+    """A file with its instance; None if the language refuses it."""
+    rng = random.Random(seed)
+    workspace = Workspace(folder / str(seed))
+    rendered = generate(rng, draw_focus(rng), workspace).render(frozenset())
+    try:
+        path = workspace.write(rendered)
+        return path, spectrace.bind(path)
+    except (spectrace.SpecErrors, spectrace.BindError):
+        return None
+
+
+def compare_steps(instance, reference, states):
+    system = TransitionSystem(instance)
+    for state in states:
+        found = Counter()
+        for number, target in system.expand(system.key(state)):
+            step = system.make_step(number, {})
+            sent = frozenset(Counter(step.sent).items())
+            after = freeze(system.state(target))
+            beyond = system.labels[number].beyond
+            found[step.action, step.binders, step.received, sent, after, beyond] += 1
+        wanted = Counter()
+        for step, after in reference.steps(state):
+            sent = set(step.sent) if instance.network == "set" else step.sent
+            sent = frozenset(Counter(sent).items())
+            beyond = not reference.is_inside(after)
+            wanted[step.action, step.binders, step.received, sent, freeze(after), beyond] += 1
+        assert found == wanted
+
+
+def plant_bug(rng, reference, transitions):
+    """A bug in one transition that no other outcome explains, with its distance."""
+    for distance, state, step, after in rng.sample(transitions, len(transitions)):
+        label = reference.label(step, state)
+        if sum(reference.label(s, state) == label for s, _ in reference.steps(state)) > 1:
+            continue
+        if step.kind == "byzantine" and reference.instance.network == "set":
+            continue
+        if step.sent and rng.random() < 0.5:
+            return distance, (state, step, "silence")
+        if any(state[name] != after[name] for name in reference.visible):
+            return distance, (state, step, "forget")
+    return None
+
+
+def check_instance(path, instance, rng):
+    """Returns whether the instance was small enough, and free of evaluation errors."""
+    reference = Reference(instance)
+    try:
+        transitions = reference.transitions(MAX_TRANSITIONS)
+    except EvaluationError:
+        return False
+    if not transitions:
+        return False
+    compare_steps(instance, reference, {freeze(t[1]): t[1] for t in transitions}.values())
+    assert len(spectrace.state_space(instance).graph().edges) == len(transitions)
+
+    def drive(*args, **options):
+        driver = make_driver(reference, *args, **options)
+        return spectrace.drive(driver, seed=rng.randrange(100), **FAST)
+
+    right = drive(True)
+    assert right.verdict == "accept", right
+    assert right.transitions == len(transitions)
+    labels = Counter((freeze(t[1]), reference.label(t[2], t[1])) for t in transitions)
+    is_determined = max(labels.values()) == 1 and instance.bound is None
+    if is_determined and not right.warnings:
+        assert right.exhaustive and right.transitions_taken == len(transitions), right
+
+    unfair = [a.name for a in instance.actions if a.kind == "action" and not a.fair]
+    free = drive(False, outputs=rng.sample(unfair, min(len(unfair), rng.randrange(3))))
+    assert free.verdict != "reject", free
+
+    if is_determined and (planted := plant_bug(rng, reference, transitions)):
+        distance, bug = planted
+        wrong = drive(True, bug=bug)
+        assert wrong.verdict == "reject", (bug, wrong)
+        assert distance + 1 <= len(wrong.trace) <= distance + 2 or len(reference.initial) > 1
+        lines = wrong.scenario.splitlines()[1:]
+        assert spectrace.scenario(path, lines, instance.name).verdict == "possible", wrong
+    return True
+
+
+def list_seeds(chunk):
+    if seeds := os.environ.get("SPECTRACE_DRIVE_SEEDS"):
+        return range(*map(int, seeds.split(":")))
+    return range(chunk * 8, chunk * 8 + 8)
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("chunk", chunks(12, seconds=10))
+def test_random_specs(chunk, tmp_path):
+    checked = 0
+    for seed in list_seeds(chunk):
+        print("seed", seed)
+        if drawn := draw_spec(seed, tmp_path):
+            checked += check_instance(*drawn, random.Random(seed))
+    assert checked >= 3
+
+
+@pytest.mark.mostly_slow(every=4)
+@pytest.mark.parametrize(
+    "name", ["alternating_bit", "raft", "byzantine_generals", "chandy_lamport", "lease_lock", "zab"]
+)
+def test_native_steps_are_those_of_the_reference(name):
+    instance = spectrace.bind(name)
+    reference = Reference(instance)
+    rng = random.Random(name)
+    states = [reference.initial[-1]]
+    for _ in range(30):
+        inside = [after for _, after in reference.steps(states[-1]) if reference.is_inside(after)]
+        states.append(rng.choice(inside or reference.initial))
+    compare_steps(instance, reference, states)
