@@ -455,3 +455,30 @@ def test_the_forms_of_values_in_code(text: str, same: list, different: list) -> 
     value = opened.evaluator.evaluate(opened.parse(text))
     assert all(stands_for(given, value) for given in same)
     assert not any(stands_for(given, value) for given in different)
+
+
+# ── trace specs ──
+
+TRACE_SPEC = """---- MODULE Replay ----
+EXTENDS M, Json
+VARIABLE l
+Log == ndJsonDeserialize("log.ndjson")
+ReplayInit == Init /\\ l = 1
+ReplayNext == l <= Len(Log) /\\ Up /\\ x' = Log[l].x /\\ l' = l + 1
+Accepted == TLCGet("stats").diameter - 1 = Len(Log)
+Matched == [](l <= Len(Log) => [](TLCGet("queue") = 1 \\/ l > Len(Log)))
+====
+"""
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+@pytest.mark.parametrize(
+    ("test", "code"), [("POSTCONDITION Accepted", 10), ("PROPERTY Matched", 13)]
+)
+def test_a_trace_spec_accepts_only_a_possible_log(engine: str, test: str, code: int) -> None:
+    write_counter("", "")
+    Path("Replay.tla").write_text(TRACE_SPEC)
+    Path("Replay.cfg").write_text(f"INIT ReplayInit NEXT ReplayNext CHECK_DEADLOCK FALSE {test}")
+    for log, expected in [([1, 2, 3], 0), ([1, 3, 3], code), ([2], code), ([1, 2, 3, 4], code)]:
+        Path("log.ndjson").write_text("".join(f'{{"x": {x}}}\n' for x in log))
+        assert spectrace.check("Replay.tla", engine=engine).exit == expected, log
