@@ -169,7 +169,7 @@ class OrderedSet(LazySet):
         return self._ordered
 
     def _keep_if_finished(self, generated: Iterable[Value]) -> Iterator[Value]:
-        kept = []
+        kept: list[Value] = []
         for element in generated:
             if len(kept) <= _LARGEST_KEPT:
                 kept.append(element)
