@@ -1,6 +1,8 @@
 """The nodes that `spectrace run` simulates, with their disks and channels.
 
-`Nodes` fits any shipped protocol. The spec takes the place of the simulator's timers and network.
+The spec takes the place of the simulator's timers and network. `Nodes` fits the shipped protocols
+in instances whose only faults are crashes. Nodes do not send a message that nobody handles, such as
+`Accepted` in Paxos, so list it in `ignored_messages`.
 """
 
 import heapq
@@ -87,7 +89,7 @@ class Nodes(Driver):
         elif step.kind == "handler":
             self.deliver(replace(step.message, target=node.address.name))
         else:
-            assert step.kind == "crash", "the simulator loses messages by not delivering them"
+            assert step.kind == "crash", "only crashes are supported"
             self.crash_while_writing(node)
         self.cluster.finish()
         self.fire_idle_timer(node)
