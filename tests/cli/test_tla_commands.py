@@ -111,6 +111,13 @@ FAILURES = [  # definitions, configuration, exit code, steps, a part of the outp
     ("P == [][x' < 2]_x", "PROPERTY P", 13, 2, "x' < 2 is false, as x' = 2"),
     ("P == <<1, 2>>[x + 1] > 0", "INVARIANT P", 75, 2, "--> M.tla:8:6"),
     ("N == x' = 6 \\div (x - 3)  + 5", "INIT Init NEXT N", 75, 1, "N causes an evaluation error"),
+    (
+        "A(k) == x' = <<1>>[k]\nN == \\E k \\in 1..2 : A(k)",
+        "INIT Init NEXT N",
+        75,
+        0,
+        "A(2) causes",
+    ),
     ("I == x = Head(<<>>)", "INIT I NEXT Next", 75, None, "before the first state"),
     ('P == Assert(x < 1, "boom")', "INVARIANT P", 75, 1, "boom"),
     (

@@ -67,12 +67,12 @@ class ModelSearch:
 
     def _search(self) -> Conclusion:
         options = self.options
+        if self._may_try_reference() and (conclusion := self._try_reference()):
+            return conclusion
         text = "\n".join(source.text for source in self.model.sources)
         folders = open_folders(self.model.name, text, self._describe, options)
         if options.engine == "python":
             return self._search_with_reference(self.end)
-        if self._may_try_reference() and (conclusion := self._try_reference()):
-            return conclusion
         from spectrace.checking.tla.native import NativeModelSearch, NotCompilable
 
         context = self.evaluator.context
@@ -107,7 +107,8 @@ class ModelSearch:
         assert self.model.next
         # A search that is abandoned must leave nothing behind.
         may_write = self.opened.options.allow_writes and self.model.next.has_effects
-        return self.options.engine == "auto" and not self._is_saved and not may_write
+        has_folder = self._is_saved or not isinstance(self.options.disk, bool)
+        return self.options.engine == "auto" and not has_folder and not may_write
 
     def _try_reference(self) -> Conclusion | None:
         """The conclusion of the reference search, unless that takes longer than compiling."""

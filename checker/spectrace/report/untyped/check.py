@@ -257,9 +257,14 @@ class UntypedReport(CommandResult):
         return [*lines, Text("The spec has no fairness conditions, so it may stop in any state.")]
 
     def _name_origin(self, error: EvaluationError) -> str:
-        """The property or the outermost definition in which an error occurs."""
+        """The property, the action, or else the outermost definition in which an error occurs."""
         if self.failure and self.failure.formula:
             return self.failure.formula.name
+        if self.failure and (behaviour := self.failure.behaviour):
+            self.evaluator.level = behaviour.level
+            explainer = UntypedExplainer(self.model, self.evaluator)
+            if action := explainer.find_failing_action(behaviour.last):
+                return action
         names = [location.definition for location in locate_error(error) if location.definition]
         return names[-1] if names else "the spec"
 

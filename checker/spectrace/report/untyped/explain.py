@@ -215,7 +215,25 @@ class UntypedExplainer:
             if not operators.member(item, self._evaluate(part, scope)):
                 yield key, item, part
 
-    # ── disabled actions ──
+    # ── actions ──
+
+    def find_failing_action(self, state: State) -> str | None:
+        """The first action, with its arguments, whose steps cannot be evaluated."""
+        with suppress(EvaluationError):
+            for action in self.model.actions:
+                for scope in self._list_instances(action.binders, Scope(state)):
+                    try:
+                        self.evaluator.solve(action.term, state, scope.bound)
+                    except EvaluationError:
+                        return self._label(action, scope)
+        return None
+
+    def _label(self, action: Action, scope: Scope) -> str:
+        values: list[Value] = [None] * len(action.arguments)
+        for index, argument in enumerate(action.arguments):
+            with suppress(EvaluationError):  # it may be primed
+                values[index] = self._evaluate(argument, scope)
+        return truncate(action.name + self.display.arguments(values), MAX_VALUE_LENGTH)
 
     def list_blocked(self, state: State) -> list[BlockedAction]:
         """For each instance of an action that is disabled, the first conjunct that is false."""
@@ -233,9 +251,8 @@ class UntypedExplainer:
             yield BlockedAction([], action.name, f"{sets} is empty")
         for inner in scopes:
             if not self._is_enabled(action.term.operands[0], inner):
-                values = [self._evaluate(argument, inner) for argument in action.arguments]
                 guard = self._find_guard(action.term.operands[0], inner)
-                label = truncate(action.name + self.display.arguments(values), MAX_VALUE_LENGTH)
+                label = self._label(action, inner)
                 instances.setdefault((guard.text, guard.line), []).append((label, guard))
         for group in instances.values():
             labels = [label for label, _ in group[:MAX_NAMED_INSTANCES]]
