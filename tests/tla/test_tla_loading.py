@@ -244,3 +244,17 @@ def test_doubtful_configurations_have_warnings() -> None:
 
 def test_long_chains_of_operators() -> None:
     assert len(value_of(" @@ ".join(f"{n} :> {n}" for n in range(1, 501)))) == 500
+
+
+def test_an_operator_that_replaces_a_constant_may_have_variables_as_arguments() -> None:
+    body = """VARIABLE count
+        Step(n) == n + 1
+        INSTANCE Counter WITH Limit <- 2
+        Ahead == Step(count)"""
+    loaded = load(MODULES / "Test.tla", text=module_text(body), config_text=INIT_NEXT)
+    assert loaded.definition("Ahead").level is Level.STATE
+
+
+def test_a_replacement_may_name_a_module_that_a_built_in_one_extends() -> None:
+    model = model_of("Few == {1}\nASSUME 2 \\notin Nat", "CONSTANT Nat <- [Naturals] Few")
+    assert Evaluator(model).holds(model.assumptions[0].term)

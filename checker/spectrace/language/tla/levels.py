@@ -150,7 +150,10 @@ class LevelChecker:
                 return _TEMPORAL
         parameters = _parameters_of(symbol)
         own = self.estimate_symbol(symbol)
-        if not arguments or len(parameters) != len(arguments):
+        if not arguments:
+            # As an argument, an operator does not depend on its own parameters.
+            return Estimate(own.base, own.names.difference(parameters)) if parameters else own
+        if len(parameters) != len(arguments):
             return _join([own, *estimates])
         for parameter, argument, estimate in zip(parameters, arguments, estimates, strict=True):
             if parameter in self.limits:

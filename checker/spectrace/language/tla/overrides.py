@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from spectrace.base.arguments import suggest_name
+from spectrace.core.untyped import builtins
 from spectrace.core.untyped.terms import FALSE, TRUE, Kind, Term
 from spectrace.language.tla import errors, syntax
 from spectrace.language.tla.config import Assignment, Config, Word
@@ -66,11 +67,11 @@ def collect_overrides(config: Config, root: Module, loader: ModuleLoader) -> Ove
 
 
 def _find_module(word: Word, loader: ModuleLoader) -> Module:
-    if word.text not in loader.modules:
+    if word.text not in loader.modules and word.text not in builtins.MODULES:
         message = f"the spec uses no module {word.text}"
         hint = suggest_name(word.text, loader.modules)
         raise errors.error(errors.CONFIGURATION, message, word.location, hint)
-    return loader.modules[word.text]
+    return loader.find(syntax.Reference(word.location, word.text, []))
 
 
 def _find_replacement(symbol: Symbol, word: Word, root: Module) -> Symbol:
