@@ -234,7 +234,8 @@ class LivenessChecker:
             condition, _ = cases[0].atoms[atom.number]
             index = next(i for i, other in enumerate(conditions) if other is condition)
             values = [case.atoms[atom.number][1] for case in cases]
-            return np.not_equal(self._evaluate_pair(prop, index, values).reshape(-1) & 1, 0)
+            is_true: Array = self._evaluate_pair(prop, index, values).reshape(-1) & 1 != 0
+            return is_true
 
         return NestedSearch(self.lassos, moves, truth).find(cases[0].formula)
 
