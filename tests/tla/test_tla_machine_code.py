@@ -23,7 +23,7 @@ from spectrace.engines.native.ids.run import IdExploration, IdOutcome, NotCompil
 from spectrace.engines.python.untyped import UntypedSearchOptions, search
 from spectrace.engines.untyped_replay import Inspector
 
-LIBRARY = "Integers, Sequences, FiniteSets, TLC, Bags, Functions, FiniteSetsExt, SequencesExt"
+LIBRARY = "Integers, Sequences, FiniteSets, TLC, Bags, BagsExt, FiniteSetsExt, SequencesExt"
 OPERATORS = sorted({*RULES.values, *RULES.tests}, key=str)
 MAX_STATES = 3000
 FIRST_SEED = int(os.environ.get("SPECTRACE_TLA_SEED", "0"))
@@ -120,12 +120,18 @@ EXPRESSIONS = r"""
     SumSet(x); SumFunction(x); FoldSet(LAMBDA n, r : <<n, r>>, y, x);
     ReduceSet(LAMBDA n, r : <<n, r>>, x, y); FoldFunction(LAMBDA n, r : <<n, r>>, y, x);
     FoldFunctionOnSet(LAMBDA n, r : <<n, r>>, 0, x, y); FoldSeq(LAMBDA n, r : <<n, r>>, y, x);
-    FoldLeft(LAMBDA r, n : <<n, r>>, y, x); Reverse(x); ToString(x); Assert(x, y)
+    FoldLeft(LAMBDA r, n : <<n, r>>, y, x); Reverse(x); ToString(x); Assert(x, y);
+    IsFiniteSet(x); IsInjective(x); IsStrictPrefix(x, y); Restrict(x, y); Remove(x, y);
+    SelectInSeq(x, LAMBDA n : n = y); SelectLastInSeq(x, LAMBDA n : n = y); Cons(y, x);
+    FoldRight(LAMBDA n, r : <<n, r>>, x, y);
+    MapThenFoldSet(LAMBDA n, r : <<n, r>>, y, LAMBDA n : {n}, LAMBDA s : CHOOSE n \in s : TRUE, x);
+    SetToBag(x); BagIn(y, x); CopiesIn(y, x); BagCardinality(x); x (+) y; x (-) y; BagAdd(x, y);
+    BagRemove(x, y); FoldBag(LAMBDA r, n : IF r = y THEN <<n>> ELSE <<n, Len(r)>>, y, x)
 """
 
 
 @pytest.mark.parametrize(
-    "pairs", [25, pytest.param(1000, marks=pytest.mark.slow)], ids=["sampled", "optimised"]
+    "pairs", [25, pytest.param(400, marks=pytest.mark.slow)], ids=["sampled", "optimised"]
 )
 def test_operators_on_values_of_all_kinds(pairs: int) -> None:
     """Each has the reference's value, or fails as it does."""

@@ -8,7 +8,7 @@ compile, and whatever looks like an error, it leaves to the reference evaluator.
 - rewriting.py, analysis.py: simpler terms; what a term costs and reads.
 - units.py: the terms that have code and a memo of their own.
 - writer.py, emitter.py: LLVM IR for one unit, by the rules in expressions.py, membership.py,
-  library.py, steps.py and composition.py.
+  library.py, bags.py, steps.py and composition.py.
 - linker.py: compiles units quickly at first, and the busy ones again with optimisation.
 - fallback.py: the calls from machine code to the reference evaluator.
 - machine.py: all of these for one model.

@@ -34,6 +34,8 @@ _COSTS = {
     **dict.fromkeys((Kind.SET, Kind.TUPLE, Kind.RECORD, Kind.SUBSETEQ), 10),
     **dict.fromkeys((f"Naturals!{name}" for name in ("+", "-", "*", "<", "<=", "%", r"\div")), 1),
     **dict.fromkeys(("Integers!-.", "Sequences!Len", "FiniteSets!Cardinality"), 1),
+    **dict.fromkeys(("FiniteSets!IsFiniteSet", "Bags!BagToSet"), 1),
+    **dict.fromkeys(("Bags!BagIn", "Bags!CopiesIn"), 4),
     **dict.fromkeys(("Sequences!Head", "SequencesExt!Last"), 2),
     **dict.fromkeys(("Naturals!..", "Sequences!Append", "Sequences!Tail", "TLC!:>"), 6),
 }

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ctypes
 import mmap
+import time
 from array import array
 from collections.abc import Callable, Sequence
 from functools import cache
@@ -53,6 +54,10 @@ class Unrepresentable(Exception):
 def _operator(name: str) -> Callable[..., int]:
     """A kernel with three arguments. It keeps the GIL, which is faster for short calls."""
     return ctypes.PYFUNCTYPE(*[ctypes.c_int64] * 4)(OPERATORS.address(name))
+
+
+def _find_c_function(name: str) -> int:
+    return ctypes.cast(getattr(ctypes.CDLL(None), name), ctypes.c_void_p).value or 0
 
 
 def reserve(size: int) -> Region:
@@ -143,8 +148,10 @@ class Heap:
         self.words[h.SEARCH_HALT] = address_of(self._unused_flag)
         self.words[h.TABLES] = self._tables.address
         self.words[h.TABLE_BITS] = h.FIRST_TABLE_BITS
-        self.words[h.RELEASE] = ctypes.cast(ctypes.CDLL(None).madvise, ctypes.c_void_p).value or 0
+        self.words[h.RELEASE] = _find_c_function("madvise")
         self.words[h.RELEASE_ADVICE] = mmap.MADV_DONTNEED
+        self.words[h.CLOCK] = _find_c_function("clock_gettime")
+        self.words[h.CLOCK_ID] = time.CLOCK_MONOTONIC
         self.words[h.BIG_NUMBERS] = self._big_numbers.address
         self.words[h.TOP] = h.FIRST_OBJECT
         self.words[h.LIMIT] = limit

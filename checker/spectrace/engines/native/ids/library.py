@@ -24,7 +24,7 @@ def _list_sequence(code: Emitter, term: Term) -> tuple[Operand, Operand]:
     return sequence, code.call("count_entries", sequence)
 
 
-def _list_values(code: Emitter, term: Term) -> tuple[Operand, Operand]:
+def list_values(code: Emitter, term: Term) -> tuple[Operand, Operand]:
     function = code.value(term)
     return function, code.call("count_values", function)
 
@@ -58,6 +58,11 @@ def _count_matches(code: Emitter, matches: Term) -> Operand:
 
     code.each(matches.data, *code.list_candidates(matches), visit)
     return code.load(total)
+
+
+def _test_finite(code: Emitter, term: Term) -> Operand:
+    list_set(code, term.operands[0])
+    return 1
 
 
 def _extreme(is_greatest: bool) -> Rule:
@@ -126,6 +131,81 @@ def _test_contains(code: Emitter, term: Term) -> Operand:
     return code.compare("slt", index, length)
 
 
+def _select_in_sequence(code: Emitter, term: Term) -> Operand:
+    """The position of the first or the last match, or 0."""
+    sequence, length = _list_sequence(code, term.operands[0])
+
+    def position(index: str) -> str:
+        if term.data == "SequencesExt!SelectInSeq":
+            return code.to_id(code.compute(f"add i64 {index}, 1"))
+        return code.to_id(code.compute(f"sub i64 {length}, {index}"))
+
+    def matches(index: str) -> Operand:
+        item = code.call("apply", sequence, position(index))
+        return code.check("truth", apply_operator(code, term.operands[1], item))
+
+    found = code.loop(length, matches)
+    return code.select(code.compare("slt", found, length), position(found), ZERO)
+
+
+def _reverse_items(code: Emitter, sequence: Operand, length: Operand) -> Operand:
+    first = code.mark()
+    last = code.compute(f"sub i64 {length}, 1")
+
+    def visit(index: str) -> None:
+        code.call("push", code.call("item", sequence, code.compute(f"sub i64 {last}, {index}")))
+
+    code.loop(length, visit)
+    return code.call("make_sequence", first)
+
+
+def _reverse(code: Emitter, term: Term) -> Operand:
+    return _reverse_items(code, *_list_sequence(code, term.operands[0]))
+
+
+def _remove(code: Emitter, term: Term) -> Operand:
+    sequence, length = _list_sequence(code, term.operands[0])
+    unwanted = code.value(term.operands[1])
+    first = code.mark()
+
+    def visit(index: str) -> None:
+        item = code.call("item", sequence, index)
+        with code.when(code.negate(code.check("equal", item, unwanted))):
+            code.call("push", item)
+
+    code.loop(length, visit)
+    return code.call("make_sequence", first)
+
+
+def _test_strict_prefix(code: Emitter, term: Term) -> Operand:
+    left, right = map(code.value, term.operands)
+    is_prefix = code.check("is_prefix", left, right)
+    return code.compute(f"and i1 {is_prefix}, {code.compare('ne', left, right)}")
+
+
+# functions
+
+
+def build_function(code: Emitter, keys: Operand, image: Callable[[Operand], Operand]) -> Operand:
+    first = code.mark()
+
+    def visit(index: str) -> None:
+        code.call("push", image(code.call("item", keys, index)))
+
+    code.loop(code.call("count_elements", keys), visit)
+    return code.call("make_function", first, keys)
+
+
+def _restrict(code: Emitter, term: Term) -> Operand:
+    function, keys = map(code.value, term.operands)
+    return build_function(code, keys, partial(code.call, "apply", function))
+
+
+def _test_injective(code: Emitter, term: Term) -> Operand:
+    function, size = list_values(code, term.operands[0])
+    return code.compare("eq", code.call("count_elements", code.call("image", function)), size)
+
+
 # folds
 
 
@@ -141,14 +221,14 @@ def _fold(
     return code.load(result)
 
 
-def _apply_operator(code: Emitter, operator: Term, *arguments: Operand) -> Operand:
+def apply_operator(code: Emitter, operator: Term, *arguments: Operand) -> Operand:
     with code.bind(dict(zip(operator.data, arguments, strict=True))):
         return code.value(operator.operands[0])
 
 
 def _fold_set(code: Emitter, term: Term) -> Operand:
     operator, base, elements = term.operands
-    combine = partial(_apply_operator, code, operator)
+    combine = partial(apply_operator, code, operator)
     return _fold(code, *list_set(code, elements), code.value(base), combine)
 
 
@@ -159,16 +239,16 @@ def _reduce_set(code: Emitter, term: Term) -> Operand:
 
 def _fold_function(code: Emitter, term: Term) -> Operand:
     operator, base, function = term.operands
-    combine = partial(_apply_operator, code, operator)
-    return _fold(code, *_list_values(code, function), code.value(base), combine)
+    combine = partial(apply_operator, code, operator)
+    return _fold(code, *list_values(code, function), code.value(base), combine)
 
 
 def _fold_function_on_set(code: Emitter, term: Term) -> Operand:
     operator, base, function, keys = term.operands
-    values = _list_values(code, function)[0]
+    values = list_values(code, function)[0]
 
     def combine(key: Operand, result: Operand) -> Operand:
-        return _apply_operator(code, operator, code.call("apply", values, key), result)
+        return apply_operator(code, operator, code.call("apply", values, key), result)
 
     return _fold(code, *list_set(code, keys), code.value(base), combine)
 
@@ -177,9 +257,40 @@ def _fold_left(code: Emitter, term: Term) -> Operand:
     operator, base, sequence = term.operands
 
     def combine(item: Operand, result: Operand) -> Operand:
-        return _apply_operator(code, operator, result, item)
+        return apply_operator(code, operator, result, item)
 
     return _fold(code, *_list_sequence(code, sequence), code.value(base), combine)
+
+
+def _fold_right(code: Emitter, term: Term) -> Operand:
+    operator, sequence, base = term.operands
+    items = _reverse_items(code, *_list_sequence(code, sequence))
+    combine = partial(apply_operator, code, operator)
+    return _fold(code, items, code.call("count_values", items), code.value(base), combine)
+
+
+def _map_then_fold(code: Emitter, term: Term) -> Operand:
+    """The element that is chosen first is combined last."""
+    operator, base, image, choose, collection = term.operands
+    elements, size = list_set(code, collection)
+    remaining = code.cell(elements)
+    first = code.mark()
+
+    def take(_: str) -> None:
+        rest = code.load(remaining)
+        chosen = apply_operator(code, choose, rest)
+        with code.when(code.negate(code.check("contains", rest, chosen))):
+            code.call("doubt")
+        code.call("push", chosen)
+        code.store(remaining, code.call("remove", rest, chosen))
+
+    def combine(item: Operand, result: Operand) -> Operand:
+        return apply_operator(code, operator, apply_operator(code, image, item), result)
+
+    code.loop(size, take)
+    taken = code.call("make_sequence", first)
+    items = _reverse_items(code, taken, code.call("count_values", taken))
+    return _fold(code, items, code.call("count_values", items), code.value(base), combine)
 
 
 def _sum_set(code: Emitter, term: Term) -> Operand:
@@ -187,13 +298,16 @@ def _sum_set(code: Emitter, term: Term) -> Operand:
 
 
 def _sum_function(code: Emitter, term: Term) -> Operand:
-    return _fold(code, *_list_values(code, term.operands[0]), ZERO, partial(code.call, "add"))
+    return _fold(code, *list_values(code, term.operands[0]), ZERO, partial(code.call, "add"))
 
 
 TESTS: dict[Kind | str, Rule] = {
     "Naturals!<": strict_test("less"),
     "Naturals!<=": strict_test("at_most"),
     "SequencesExt!IsPrefix": strict_test("is_prefix"),
+    "FiniteSets!IsFiniteSet": _test_finite,
+    "Functions!IsInjective": _test_injective,
+    "SequencesExt!IsStrictPrefix": _test_strict_prefix,
     "SequencesExt!Contains": _test_contains,
 }
 
@@ -215,11 +329,13 @@ VALUES: dict[Kind | str, Rule] = {
     "Sequences!SelectSeq": _select_sequence,
     "TLC!:>": strict("singleton"),
     "TLC!@@": strict("override"),
-    "Bags!BagToSet": strict("domain"),
+    "Folds!MapThenFoldSet": _map_then_fold,
+    "Functions!Restrict": _restrict,
     "Functions!Range": strict("image"),
     "Functions!FoldFunction": _fold_function,
     "Functions!FoldFunctionOnSet": _fold_function_on_set,
     "Functions!SumFunction": _sum_function,
+    "Bags!BagCardinality": _sum_function,
     "FiniteSetsExt!FoldSet": _fold_set,
     "FiniteSetsExt!ReduceSet": _reduce_set,
     "FiniteSetsExt!SumSet": _sum_set,
@@ -232,6 +348,11 @@ VALUES: dict[Kind | str, Rule] = {
     "SequencesExt!Last": _last,
     "SequencesExt!Front": _front,
     "SequencesExt!RemoveAt": _remove_at,
+    "SequencesExt!Remove": _remove,
+    "SequencesExt!Reverse": _reverse,
+    "SequencesExt!SelectInSeq": _select_in_sequence,
+    "SequencesExt!SelectLastInSeq": _select_in_sequence,
+    "SequencesExt!FoldRight": _fold_right,
     "SequencesExt!FoldSeq": _fold_function,
     "SequencesExt!FoldLeft": _fold_left,
 }

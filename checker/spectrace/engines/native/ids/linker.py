@@ -12,7 +12,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.core.untyped.terms import Kind, Term
-from spectrace.engines.native.ids import expressions, library, membership, steps
+from spectrace.engines.native.ids import bags, expressions, library, membership, steps
 from spectrace.engines.native.ids.analysis import is_constant
 from spectrace.engines.native.ids.emitter import Emitter, Rules
 from spectrace.engines.native.ids.heap import ACCESS, OPERATORS, STEPS
@@ -24,16 +24,14 @@ from spectrace.engines.native.jit.objects import load_module
 from spectrace.engines.native.kernels import heap_fields as h
 
 RULES = Rules(
-    values={**expressions.VALUES, **library.VALUES, **steps.VALUES},
-    tests={**expressions.TESTS, **library.TESTS, **membership.TESTS},
+    values={**expressions.VALUES, **library.VALUES, **bags.VALUES, **steps.VALUES},
+    tests={**expressions.TESTS, **library.TESTS, **bags.TESTS, **membership.TESTS},
 )
 
 # Optimising a unit takes about as long as it saves in this many runs, whatever its length.
 BUSY_RUNS = 200_000
 LOOP_FACTOR = 8  # a run of a unit with a loop counts as this many
 MIN_LOOKUPS_PER_HIT = 8  # a memo with fewer hits than one in this many lookups is not worth it
-LARGE_MEMO = 1 << 22  # entries
-SMALL_MEMO = 1 << 12  # for a unit that takes less time than a read from main memory
 
 _DEFINITION = re.compile(r"^define i64 @(\w+)(\(.*?\)) nounwind \{$(.*?)^\}$", re.M | re.S)
 
@@ -44,8 +42,6 @@ class Linker:
     def __init__(self, units: Units, rules: Rules) -> None:
         self.functions = np.zeros(h.MAX_UNITS, np.int64)
         """The address of each unit's code."""
-        self.capacities = np.full(h.MAX_UNITS, LARGE_MEMO, np.int64)
-        """The most entries of each unit's memo."""
         self._units = units
         self._rules = rules
         self._engines: list[Any] = []  # they own the code
@@ -97,8 +93,6 @@ class Linker:
             parts.append(code.finish(f"unit{unit.number}", _write_body(code, unit)))
             unit.has_loop = code.has_loop
             kernels |= code.kernels
-            is_quick = not code.has_loop and all(map(_is_quick, code.kernels))
-            self.capacities[unit.number] = SMALL_MEMO if is_quick else LARGE_MEMO
         definitions, declarations = _read_short_kernels() if inline else ({}, [])
         for kernel, arguments in kernels.items():
             parts.append(definitions.get(kernel) or _declare(kernel, arguments))
@@ -140,11 +134,6 @@ def _evaluate_alone(code: Emitter, term: Term) -> Operand:
     if term.kind is Kind.VARIABLE:
         return code.value(term)
     return code.recall(code.units.get(Mode.FORMULA, term))
-
-
-@cache
-def _is_quick(kernel: str) -> bool:
-    return kernel != "call" and ACCESS.defines(kernel)
 
 
 @cache

@@ -159,7 +159,6 @@ class Machine:
             unit = self.units.get(modes.get(field, Mode.FORMULA), term, goals.get(field))
             shared[field] = unit.number
         shared[h.FUNCTIONS] = address_of(self._linker.functions)
-        shared[h.CAPACITIES] = address_of(self._linker.capacities)
         shared[h.CONSTANTS] = address_of(self._constants)
         shared[h.VARIABLES] = len(variables)
         shared[h.STATE_WORDS] = self.state_words

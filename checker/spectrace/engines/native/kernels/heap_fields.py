@@ -49,10 +49,11 @@ TABLES = next(_shared)  # of the hash tables of the objects: 2**n entries are at
 TABLE_BITS = next(_shared)  # the n that is in use
 RELEASE = next(_shared)  # the address of madvise
 RELEASE_ADVICE = next(_shared)
+CLOCK = next(_shared)  # the address of clock_gettime
+CLOCK_ID = next(_shared)
 BIG_NUMBERS = next(_shared)  # the address of their values
 FUNCTIONS = next(_shared)  # of the machine code of each unit; 0 if it has none
 CONSTANTS = next(_shared)  # of the value of each constant unit; 0 until it is known
-CAPACITIES = next(_shared)  # of the most entries that the memo of each unit may have
 EVALUATE = next(_shared)  # of the reference evaluator's function (context, unit)
 EXPAND = next(_shared)  # of its function (context) that emits all steps
 
@@ -106,6 +107,8 @@ FRAME_LIMIT = next(_context)  # the lowest address that recursion may use on the
 MEMO_TOP = next(_context)  # the offset of the unused space for the tables of memos
 MEMO_END = next(_context)
 MEMO_BYTES = next(_context)  # the size of the tables in use
+SECONDS = next(_context)  # with the next word, the result of the clock
+NANOSECONDS = next(_context)
 
 # buffers of one state each
 SUCCESSOR = next(_context)
@@ -142,6 +145,7 @@ HITS = 2
 RUNS = 3  # how often its code was run
 MISSES = 4  # since the size of the table was last considered
 REPEATED = 5  # the sampled ones among them that a larger table would have avoided
+DURATION = 6  # the nanoseconds that the timed ones among them took
 
 # STATUS. While it is not 0, values are meaningless, and no unit runs.
 DOUBT = 1  # the reference evaluator has to evaluate the current unit

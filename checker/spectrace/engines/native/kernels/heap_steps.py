@@ -24,11 +24,13 @@ from .table import CALLED, INLINED, copy, differ, find_owner, hash_row, home_gro
 
 FRAME_BYTES = 1 << 21  # of the processor's stack; deeper recursion is left to the reference
 FIRST_ENTRIES = 1 << 6  # of a memo
+MAX_ENTRIES = 1 << 22
 GROWTH = 4
 MISSES_PER_ENTRY = 2  # after which the size of a memo is considered
 SAMPLING = 32  # one in this many keys that miss leaves a fingerprint
 ENTRIES_PER_FINGERPRINT = 4  # so the fingerprints stand for a table of 8 times the size
-SMALL_ENTRIES = 1 << 12  # up to this size a memo grows if a few of its misses are repeated
+TIMING = 64  # one in this many misses is timed
+MAX_DURATION = 20_000  # nanoseconds; it may have been interrupted
 PAGE_BYTES = 1 << 16  # a multiple of every page size
 
 
@@ -68,9 +70,24 @@ def call_unit(c, unit):
     return call2(load(c, h.RUN), c, unit)
 
 
+@njit(**INLINED)
+def lookup_nanoseconds(size):
+    """About what it costs to read a table of this many bytes, by the cache that it fits into."""
+    if size <= 1 << 17:
+        return 8
+    return 40 if size <= 1 << 20 else 150
+
+
+@njit(**INLINED)
+def read_clock(c):
+    heap = load(c, h.HEAP)
+    call2(load(heap, h.CLOCK), load(heap, h.CLOCK_ID), c + 8 * h.SECONDS)
+    return load(c, h.SECONDS) * 1_000_000_000 + load(c, h.NANOSECONDS)
+
+
 @njit(**CALLED)
 def resize_memo(c, unit, entry_bytes):
-    """Gives a memo its first table, or an empty larger one if that would avoid many misses.
+    """Gives a memo its first table, or an empty larger one if that would save time.
 
     The fingerprints of sampled keys follow the entries.
     """
@@ -79,15 +96,17 @@ def resize_memo(c, unit, entry_bytes):
     old = load(record, h.TABLE)
     old_bytes = load(record, h.MASK) + entry_bytes
     entries = GROWTH * old_bytes // entry_bytes if old else FIRST_ENTRIES
-    repeated = load(record, h.REPEATED) * SAMPLING * (16 if entries <= SMALL_ENTRIES else 3)
-    is_useful = repeated >= load(record, h.MISSES) or entries <= SAMPLING * SAMPLING
+    size = entries * entry_bytes
+    misses = load(record, h.MISSES)
+    avoidable = load(record, h.REPEATED) * SAMPLING * (load(record, h.DURATION) * TIMING // misses)
+    is_useful = avoidable >= misses * lookup_nanoseconds(size) or entries <= SAMPLING * SAMPLING
     store(record, h.MISSES, 0)
     store(record, h.REPEATED, 0)
-    size = entries * entry_bytes
+    store(record, h.DURATION, 0)
     alignment = min(size, PAGE_BYTES)
     start = load(c, h.MEMO_TOP) + alignment - 1 & -alignment
     end = start + size + 4 * entries // ENTRIES_PER_FINGERPRINT
-    if not is_useful or entries > load(load(heap, h.CAPACITIES), unit) or end > load(c, h.MEMO_END):
+    if not is_useful or entries > MAX_ENTRIES or end > load(c, h.MEMO_END):
         return
     store(c, h.MEMO_TOP, end)
     store(c, h.MEMO_BYTES, load(c, h.MEMO_BYTES) + end - start)
@@ -128,10 +147,14 @@ def remember(c, unit, words, first, second, third, fourth):
     """Runs a unit, and enters its value into its memo under a key of this many words."""
     if words == 0:
         return compute_constant(c, unit)
+    record = unit_record(c, unit)
+    started = read_clock(c) if load(record, h.MISSES) % TIMING == TIMING - 1 else 0
     value = run_unit(c, unit)
     if load(c, h.STATUS):
         return 0
-    record = unit_record(c, unit)
+    if started:
+        duration = min(read_clock(c) - started, MAX_DURATION)
+        store(record, h.DURATION, load(record, h.DURATION) + duration)
     store(record, h.MISSES, load(record, h.MISSES) + 1)
     if load(record, h.MISSES) * 8 * words > MISSES_PER_ENTRY * load(record, h.MASK):
         resize_memo(c, unit, 8 * words)

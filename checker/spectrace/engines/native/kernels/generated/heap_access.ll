@@ -1,4 +1,4 @@
-; made from 6fc6ce462e3d4fd72882f6d4c1deda42069d28595c84f5818ac723f9d21abf7c
+; made from bb68e59c2c107f00c2c91498dc9abcb3d78a9a0057849802d05f3d690112ffd8
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257
@@ -1102,7 +1102,7 @@ define noundef i64 @enter(i64 %0, i64 %1) nounwind {
   %14 = add i64 %0, 32
   %15 = inttoptr i64 %14 to ptr
   %16 = load i64, ptr %15, align 8
-  %17 = add i64 %16, 120
+  %17 = add i64 %16, 136
   %18 = inttoptr i64 %17 to ptr
   %19 = load i64, ptr %18, align 8
   %20 = shl i64 %1, 3

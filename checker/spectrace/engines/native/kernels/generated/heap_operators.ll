@@ -1,4 +1,4 @@
-; made from e0aaf4984727879a3ae7a095ce316b816bb13db7cfc8f6638cfa1ffec9c4a8e1
+; made from eacd86488f8dc2975e1f172857b40181975ef88ec635f0b7b402528a6c98a7bf
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -196,7 +196,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %136
 69:
   %70 = load i64, ptr %10, align 8
-  %71 = add i64 %70, 112
+  %71 = add i64 %70, 128
   %72 = inttoptr i64 %71 to ptr
   %73 = load i64, ptr %72, align 8
   %74 = ashr i64 %12, 5
@@ -308,7 +308,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %151
 141:
   %142 = load i64, ptr %10, align 8
-  %143 = add i64 %142, 112
+  %143 = add i64 %142, 128
   %144 = inttoptr i64 %143 to ptr
   %145 = load i64, ptr %144, align 8
   %146 = ashr i64 %13, 5
@@ -1344,19 +1344,19 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %11 = add i64 %0, 32
   %12 = inttoptr i64 %11 to ptr
   %13 = load i64, ptr %12, align 8
-  %14 = add i64 %13, 264
+  %14 = add i64 %13, 272
   %15 = inttoptr i64 %14 to ptr
   %16 = load i64, ptr %15, align 8
   %17 = add i64 %0, 48
   %18 = inttoptr i64 %17 to ptr
   %19 = load i64, ptr %18, align 8
-  %20 = add i64 %13, 224
+  %20 = add i64 %13, 232
   %21 = inttoptr i64 %20 to ptr
   %22 = load i64, ptr %21, align 8
   %23 = icmp slt i64 %22, 1
   br i1 %23, label %111, label %24
 24:
-  %25 = add i64 %13, 272
+  %25 = add i64 %13, 280
   %26 = inttoptr i64 %25 to ptr
   %27 = icmp eq i64 %3, 0
   %28 = add nsw i64 %0, 20972032

@@ -1,4 +1,4 @@
-; made from 12590d64f3238fee8ab34365e92043f033c7687f4f2359bdf7c386bef4ceaf9a
+; made from 17ebb5367e9b6c6b6c39a5afbe5b70a89db5a27caec4285f6894a75cb168ac46
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {
@@ -27,7 +27,7 @@ define i64 @run(i64 %0, i64 %1) nounwind {
   %21 = load i64, ptr %20, align 8
   %22 = add nsw i64 %21, 1
   store i64 %22, ptr %20, align 8
-  %23 = add i64 %10, 120
+  %23 = add i64 %10, 136
   %24 = inttoptr i64 %23 to ptr
   %25 = load i64, ptr %24, align 8
   %26 = shl i64 %1, 3
@@ -64,7 +64,7 @@ define i64 @run(i64 %0, i64 %1) nounwind {
   br label %52
 52:
   store i64 2, ptr %4, align 8
-  %53 = add i64 %10, 144
+  %53 = add i64 %10, 152
   %54 = inttoptr i64 %53 to ptr
   %55 = load i64, ptr %54, align 8
   %56 = inttoptr i64 %55 to ptr
@@ -81,7 +81,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %10 = add i64 %0, 32
   %11 = inttoptr i64 %10 to ptr
   %12 = load i64, ptr %11, align 8
-  %13 = add i64 %12, 128
+  %13 = add i64 %12, 144
   %14 = inttoptr i64 %13 to ptr
   %15 = load i64, ptr %14, align 8
   %16 = shl i64 %1, 3
@@ -100,7 +100,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %28 = inttoptr i64 %27 to ptr
   %29 = load i64, ptr %28, align 8
   %30 = icmp eq i64 %29, 0
-  br i1 %30, label %31, label %273
+  br i1 %30, label %31, label %339
 31:
   store atomic i64 %26, ptr %18 release, align 8
   br label %32
@@ -111,295 +111,369 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %36 = add nsw i64 %34, %35
   %37 = inttoptr i64 %36 to ptr
   store i64 %33, ptr %37, align 8
-  br label %273
+  br label %339
 38:
-  %39 = add i64 %0, 40
-  %40 = inttoptr i64 %39 to ptr
-  %41 = load i64, ptr %40, align 8
-  %42 = icmp eq i64 %41, 0
-  br i1 %42, label %43, label %273
-43:
-  %44 = add i64 %0, 32
-  %45 = inttoptr i64 %44 to ptr
-  %46 = load i64, ptr %45, align 8
-  %47 = add i64 %46, 64
-  %48 = inttoptr i64 %47 to ptr
-  %49 = load i64, ptr %48, align 8
-  %50 = icmp eq i64 %49, 0
-  br i1 %50, label %52, label %51
-51:
-  store i64 2, ptr %40, align 8
-  br label %273
-52:
-  %53 = shl nsw i64 %1, 6
-  %54 = add i64 %0, 2097688
-  %55 = add i64 %54, %53
-  %56 = inttoptr i64 %55 to ptr
-  %57 = load i64, ptr %56, align 8
-  %58 = add nsw i64 %57, 1
-  store i64 %58, ptr %56, align 8
-  %59 = add i64 %46, 120
-  %60 = inttoptr i64 %59 to ptr
+  %39 = add nsw i64 %0, 2097664
+  %40 = shl nsw i64 %1, 6
+  %41 = add nsw i64 %39, %40
+  %42 = add i64 %41, 32
+  %43 = inttoptr i64 %42 to ptr
+  %44 = load i64, ptr %43, align 8
+  %45 = and i64 %44, 63
+  %46 = icmp eq i64 %45, 63
+  br i1 %46, label %47, label %67
+47:
+  %48 = add i64 %0, 32
+  %49 = inttoptr i64 %48 to ptr
+  %50 = load i64, ptr %49, align 8
+  %51 = add i64 %50, 112
+  %52 = inttoptr i64 %51 to ptr
+  %53 = load i64, ptr %52, align 8
+  %54 = add i64 %50, 120
+  %55 = inttoptr i64 %54 to ptr
+  %56 = load i64, ptr %55, align 8
+  %57 = add i64 %0, 160
+  %58 = inttoptr i64 %53 to ptr
+  %59 = tail call i64 %58(i64 %56, i64 %57)
+  %60 = inttoptr i64 %57 to ptr
   %61 = load i64, ptr %60, align 8
-  %62 = shl i64 %1, 3
-  %63 = add i64 %61, %62
+  %62 = mul nsw i64 %61, 1000000000
+  %63 = add i64 %0, 168
   %64 = inttoptr i64 %63 to ptr
   %65 = load i64, ptr %64, align 8
-  %66 = add i64 %0, 48
-  %67 = inttoptr i64 %66 to ptr
-  %68 = load i64, ptr %67, align 8
-  %69 = icmp eq i64 %65, 0
-  br i1 %69, label %88, label %70
-70:
-  %71 = add i64 %0, 120
-  %72 = inttoptr i64 %71 to ptr
-  %73 = load i64, ptr %72, align 8
-  %74 = icmp slt i64 %68, %73
-  br i1 %74, label %75, label %88
-75:
-  %76 = tail call ptr @llvm.frameaddress.p0(i32 0)
-  %77 = ptrtoint ptr %76 to i64
-  %78 = add i64 %0, 128
-  %79 = inttoptr i64 %78 to ptr
-  %80 = load i64, ptr %79, align 8
-  %81 = icmp slt i64 %80, %77
-  br i1 %81, label %82, label %88
+  %66 = add nsw i64 %62, %65
+  br label %67
+67:
+  %68 = phi i64 [ %66, %47 ], [ 0, %38 ]
+  %69 = add i64 %0, 40
+  %70 = inttoptr i64 %69 to ptr
+  %71 = load i64, ptr %70, align 8
+  %72 = icmp eq i64 %71, 0
+  br i1 %72, label %73, label %339
+73:
+  %74 = add i64 %0, 32
+  %75 = inttoptr i64 %74 to ptr
+  %76 = load i64, ptr %75, align 8
+  %77 = add i64 %76, 64
+  %78 = inttoptr i64 %77 to ptr
+  %79 = load i64, ptr %78, align 8
+  %80 = icmp eq i64 %79, 0
+  br i1 %80, label %82, label %81
+81:
+  store i64 2, ptr %70, align 8
+  br label %339
 82:
-  %83 = inttoptr i64 %65 to ptr
-  %84 = tail call i64 %83(i64 %0)
-  %85 = load i64, ptr %40, align 8
-  %86 = icmp eq i64 %85, 1
-  br i1 %86, label %87, label %247
-87:
-  store i64 %68, ptr %67, align 8
-  br label %88
-88:
-  store i64 2, ptr %40, align 8
-  %89 = add i64 %46, 144
-  %90 = inttoptr i64 %89 to ptr
-  %91 = load i64, ptr %90, align 8
+  %83 = add i64 %41, 24
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = add nsw i64 %85, 1
+  store i64 %86, ptr %84, align 8
+  %87 = add i64 %76, 136
+  %88 = inttoptr i64 %87 to ptr
+  %89 = load i64, ptr %88, align 8
+  %90 = shl i64 %1, 3
+  %91 = add i64 %89, %90
   %92 = inttoptr i64 %91 to ptr
-  %93 = tail call i64 %92(i64 %0, i64 %1)
-  %94 = load i64, ptr %40, align 8
-  br label %247
-95:
-  %96 = add nsw i64 %0, 2097664
-  %97 = add nsw i64 %96, %53
-  %98 = add i64 %97, 32
-  %99 = inttoptr i64 %98 to ptr
-  %100 = load i64, ptr %99, align 8
-  %101 = add nsw i64 %100, 1
-  store i64 %101, ptr %99, align 8
-  %102 = shl i64 %2, 3
-  %103 = mul i64 %101, %102
-  %104 = add i64 %97, 8
-  %105 = inttoptr i64 %104 to ptr
-  %106 = load i64, ptr %105, align 8
-  %107 = shl nsw i64 %106, 1
-  %108 = icmp sgt i64 %103, %107
-  br i1 %108, label %109, label %184
-109:
-  %110 = load i64, ptr %45, align 8
-  %111 = inttoptr i64 %97 to ptr
-  %112 = load i64, ptr %111, align 8
-  %113 = add nsw i64 %106, %102
-  %114 = icmp eq i64 %112, 0
-  br i1 %114, label %115, label %168
+  %93 = load i64, ptr %92, align 8
+  %94 = add i64 %0, 48
+  %95 = inttoptr i64 %94 to ptr
+  %96 = load i64, ptr %95, align 8
+  %97 = icmp eq i64 %93, 0
+  br i1 %97, label %116, label %98
+98:
+  %99 = add i64 %0, 120
+  %100 = inttoptr i64 %99 to ptr
+  %101 = load i64, ptr %100, align 8
+  %102 = icmp slt i64 %96, %101
+  br i1 %102, label %103, label %116
+103:
+  %104 = tail call ptr @llvm.frameaddress.p0(i32 0)
+  %105 = ptrtoint ptr %104 to i64
+  %106 = add i64 %0, 128
+  %107 = inttoptr i64 %106 to ptr
+  %108 = load i64, ptr %107, align 8
+  %109 = icmp slt i64 %108, %105
+  br i1 %109, label %110, label %116
+110:
+  %111 = inttoptr i64 %93 to ptr
+  %112 = tail call i64 %111(i64 %0)
+  %113 = load i64, ptr %70, align 8
+  %114 = icmp eq i64 %113, 1
+  br i1 %114, label %115, label %313
 115:
-  %116 = phi i64 [ %178, %168 ], [ 64, %109 ]
-  %117 = phi i64 [ %180, %168 ], [ 512, %109 ]
-  %118 = add i64 %97, 40
-  %119 = inttoptr i64 %118 to ptr
-  %120 = load i64, ptr %119, align 8
-  %121 = mul i64 %120, %117
-  %122 = icmp sgt i64 %121, %100
-  %123 = icmp slt i64 %116, 1025
-  %124 = or i1 %123, %122
-  store i64 0, ptr %99, align 8
-  store i64 0, ptr %119, align 8
-  %125 = mul nsw i64 %116, %102
-  %126 = tail call i64 @llvm.smin.i64(i64 %125, i64 65536)
-  %127 = add i64 %0, 136
+  store i64 %96, ptr %95, align 8
+  br label %116
+116:
+  store i64 2, ptr %70, align 8
+  %117 = add i64 %76, 152
+  %118 = inttoptr i64 %117 to ptr
+  %119 = load i64, ptr %118, align 8
+  %120 = inttoptr i64 %119 to ptr
+  %121 = tail call i64 %120(i64 %0, i64 %1)
+  %122 = load i64, ptr %70, align 8
+  br label %313
+123:
+  %124 = icmp eq i64 %68, 0
+  br i1 %124, label %149, label %125
+125:
+  %126 = load i64, ptr %75, align 8
+  %127 = add i64 %126, 112
   %128 = inttoptr i64 %127 to ptr
   %129 = load i64, ptr %128, align 8
-  %130 = add i64 %126, -1
-  %131 = add i64 %130, %129
-  %132 = sub i64 0, %126
-  %133 = and i64 %131, %132
-  %134 = add i64 %125, %116
-  %135 = add i64 %133, %134
-  br i1 %124, label %136, label %181
-136:
-  %137 = add i64 %110, 136
-  %138 = inttoptr i64 %137 to ptr
-  %139 = load i64, ptr %138, align 8
-  %140 = add i64 %139, %62
-  %141 = inttoptr i64 %140 to ptr
-  %142 = load i64, ptr %141, align 8
-  %143 = icmp sgt i64 %116, %142
-  br i1 %143, label %181, label %144
-144:
-  %145 = add i64 %0, 144
+  %130 = add i64 %126, 120
+  %131 = inttoptr i64 %130 to ptr
+  %132 = load i64, ptr %131, align 8
+  %133 = add i64 %0, 160
+  %134 = inttoptr i64 %129 to ptr
+  %135 = tail call i64 %134(i64 %132, i64 %133)
+  %136 = inttoptr i64 %133 to ptr
+  %137 = load i64, ptr %136, align 8
+  %138 = mul nsw i64 %137, 1000000000
+  %139 = add i64 %0, 168
+  %140 = inttoptr i64 %139 to ptr
+  %141 = load i64, ptr %140, align 8
+  %142 = sub i64 %141, %68
+  %143 = add i64 %142, %138
+  %144 = tail call i64 @llvm.smin.i64(i64 %143, i64 20000)
+  %145 = add i64 %41, 48
   %146 = inttoptr i64 %145 to ptr
   %147 = load i64, ptr %146, align 8
-  %148 = icmp sgt i64 %135, %147
-  br i1 %148, label %181, label %149
+  %148 = add nsw i64 %144, %147
+  store i64 %148, ptr %146, align 8
+  br label %149
 149:
-  store i64 %135, ptr %128, align 8
-  %150 = add i64 %0, 152
-  %151 = inttoptr i64 %150 to ptr
-  %152 = load i64, ptr %151, align 8
-  %153 = add i64 %152, %134
-  store i64 %153, ptr %151, align 8
-  store i64 %133, ptr %111, align 8
-  %154 = sub nsw i64 %125, %102
-  store i64 %154, ptr %105, align 8
-  %155 = icmp sgt i64 %113, 65535
-  br i1 %155, label %156, label %181
-156:
-  %157 = add i64 %110, 96
-  %158 = inttoptr i64 %157 to ptr
-  %159 = load i64, ptr %158, align 8
-  %160 = add nsw i64 %112, %0
-  %161 = add i64 %110, 104
-  %162 = inttoptr i64 %161 to ptr
-  %163 = load i64, ptr %162, align 8
-  %164 = inttoptr i64 %159 to ptr
-  %165 = tail call i64 %164(i64 %160, i64 %113, i64 %163)
-  %166 = load i64, ptr %151, align 8
-  %167 = sub nsw i64 %166, %113
-  store i64 %167, ptr %151, align 8
-  br label %181
-168:
-  %169 = shl nsw i64 %113, 2
-  %170 = sdiv i64 %169, %102
-  %171 = srem i64 %169, %102
-  %172 = xor i64 %171, %102
-  %173 = icmp slt i64 %172, 0
-  %174 = icmp ne i64 %171, 0
-  %175 = and i1 %174, %173
-  %176 = sext i1 %175 to i64
-  %177 = add i64 %170, %176
-  %178 = freeze i64 %177
-  %179 = icmp slt i64 %178, 4097
-  %180 = select i1 %179, i64 512, i64 96
-  br label %115
-181:
-  %182 = load i64, ptr %111, align 8
-  %183 = icmp eq i64 %182, 0
-  br i1 %183, label %273, label %184
-184:
-  %185 = icmp eq i64 %2, 4
-  %186 = xor i64 %3, -7046029254386353131
-  %187 = zext i64 %186 to i128
-  %188 = xor i64 %4, -2960836687051489901
-  %189 = zext i64 %188 to i128
-  %190 = mul nuw i128 %189, %187
-  br i1 %185, label %251, label %262
-191:
-  %192 = phi i64 [ %265, %262 ], [ %261, %251 ]
-  %193 = and i64 %192, 8935141660703064064
-  %194 = icmp eq i64 %193, 0
-  %195 = load i64, ptr %105, align 8
-  br i1 %194, label %198, label %196
-196:
-  %197 = inttoptr i64 %97 to ptr
-  br label %266
-198:
-  %199 = add nsw i64 %195, %102
-  %200 = inttoptr i64 %97 to ptr
-  %201 = load i64, ptr %200, align 8
-  %202 = ashr i64 %192, 32
-  %203 = shl nsw i64 %2, 5
-  %204 = sdiv i64 %199, %203
-  %205 = srem i64 %199, %203
-  %206 = xor i64 %205, %203
-  %207 = icmp slt i64 %206, 0
-  %208 = icmp ne i64 %205, 0
-  %209 = and i1 %208, %207
-  %210 = sext i1 %209 to i64
-  %211 = add i64 %204, 4611686018427387903
-  %212 = add i64 %211, %210
-  %213 = and i64 %212, %202
-  %214 = shl i64 %213, 2
-  %215 = add i64 %199, %0
-  %216 = add i64 %215, %201
-  %217 = add i64 %216, %214
-  %218 = inttoptr i64 %217 to ptr
-  %219 = load i32, ptr %218, align 4
-  %220 = trunc i64 %192 to i32
-  %221 = icmp eq i32 %219, %220
-  br i1 %221, label %222, label %227
-222:
-  %223 = add i64 %97, 40
-  %224 = inttoptr i64 %223 to ptr
-  %225 = load i64, ptr %224, align 8
-  %226 = add nsw i64 %225, 1
-  store i64 %226, ptr %224, align 8
-  br label %227
-227:
-  store i32 %220, ptr %218, align 4
-  %228 = load i64, ptr %105, align 8
-  br label %266
-229:
-  %230 = add i64 %272, 8
-  %231 = inttoptr i64 %230 to ptr
-  store i64 %4, ptr %231, align 8
-  %232 = add i64 %272, 16
-  %233 = inttoptr i64 %232 to ptr
-  store i64 %5, ptr %233, align 8
-  %234 = add i64 %272, 24
-  br label %238
-235:
-  %236 = add i64 %102, -8
-  %237 = add i64 %236, %272
-  br label %238
+  %150 = load i64, ptr %43, align 8
+  %151 = add nsw i64 %150, 1
+  store i64 %151, ptr %43, align 8
+  %152 = shl i64 %2, 3
+  %153 = mul i64 %151, %152
+  %154 = add i64 %41, 8
+  %155 = inttoptr i64 %154 to ptr
+  %156 = load i64, ptr %155, align 8
+  %157 = shl nsw i64 %156, 1
+  %158 = icmp sgt i64 %153, %157
+  br i1 %158, label %159, label %250
+159:
+  %160 = load i64, ptr %75, align 8
+  %161 = inttoptr i64 %41 to ptr
+  %162 = load i64, ptr %161, align 8
+  %163 = add nsw i64 %156, %152
+  %164 = icmp eq i64 %162, 0
+  br i1 %164, label %165, label %201
+165:
+  %166 = phi i64 [ 64, %159 ], [ %210, %201 ]
+  %167 = mul nsw i64 %166, %152
+  %168 = add i64 %41, 40
+  %169 = inttoptr i64 %168 to ptr
+  %170 = load i64, ptr %169, align 8
+  %171 = shl nsw i64 %170, 5
+  %172 = add i64 %41, 48
+  %173 = inttoptr i64 %172 to ptr
+  %174 = load i64, ptr %173, align 8
+  %175 = shl nsw i64 %174, 6
+  %176 = icmp eq i64 %151, 0
+  br i1 %176, label %215, label %211
+177:
+  %178 = add i64 %0, 144
+  %179 = inttoptr i64 %178 to ptr
+  %180 = load i64, ptr %179, align 8
+  %181 = icmp sgt i64 %235, %180
+  br i1 %181, label %247, label %182
+182:
+  store i64 %235, ptr %228, align 8
+  %183 = add i64 %0, 152
+  %184 = inttoptr i64 %183 to ptr
+  %185 = load i64, ptr %184, align 8
+  %186 = add i64 %185, %234
+  store i64 %186, ptr %184, align 8
+  store i64 %233, ptr %161, align 8
+  %187 = sub nsw i64 %167, %152
+  store i64 %187, ptr %155, align 8
+  %188 = icmp sgt i64 %163, 65535
+  br i1 %188, label %189, label %247
+189:
+  %190 = add i64 %160, 96
+  %191 = inttoptr i64 %190 to ptr
+  %192 = load i64, ptr %191, align 8
+  %193 = add nsw i64 %162, %0
+  %194 = add i64 %160, 104
+  %195 = inttoptr i64 %194 to ptr
+  %196 = load i64, ptr %195, align 8
+  %197 = inttoptr i64 %192 to ptr
+  %198 = tail call i64 %197(i64 %193, i64 %163, i64 %196)
+  %199 = load i64, ptr %184, align 8
+  %200 = sub nsw i64 %199, %163
+  store i64 %200, ptr %184, align 8
+  br label %247
+201:
+  %202 = shl nsw i64 %163, 2
+  %203 = sdiv i64 %202, %152
+  %204 = srem i64 %202, %152
+  %205 = xor i64 %204, %152
+  %206 = icmp slt i64 %205, 0
+  %207 = icmp ne i64 %204, 0
+  %208 = and i1 %207, %206
+  %209 = sext i1 %208 to i64
+  %210 = add i64 %203, %209
+  br label %165
+211:
+  %212 = icmp ne i64 %174, -144115188075855872
+  %213 = icmp ne i64 %151, -1
+  %214 = or i1 %213, %212
+  br i1 %214, label %238, label %215
+215:
+  %216 = phi i64 [ 0, %165 ], [ %246, %238 ], [ 0, %211 ]
+  %217 = mul nsw i64 %171, %216
+  %218 = icmp slt i64 %167, 131073
+  %219 = icmp slt i64 %167, 1048577
+  %220 = select i1 %219, i64 40, i64 150
+  %221 = select i1 %218, i64 8, i64 %220
+  %222 = mul nsw i64 %221, %151
+  %223 = icmp slt i64 %217, %222
+  %224 = icmp sgt i64 %166, 1024
+  %225 = select i1 %223, i1 %224, i1 false
+  store i64 0, ptr %43, align 8
+  store i64 0, ptr %169, align 8
+  store i64 0, ptr %173, align 8
+  %226 = tail call i64 @llvm.smin.i64(i64 %167, i64 65536)
+  %227 = add i64 %0, 136
+  %228 = inttoptr i64 %227 to ptr
+  %229 = load i64, ptr %228, align 8
+  %230 = add i64 %226, -1
+  %231 = add i64 %230, %229
+  %232 = sub i64 0, %226
+  %233 = and i64 %231, %232
+  %234 = add i64 %167, %166
+  %235 = add i64 %233, %234
+  %236 = icmp sgt i64 %166, 4194304
+  %237 = select i1 %225, i1 true, i1 %236
+  br i1 %237, label %247, label %177
 238:
-  %239 = phi i64 [ %237, %235 ], [ %234, %229 ]
-  %240 = phi i64 [ %4, %235 ], [ %6, %229 ]
-  %241 = inttoptr i64 %239 to ptr
-  store i64 %240, ptr %241, align 8
-  %242 = inttoptr i64 %272 to ptr
-  store i64 %3, ptr %242, align 8
-  %243 = trunc i64 %249 to i32
-  %244 = add i64 %102, -4
-  %245 = add i64 %244, %272
-  %246 = inttoptr i64 %245 to ptr
-  store i32 %243, ptr %246, align 4
-  br label %273
+  %239 = sdiv i64 %175, %151
+  %240 = srem i64 %175, %151
+  %241 = xor i64 %240, %151
+  %242 = icmp slt i64 %241, 0
+  %243 = icmp ne i64 %240, 0
+  %244 = and i1 %243, %242
+  %245 = sext i1 %244 to i64
+  %246 = add i64 %239, %245
+  br label %215
 247:
-  %248 = phi i64 [ %85, %82 ], [ %94, %88 ]
-  %249 = phi i64 [ %84, %82 ], [ %93, %88 ]
-  %250 = icmp eq i64 %248, 0
-  br i1 %250, label %95, label %273
-251:
-  %252 = xor i64 %5, -6884282663029611473
+  %248 = load i64, ptr %161, align 8
+  %249 = icmp eq i64 %248, 0
+  br i1 %249, label %339, label %250
+250:
+  %251 = icmp eq i64 %2, 4
+  %252 = xor i64 %3, -7046029254386353131
   %253 = zext i64 %252 to i128
-  %254 = xor i64 %6, -7046029254386353131
+  %254 = xor i64 %4, -2960836687051489901
   %255 = zext i64 %254 to i128
   %256 = mul nuw i128 %255, %253
-  %257 = xor i128 %256, %190
-  %258 = lshr i128 %257, 64
-  %259 = xor i128 %190, %258
-  %260 = xor i128 %259, %256
-  %261 = trunc i128 %260 to i64
-  br label %191
+  br i1 %251, label %317, label %328
+257:
+  %258 = phi i64 [ %331, %328 ], [ %327, %317 ]
+  %259 = and i64 %258, 8935141660703064064
+  %260 = icmp eq i64 %259, 0
+  %261 = load i64, ptr %155, align 8
+  br i1 %260, label %264, label %262
 262:
-  %263 = lshr i128 %190, 64
-  %264 = xor i128 %263, %190
-  %265 = trunc i128 %264 to i64
-  br label %191
-266:
-  %267 = phi ptr [ %197, %196 ], [ %200, %227 ]
-  %268 = phi i64 [ %195, %196 ], [ %228, %227 ]
-  %269 = load i64, ptr %267, align 8
-  %270 = add nsw i64 %269, %0
-  %271 = and i64 %268, %192
-  %272 = add nsw i64 %270, %271
-  br i1 %185, label %229, label %235
-273:
-  %274 = phi i64 [ %249, %181 ], [ %249, %238 ], [ 0, %247 ], [ 0, %38 ], [ 0, %51 ], [ %33, %32 ], [ 0, %21 ]
-  ret i64 %274
+  %263 = inttoptr i64 %41 to ptr
+  br label %332
+264:
+  %265 = add nsw i64 %261, %152
+  %266 = inttoptr i64 %41 to ptr
+  %267 = load i64, ptr %266, align 8
+  %268 = ashr i64 %258, 32
+  %269 = shl nsw i64 %2, 5
+  %270 = sdiv i64 %265, %269
+  %271 = srem i64 %265, %269
+  %272 = xor i64 %271, %269
+  %273 = icmp slt i64 %272, 0
+  %274 = icmp ne i64 %271, 0
+  %275 = and i1 %274, %273
+  %276 = sext i1 %275 to i64
+  %277 = add i64 %270, 4611686018427387903
+  %278 = add i64 %277, %276
+  %279 = and i64 %278, %268
+  %280 = shl i64 %279, 2
+  %281 = add i64 %265, %0
+  %282 = add i64 %281, %267
+  %283 = add i64 %282, %280
+  %284 = inttoptr i64 %283 to ptr
+  %285 = load i32, ptr %284, align 4
+  %286 = trunc i64 %258 to i32
+  %287 = icmp eq i32 %285, %286
+  br i1 %287, label %288, label %293
+288:
+  %289 = add i64 %41, 40
+  %290 = inttoptr i64 %289 to ptr
+  %291 = load i64, ptr %290, align 8
+  %292 = add nsw i64 %291, 1
+  store i64 %292, ptr %290, align 8
+  br label %293
+293:
+  store i32 %286, ptr %284, align 4
+  %294 = load i64, ptr %155, align 8
+  br label %332
+295:
+  %296 = add i64 %338, 8
+  %297 = inttoptr i64 %296 to ptr
+  store i64 %4, ptr %297, align 8
+  %298 = add i64 %338, 16
+  %299 = inttoptr i64 %298 to ptr
+  store i64 %5, ptr %299, align 8
+  %300 = add i64 %338, 24
+  br label %304
+301:
+  %302 = add i64 %152, -8
+  %303 = add i64 %302, %338
+  br label %304
+304:
+  %305 = phi i64 [ %303, %301 ], [ %300, %295 ]
+  %306 = phi i64 [ %4, %301 ], [ %6, %295 ]
+  %307 = inttoptr i64 %305 to ptr
+  store i64 %306, ptr %307, align 8
+  %308 = inttoptr i64 %338 to ptr
+  store i64 %3, ptr %308, align 8
+  %309 = trunc i64 %315 to i32
+  %310 = add i64 %152, -4
+  %311 = add i64 %310, %338
+  %312 = inttoptr i64 %311 to ptr
+  store i32 %309, ptr %312, align 4
+  br label %339
+313:
+  %314 = phi i64 [ %113, %110 ], [ %122, %116 ]
+  %315 = phi i64 [ %112, %110 ], [ %121, %116 ]
+  %316 = icmp eq i64 %314, 0
+  br i1 %316, label %123, label %339
+317:
+  %318 = xor i64 %5, -6884282663029611473
+  %319 = zext i64 %318 to i128
+  %320 = xor i64 %6, -7046029254386353131
+  %321 = zext i64 %320 to i128
+  %322 = mul nuw i128 %321, %319
+  %323 = xor i128 %322, %256
+  %324 = lshr i128 %323, 64
+  %325 = xor i128 %256, %324
+  %326 = xor i128 %325, %322
+  %327 = trunc i128 %326 to i64
+  br label %257
+328:
+  %329 = lshr i128 %256, 64
+  %330 = xor i128 %329, %256
+  %331 = trunc i128 %330 to i64
+  br label %257
+332:
+  %333 = phi ptr [ %263, %262 ], [ %266, %293 ]
+  %334 = phi i64 [ %261, %262 ], [ %294, %293 ]
+  %335 = load i64, ptr %333, align 8
+  %336 = add nsw i64 %335, %0
+  %337 = and i64 %334, %258
+  %338 = add nsw i64 %336, %337
+  br i1 %251, label %295, label %301
+339:
+  %340 = phi i64 [ %315, %247 ], [ %315, %304 ], [ 0, %313 ], [ 0, %67 ], [ 0, %81 ], [ %33, %32 ], [ 0, %21 ]
+  ret i64 %340
 }
 define noundef i64 @emit(i64 %0) nounwind {
   %2 = add i64 %0, 40
@@ -411,22 +485,22 @@ define noundef i64 @emit(i64 %0) nounwind {
   %7 = add i64 %0, 32
   %8 = inttoptr i64 %7 to ptr
   %9 = load i64, ptr %8, align 8
-  %10 = add i64 %0, 184
+  %10 = add i64 %0, 200
   %11 = inttoptr i64 %10 to ptr
   %12 = load i64, ptr %11, align 8
-  %13 = add i64 %0, 160
+  %13 = add i64 %0, 176
   %14 = inttoptr i64 %13 to ptr
   %15 = load i64, ptr %14, align 8
-  %16 = add i64 %0, 168
+  %16 = add i64 %0, 184
   %17 = inttoptr i64 %16 to ptr
   %18 = load i64, ptr %17, align 8
   %19 = add i64 %0, 72
   %20 = inttoptr i64 %19 to ptr
   %21 = load i64, ptr %20, align 8
-  %22 = add i64 %0, 240
+  %22 = add i64 %0, 256
   %23 = inttoptr i64 %22 to ptr
   %24 = load i64, ptr %23, align 8
-  %25 = add i64 %0, 216
+  %25 = add i64 %0, 232
   %26 = inttoptr i64 %25 to ptr
   %27 = load i64, ptr %26, align 8
   %28 = add nsw i64 %27, %21
@@ -443,13 +517,13 @@ define noundef i64 @emit(i64 %0) nounwind {
   %37 = icmp eq i64 %12, 0
   br i1 %37, label %145, label %38
 38:
-  %39 = add i64 %9, 288
+  %39 = add i64 %9, 296
   %40 = inttoptr i64 %39 to ptr
   %41 = load i64, ptr %40, align 8
   %42 = icmp eq i64 %41, 0
   br i1 %42, label %145, label %43
 43:
-  %44 = add i64 %9, 232
+  %44 = add i64 %9, 240
   %45 = inttoptr i64 %44 to ptr
   %46 = load i64, ptr %45, align 8
   %47 = icmp sgt i64 %46, 3
@@ -565,7 +639,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   %148 = add i64 %0, 64
   %149 = inttoptr i64 %148 to ptr
   store i64 %18, ptr %149, align 8
-  %150 = add i64 %9, 200
+  %150 = add i64 %9, 208
   %151 = inttoptr i64 %150 to ptr
   %152 = load i64, ptr %151, align 8
   %153 = icmp eq i64 %152, 0
@@ -573,7 +647,7 @@ define noundef i64 @emit(i64 %0) nounwind {
 154:
   store i64 %12, ptr %147, align 8
   store i64 %15, ptr %149, align 8
-  %155 = add i64 %9, 208
+  %155 = add i64 %9, 216
   %156 = inttoptr i64 %155 to ptr
   %157 = load i64, ptr %156, align 8
   %158 = icmp eq i64 %157, 0
@@ -584,24 +658,24 @@ define noundef i64 @emit(i64 %0) nounwind {
   br i1 %161, label %162, label %294
 162:
   %163 = load i64, ptr %8, align 8
-  %164 = add i64 %0, 208
+  %164 = add i64 %0, 224
   %165 = inttoptr i64 %164 to ptr
   %166 = load i64, ptr %165, align 8
   %167 = add nsw i64 %166, 1
   store i64 %167, ptr %165, align 8
-  %168 = add i64 %0, 200
+  %168 = add i64 %0, 216
   %169 = inttoptr i64 %168 to ptr
   %170 = load i64, ptr %169, align 8
   %171 = icmp slt i64 %166, %170
   br i1 %171, label %172, label %299
 172:
-  %173 = add i64 %163, 240
+  %173 = add i64 %163, 248
   %174 = inttoptr i64 %173 to ptr
   %175 = load i64, ptr %174, align 8
-  %176 = add i64 %163, 232
+  %176 = add i64 %163, 240
   %177 = inttoptr i64 %176 to ptr
   %178 = load i64, ptr %177, align 8
-  %179 = add i64 %0, 192
+  %179 = add i64 %0, 208
   %180 = inttoptr i64 %179 to ptr
   %181 = load i64, ptr %180, align 8
   %182 = shl nsw i64 %166, 3
@@ -659,19 +733,19 @@ define noundef i64 @emit(i64 %0) nounwind {
   br i1 %224, label %299, label %225
 225:
   %226 = load i64, ptr %8, align 8
-  %227 = add i64 %226, 224
+  %227 = add i64 %226, 232
   %228 = inttoptr i64 %227 to ptr
   %229 = load i64, ptr %228, align 8
-  %230 = add i64 %226, 216
+  %230 = add i64 %226, 224
   %231 = inttoptr i64 %230 to ptr
   %232 = load i64, ptr %231, align 8
-  %233 = add i64 %226, 264
+  %233 = add i64 %226, 272
   %234 = inttoptr i64 %233 to ptr
   %235 = load i64, ptr %234, align 8
   %236 = icmp eq i64 %235, 0
   br i1 %236, label %252, label %237
 237:
-  %238 = add i64 %0, 176
+  %238 = add i64 %0, 192
   %239 = inttoptr i64 %238 to ptr
   %240 = load i64, ptr %239, align 8
   %241 = shl i64 %229, 2
@@ -681,7 +755,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   %245 = add i64 %240, %241
   %246 = inttoptr i64 %245 to ptr
   store i32 %244, ptr %246, align 4
-  %247 = add i64 %226, 256
+  %247 = add i64 %226, 264
   %248 = inttoptr i64 %247 to ptr
   %249 = load i64, ptr %248, align 8
   %250 = inttoptr i64 %249 to ptr
@@ -718,7 +792,7 @@ define noundef i64 @emit(i64 %0) nounwind {
 273:
   %274 = phi i64 [ %272, %271 ], [ %229, %252 ]
   %275 = phi i64 [ %259, %271 ], [ %253, %252 ]
-  %276 = add i64 %226, 240
+  %276 = add i64 %226, 248
   %277 = inttoptr i64 %276 to ptr
   %278 = load i64, ptr %277, align 8
   %279 = shl i64 %278, 3
@@ -741,7 +815,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   %293 = icmp eq i64 %274, %286
   br i1 %293, label %299, label %284
 294:
-  %295 = add i64 %0, 224
+  %295 = add i64 %0, 240
   %296 = inttoptr i64 %295 to ptr
   %297 = load i64, ptr %296, align 8
   %298 = add nsw i64 %297, %21
@@ -749,13 +823,13 @@ define noundef i64 @emit(i64 %0) nounwind {
   br label %299
 299:
   %300 = phi i1 [ false, %294 ], [ true, %162 ], [ true, %223 ], [ true, %273 ], [ true, %284 ]
-  %301 = add i64 %0, 248
+  %301 = add i64 %0, 264
   %302 = inttoptr i64 %301 to ptr
   %303 = load i64, ptr %302, align 8
   %304 = icmp eq i64 %303, 0
   br i1 %304, label %305, label %352
 305:
-  %306 = add i64 %0, 232
+  %306 = add i64 %0, 248
   %307 = inttoptr i64 %306 to ptr
   %308 = load i64, ptr %307, align 8
   %309 = icmp eq i64 %308, 0
@@ -765,7 +839,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   store i64 %18, ptr %149, align 8
   br i1 %300, label %327, label %311
 311:
-  %312 = add i64 %9, 176
+  %312 = add i64 %9, 184
   %313 = inttoptr i64 %312 to ptr
   %314 = load i64, ptr %313, align 8
   %315 = icmp eq i64 %314, 0
@@ -795,7 +869,7 @@ define noundef i64 @emit(i64 %0) nounwind {
 330:
   br i1 %328, label %331, label %348
 331:
-  %332 = select i1 %37, i64 184, i64 192
+  %332 = select i1 %37, i64 192, i64 200
   %333 = add i64 %332, %9
   %334 = inttoptr i64 %333 to ptr
   %335 = load i64, ptr %334, align 8
@@ -836,16 +910,16 @@ define noundef i64 @emit(i64 %0) nounwind {
   %356 = icmp eq i64 %355, 0
   br i1 %356, label %357, label %399
 357:
-  %358 = add i64 %0, 232
+  %358 = add i64 %0, 248
   %359 = inttoptr i64 %358 to ptr
   %360 = load i64, ptr %359, align 8
   %361 = icmp eq i64 %360, 0
   br i1 %361, label %362, label %370
 362:
-  %363 = add i64 %0, 208
+  %363 = add i64 %0, 224
   %364 = inttoptr i64 %363 to ptr
   %365 = load i64, ptr %364, align 8
-  %366 = add i64 %0, 200
+  %366 = add i64 %0, 216
   %367 = inttoptr i64 %366 to ptr
   %368 = load i64, ptr %367, align 8
   %369 = icmp sgt i64 %365, %368
@@ -901,7 +975,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %9 = icmp eq i64 %2, 0
   br i1 %9, label %16, label %10
 10:
-  %11 = add i64 %8, 240
+  %11 = add i64 %8, 248
   %12 = inttoptr i64 %11 to ptr
   %13 = load i64, ptr %12, align 8
   %14 = shl nsw i64 %13, 3
@@ -909,13 +983,13 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %16
 16:
   %17 = phi i64 [ %15, %10 ], [ 0, %5 ]
-  %18 = add i64 %1, 184
+  %18 = add i64 %1, 200
   %19 = inttoptr i64 %18 to ptr
   store i64 %17, ptr %19, align 8
-  %20 = add i64 %1, 192
+  %20 = add i64 %1, 208
   %21 = inttoptr i64 %20 to ptr
   store i64 %3, ptr %21, align 8
-  %22 = add i64 %1, 200
+  %22 = add i64 %1, 216
   %23 = inttoptr i64 %22 to ptr
   store i64 %4, ptr %23, align 8
   %24 = add i64 %1, 40
@@ -935,13 +1009,13 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 %33, ptr %35, align 8
   %36 = load i64, ptr %7, align 8
   %37 = load i64, ptr %19, align 8
-  %38 = add i64 %1, 160
+  %38 = add i64 %1, 176
   %39 = inttoptr i64 %38 to ptr
   %40 = load i64, ptr %39, align 8
   %41 = icmp eq i64 %37, 0
   br i1 %41, label %42, label %54
 42:
-  %43 = add i64 %1, 168
+  %43 = add i64 %1, 184
   %44 = inttoptr i64 %43 to ptr
   %45 = load i64, ptr %44, align 8
   %46 = add i64 %1, 56
@@ -950,7 +1024,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %48 = add i64 %1, 64
   %49 = inttoptr i64 %48 to ptr
   store i64 %45, ptr %49, align 8
-  %50 = add i64 %36, 248
+  %50 = add i64 %36, 256
   %51 = inttoptr i64 %50 to ptr
   %52 = load i64, ptr %51, align 8
   %53 = icmp eq i64 %52, 0
@@ -962,19 +1036,19 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %57 = add i64 %1, 64
   %58 = inttoptr i64 %57 to ptr
   store i64 %40, ptr %58, align 8
-  %59 = add i64 %36, 248
+  %59 = add i64 %36, 256
   %60 = inttoptr i64 %59 to ptr
   %61 = load i64, ptr %60, align 8
   %62 = icmp eq i64 %61, 0
   br i1 %62, label %82, label %68
 63:
-  %64 = add i64 %36, 224
+  %64 = add i64 %36, 232
   %65 = inttoptr i64 %64 to ptr
   %66 = load i64, ptr %65, align 8
   %67 = shl i64 %66, 2
   br label %77
 68:
-  %69 = add i64 %36, 224
+  %69 = add i64 %36, 232
   %70 = inttoptr i64 %69 to ptr
   %71 = load i64, ptr %70, align 8
   %72 = shl i64 %71, 2
@@ -997,25 +1071,25 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %85 = add i64 %1, 80
   %86 = inttoptr i64 %85 to ptr
   store i64 0, ptr %86, align 8
-  %87 = add i64 %1, 208
+  %87 = add i64 %1, 224
   %88 = inttoptr i64 %87 to ptr
   store i64 0, ptr %88, align 8
-  %89 = add i64 %1, 216
+  %89 = add i64 %1, 232
   %90 = inttoptr i64 %89 to ptr
   store i64 0, ptr %90, align 8
-  %91 = add i64 %1, 224
+  %91 = add i64 %1, 240
   %92 = inttoptr i64 %91 to ptr
   store i64 0, ptr %92, align 8
-  %93 = add i64 %1, 232
+  %93 = add i64 %1, 248
   %94 = inttoptr i64 %93 to ptr
   store i64 0, ptr %94, align 8
-  %95 = add i64 %36, 280
+  %95 = add i64 %36, 288
   %96 = inttoptr i64 %95 to ptr
   %97 = load i64, ptr %96, align 8
   %98 = icmp slt i64 %97, 1
   br i1 %98, label %185, label %99
 99:
-  %100 = add i64 %1, 240
+  %100 = add i64 %1, 256
   %101 = inttoptr i64 %100 to ptr
   br label %102
 102:
@@ -1039,7 +1113,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %116 = icmp eq i64 %115, 0
   br i1 %116, label %117, label %110
 117:
-  %118 = add i64 %1, 256
+  %118 = add i64 %1, 272
   %119 = inttoptr i64 %118 to ptr
   %120 = load i64, ptr %119, align 8
   %121 = and i64 %120, 4
@@ -1056,7 +1130,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %128 = icmp eq i64 %126, 0
   br i1 %128, label %129, label %141
 129:
-  %130 = add i64 %1, 168
+  %130 = add i64 %1, 184
   %131 = inttoptr i64 %130 to ptr
   %132 = load i64, ptr %131, align 8
   %133 = add i64 %1, 56
@@ -1065,7 +1139,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %135 = add i64 %1, 64
   %136 = inttoptr i64 %135 to ptr
   store i64 %132, ptr %136, align 8
-  %137 = add i64 %125, 248
+  %137 = add i64 %125, 256
   %138 = inttoptr i64 %137 to ptr
   %139 = load i64, ptr %138, align 8
   %140 = icmp eq i64 %139, 0
@@ -1077,19 +1151,19 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %144 = add i64 %1, 64
   %145 = inttoptr i64 %144 to ptr
   store i64 %127, ptr %145, align 8
-  %146 = add i64 %125, 248
+  %146 = add i64 %125, 256
   %147 = inttoptr i64 %146 to ptr
   %148 = load i64, ptr %147, align 8
   %149 = icmp eq i64 %148, 0
   br i1 %149, label %169, label %155
 150:
-  %151 = add i64 %125, 224
+  %151 = add i64 %125, 232
   %152 = inttoptr i64 %151 to ptr
   %153 = load i64, ptr %152, align 8
   %154 = shl i64 %153, 2
   br label %164
 155:
-  %156 = add i64 %125, 224
+  %156 = add i64 %125, 232
   %157 = inttoptr i64 %156 to ptr
   %158 = load i64, ptr %157, align 8
   %159 = shl i64 %158, 2
@@ -1112,13 +1186,13 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 0, ptr %90, align 8
   store i64 0, ptr %92, align 8
   store i64 0, ptr %94, align 8
-  %170 = add i64 %125, 280
+  %170 = add i64 %125, 288
   %171 = inttoptr i64 %170 to ptr
   %172 = load i64, ptr %171, align 8
   %173 = icmp slt i64 %172, 1
   br i1 %173, label %200, label %174
 174:
-  %175 = add i64 %1, 240
+  %175 = add i64 %1, 256
   %176 = inttoptr i64 %175 to ptr
   br label %177
 177:
@@ -1132,7 +1206,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %184 = icmp eq i64 %179, %172
   br i1 %184, label %200, label %177
 185:
-  %186 = select i1 %9, i64 160, i64 168
+  %186 = select i1 %9, i64 168, i64 176
   %187 = add i64 %8, %186
   %188 = inttoptr i64 %187 to ptr
   %189 = load i64, ptr %188, align 8
@@ -1149,7 +1223,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %199, label %112, label %110
 200:
   store i64 2, ptr %25, align 8
-  %201 = add i64 %8, 152
+  %201 = add i64 %8, 160
   %202 = inttoptr i64 %201 to ptr
   %203 = load i64, ptr %202, align 8
   %204 = inttoptr i64 %203 to ptr
@@ -1168,7 +1242,7 @@ define i64 @list_steps(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %7 = icmp eq i8 %6, 0
   br i1 %7, label %12, label %8
 8:
-  %9 = add i64 %0, 208
+  %9 = add i64 %0, 224
   %10 = inttoptr i64 %9 to ptr
   %11 = load i64, ptr %10, align 8
   br label %12
@@ -1192,7 +1266,7 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %15 = add i64 %4, 24
   %16 = inttoptr i64 %15 to ptr
   store i64 1, ptr %16, align 8
-  %17 = add i64 %10, 256
+  %17 = add i64 %10, 272
   %18 = inttoptr i64 %17 to ptr
   %19 = load i64, ptr %18, align 8
   %20 = or i64 %19, 4
@@ -1202,7 +1276,7 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %23 = xor i64 %22, 1
   br label %29
 24:
-  %25 = add i64 %10, 208
+  %25 = add i64 %10, 224
   %26 = inttoptr i64 %25 to ptr
   %27 = load i64, ptr %26, align 8
   %28 = icmp sgt i64 %27, %2
@@ -1216,10 +1290,10 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   store i64 %31, ptr %34, align 8
   br label %96
 35:
-  %36 = add i64 %10, 216
+  %36 = add i64 %10, 232
   %37 = inttoptr i64 %36 to ptr
   %38 = load i64, ptr %37, align 8
-  %39 = add i64 %10, 224
+  %39 = add i64 %10, 240
   %40 = inttoptr i64 %39 to ptr
   %41 = load i64, ptr %40, align 8
   %42 = add i64 %27, %41
@@ -1233,23 +1307,23 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %48 = add i64 %10, 32
   %49 = inttoptr i64 %48 to ptr
   %50 = load i64, ptr %49, align 8
-  %51 = add i64 %50, 280
+  %51 = add i64 %50, 288
   %52 = inttoptr i64 %51 to ptr
   %53 = load i64, ptr %52, align 8
   %54 = icmp slt i64 %53, 1
   br i1 %54, label %58, label %55
 55:
-  %56 = add i64 %10, 240
+  %56 = add i64 %10, 256
   %57 = inttoptr i64 %56 to ptr
   br label %83
 58:
-  %59 = add i64 %10, 232
+  %59 = add i64 %10, 248
   %60 = inttoptr i64 %59 to ptr
   %61 = load i64, ptr %60, align 8
   %62 = icmp eq i64 %61, 0
   br i1 %62, label %73, label %63
 63:
-  %64 = add i64 %10, 256
+  %64 = add i64 %10, 272
   %65 = inttoptr i64 %64 to ptr
   %66 = load i64, ptr %65, align 8
   %67 = or i64 %66, 2
@@ -1267,7 +1341,7 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %75 = icmp eq i64 %74, 0
   br i1 %75, label %76, label %96
 76:
-  %77 = add i64 %10, 256
+  %77 = add i64 %10, 272
   %78 = inttoptr i64 %77 to ptr
   %79 = load i64, ptr %78, align 8
   %80 = or i64 %79, 8
@@ -1298,7 +1372,7 @@ define i64 @screen(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %3, 8
   %6 = inttoptr i64 %5 to ptr
   %7 = load i64, ptr %6, align 8
-  %8 = add i64 %7, 256
+  %8 = add i64 %7, 272
   %9 = inttoptr i64 %8 to ptr
   %10 = load i64, ptr %9, align 8
   %11 = and i64 %10, 1
@@ -1323,12 +1397,12 @@ define i64 @screen(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %27 = add i64 %7, 128
   %28 = inttoptr i64 %27 to ptr
   store i64 %26, ptr %28, align 8
-  %29 = add i64 %16, 240
+  %29 = add i64 %16, 248
   %30 = inttoptr i64 %29 to ptr
   %31 = load i64, ptr %30, align 8
   %32 = shl nsw i64 %31, 3
   %33 = add nsw i64 %32, %0
-  %34 = add i64 %7, 168
+  %34 = add i64 %7, 184
   %35 = inttoptr i64 %34 to ptr
   %36 = load i64, ptr %35, align 8
   %37 = add i64 %7, 56
@@ -1337,7 +1411,7 @@ define i64 @screen(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %39 = add i64 %7, 64
   %40 = inttoptr i64 %39 to ptr
   store i64 %36, ptr %40, align 8
-  %41 = add i64 %16, 176
+  %41 = add i64 %16, 184
   %42 = inttoptr i64 %41 to ptr
   %43 = load i64, ptr %42, align 8
   %44 = icmp eq i64 %43, 0
@@ -1391,7 +1465,7 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
   %15 = add i64 %0, 32
   %16 = inttoptr i64 %15 to ptr
   %17 = load i64, ptr %16, align 8
-  %18 = add i64 %17, 240
+  %18 = add i64 %17, 248
   %19 = inttoptr i64 %18 to ptr
   %20 = load i64, ptr %19, align 8
   %21 = icmp eq i64 %20, 0
@@ -1399,19 +1473,19 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
 22:
   %23 = shl nsw i64 %20, 3
   %24 = add nsw i64 %23, %1
-  %25 = add i64 %17, 224
+  %25 = add i64 %17, 232
   %26 = inttoptr i64 %25 to ptr
   %27 = load i64, ptr %26, align 8
-  %28 = add i64 %17, 216
+  %28 = add i64 %17, 224
   %29 = inttoptr i64 %28 to ptr
   %30 = load i64, ptr %29, align 8
-  %31 = add i64 %17, 264
+  %31 = add i64 %17, 272
   %32 = inttoptr i64 %31 to ptr
   %33 = load i64, ptr %32, align 8
   %34 = icmp eq i64 %33, 0
   br i1 %34, label %50, label %35
 35:
-  %36 = add i64 %0, 176
+  %36 = add i64 %0, 192
   %37 = inttoptr i64 %36 to ptr
   %38 = load i64, ptr %37, align 8
   %39 = shl i64 %27, 2
@@ -1421,7 +1495,7 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
   %43 = add i64 %38, %39
   %44 = inttoptr i64 %43 to ptr
   store i32 %42, ptr %44, align 4
-  %45 = add i64 %17, 256
+  %45 = add i64 %17, 264
   %46 = inttoptr i64 %45 to ptr
   %47 = load i64, ptr %46, align 8
   %48 = inttoptr i64 %47 to ptr
@@ -1432,7 +1506,7 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
   %52 = icmp eq i64 %30, 0
   br i1 %52, label %75, label %53
 53:
-  %54 = add i64 %0, 168
+  %54 = add i64 %0, 184
   %55 = inttoptr i64 %54 to ptr
   %56 = load i64, ptr %55, align 8
   %57 = add i64 %0, 56
@@ -1506,7 +1580,7 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr readonly %3, i64 
   %27 = inttoptr i64 %26 to ptr
   %28 = load i64, ptr %27, align 8
   %29 = getelementptr i8, ptr %3, i64 8
-  %30 = add i64 %0, 208
+  %30 = add i64 %0, 224
   %31 = inttoptr i64 %30 to ptr
   %32 = add i64 %0, 112
   %33 = inttoptr i64 %32 to ptr
@@ -1961,11 +2035,11 @@ define i64 @evaluate_formula(i64 %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   %13 = add i64 %0, 32
   %14 = inttoptr i64 %13 to ptr
   %15 = load i64, ptr %14, align 8
-  %16 = add i64 %15, 240
+  %16 = add i64 %15, 248
   %17 = inttoptr i64 %16 to ptr
   %18 = load i64, ptr %17, align 8
   %19 = shl nsw i64 %18, 3
-  %20 = add i64 %0, 168
+  %20 = add i64 %0, 184
   %21 = inttoptr i64 %20 to ptr
   %22 = load i64, ptr %21, align 8
   %23 = add i64 %0, 40
@@ -1990,7 +2064,7 @@ define i64 @evaluate_formula(i64 %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   %39 = add i64 %0, 64
   %40 = inttoptr i64 %39 to ptr
   %41 = icmp eq i64 %9, 0
-  %42 = add i64 %15, 232
+  %42 = add i64 %15, 240
   %43 = inttoptr i64 %42 to ptr
   %44 = icmp eq i64 %1, 0
   %45 = add i64 %0, 88
