@@ -44,8 +44,10 @@ class Rules:
 
 
 class Emitter(Writer):
-    def __init__(self, units: Units, unit: Unit, rules: Rules) -> None:
-        super().__init__()
+    def __init__(
+        self, units: Units, unit: Unit, rules: Rules, name_kernel: Callable[[str], str]
+    ) -> None:
+        super().__init__(name_kernel)
         self.units = units
         self.analysis = units.analysis
         self.unit = unit

@@ -18,9 +18,8 @@ from spectrace.engines.native.ids.emitter import Emitter, Rules
 from spectrace.engines.native.ids.heap import ACCESS, OPERATORS, STEPS
 from spectrace.engines.native.ids.rewriting import count_uses
 from spectrace.engines.native.ids.units import Mode, Unit, Units
-from spectrace.engines.native.ids.writer import KERNEL_PREFIX, Operand
+from spectrace.engines.native.ids.writer import Operand
 from spectrace.engines.native.jit.machine import create_engine, create_target_machine
-from spectrace.engines.native.jit.objects import load_module
 from spectrace.engines.native.kernels import heap_fields as h
 
 RULES = Rules(
@@ -54,7 +53,7 @@ class Linker:
             count_uses(self._units.uses, unit.term)
         if pending:
             module = self._write_module(pending, inline=False)  # the list grows meanwhile
-            self._install(load_module(module, unoptimised=True)[0], pending)
+            self._install(_compile(module, optimise=False), pending)
             self._unoptimised += pending
             self._units.pending = []
 
@@ -77,7 +76,7 @@ class Linker:
         busy = [unit for unit in self._unoptimised if weigh(unit) >= busy_runs]
         module = self._write_module(busy, inline=True)
         self.compile_pending()
-        self._install(create_engine(_compile_inlined(module)), busy)
+        self._install(_compile(module, optimise=True), busy)
         self._unoptimised = [unit for unit in self._unoptimised if unit not in busy]
 
     def _install(self, engine: Any, units: Iterable[Unit]) -> None:
@@ -86,31 +85,41 @@ class Linker:
             self.functions[unit.number] = engine.get_function_address(f"unit{unit.number}")
 
     def _write_module(self, units: Iterable[Unit], inline: bool) -> str:
-        parts = []
-        kernels: dict[str, int] = {}
-        for unit in units:
-            code = Emitter(self._units, unit, self._rules)
-            parts.append(code.finish(f"unit{unit.number}", _write_body(code, unit)))
-            unit.has_loop = code.has_loop
-            kernels |= code.kernels
         definitions, declarations = _read_short_kernels() if inline else ({}, [])
-        for kernel, arguments in kernels.items():
-            parts.append(definitions.get(kernel) or _declare(kernel, arguments))
-        return "\n".join([*parts, *declarations])
+        inlined = {}
+
+        def name_kernel(kernel: str) -> str:
+            if kernel not in definitions:
+                return _address_kernel(kernel)
+            inlined[kernel] = definitions[kernel]
+            return f"@kernel.{kernel}"
+
+        functions = []
+        for unit in units:
+            code = Emitter(self._units, unit, self._rules, name_kernel)
+            functions.append(code.finish(f"unit{unit.number}", _write_body(code, unit)))
+            unit.has_loop = code.has_loop
+        return "\n".join([*functions, *inlined.values(), *declarations])
 
 
-def _compile_inlined(ir: str) -> bytes:
-    """Inlining and register allocation give the speed; LLVM's usual passes only triple the time."""
-    target = create_target_machine(opt=1)
+def _compile(ir: str, optimise: bool) -> Any:
+    """An engine with the code of a module.
+
+    Inlining and register allocation give the speed; LLVM's usual passes would triple the time.
+    """
+    target = create_target_machine(opt=int(optimise))
     module = llvm.parse_assembly(ir)
-    passes = llvm.create_new_module_pass_manager()
-    passes.add_always_inliner_pass()
-    passes.add_sroa_pass()
-    passes.add_instruction_combine_pass()
-    passes.add_jump_threading_pass()
-    passes.add_simplify_cfg_pass()
-    passes.run(module, llvm.create_pass_builder(target, llvm.create_pipeline_tuning_options(1)))
-    return bytes(target.emit_object(module))
+    module.verify()
+    if optimise:
+        passes = llvm.create_new_module_pass_manager()
+        passes.add_always_inliner_pass()
+        passes.add_sroa_pass()
+        passes.add_instruction_combine_pass()
+        passes.add_jump_threading_pass()
+        passes.add_simplify_cfg_pass()
+        options = llvm.create_pipeline_tuning_options(speed_level=1)
+        passes.run(module, llvm.create_pass_builder(target, options))
+    return create_engine(bytes(target.emit_object(module)))
 
 
 def _write_body(code: Emitter, unit: Unit) -> Operand:
@@ -137,11 +146,13 @@ def _evaluate_alone(code: Emitter, term: Term) -> Operand:
 
 
 @cache
-def _declare(kernel: str, arguments: int) -> str:
-    """The declaration of a kernel, whose address LLVM is told."""
+def _address_kernel(kernel: str) -> str:
+    """A kernel's address as an operand.
+
+    A call by symbol would take three times as long to compile, which is more than a cache saves.
+    """
     module = next(module for module in (ACCESS, OPERATORS, STEPS) if module.defines(kernel))
-    llvm.add_symbol(KERNEL_PREFIX + kernel, module.address(kernel))
-    return f"declare i64 @{KERNEL_PREFIX}{kernel}({', '.join(['i64'] * arguments)}) nounwind"
+    return f"inttoptr (i64 {module.address(kernel)} to ptr)"
 
 
 @cache
@@ -149,7 +160,7 @@ def _read_short_kernels() -> tuple[dict[str, str], list[str]]:
     """The definition of each kernel to inline, and the declarations that these need."""
     text = ACCESS.read_ir()
     definitions = {
-        name: f"define internal i64 @{KERNEL_PREFIX}{name}{parameters} alwaysinline {{{body}}}"
+        name: f"define internal i64 @kernel.{name}{parameters} alwaysinline {{{body}}}"
         for name, parameters, body in _DEFINITION.findall(text)
     }
     return definitions, re.findall(r"^declare .*", text, re.M)

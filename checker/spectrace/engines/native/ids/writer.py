@@ -13,17 +13,16 @@ from itertools import count
 
 from spectrace.core.untyped.terms import Term
 
-KERNEL_PREFIX = "tla_"  # symbols are shared by the whole process
-
 Operand = str | int
 Code = Callable[[], Operand]
 """Writes some code, and returns its result."""
 
 
 class Writer:
-    def __init__(self) -> None:
-        self.kernels: dict[str, int] = {}
-        """The kernels that are called, with their numbers of arguments."""
+    """name_kernel: gives the operand by which to call a kernel."""
+
+    def __init__(self, name_kernel: Callable[[str], str]) -> None:
+        self._name_kernel = name_kernel
         self.has_loop = False
         self.known: dict[Term, Operand] = {}
         """The values that are available at this point of the code."""
@@ -52,9 +51,8 @@ class Writer:
         return self._in_head[instruction]
 
     def call(self, kernel: str, *arguments: Operand) -> str:
-        self.kernels[kernel] = 1 + len(arguments)
         listed = "".join([f", i64 {argument}" for argument in arguments])
-        return self.compute(f"call i64 @{KERNEL_PREFIX}{kernel}(i64 %c{listed})")
+        return self.compute(f"call i64 {self._name_kernel(kernel)}(i64 %c{listed})")
 
     def check(self, kernel: str, *arguments: Operand) -> str:
         """Calls a kernel that is a test."""
