@@ -5,10 +5,9 @@ from __future__ import annotations
 import ctypes
 import threading
 from collections.abc import Callable
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from functools import partial
 
-from spectrace.base.deadline import MemoryLimitExceeded
 from spectrace.core.semantics.meter import Meter, WorkLimitExceeded
 from spectrace.core.untyped.errors import EvaluationError
 from spectrace.core.untyped.evaluator import Evaluator, Step
@@ -63,6 +62,7 @@ class Fallback:
         self._level = level
         self.lock = threading.RLock()
         """Held while the evaluator is used, or values are converted."""
+        self._first_thread = threading.get_ident()
         self._meter = _HaltingMeter(heap)
         model = evaluator.model
         self._variables = len(model.variables)
@@ -85,19 +85,27 @@ class Fallback:
         return self._serve(context, partial(self._emit_steps, context))
 
     def _serve(self, context: Context, work: Callable[[], int]) -> int:
+        # Only the first thread is in a session, which allows deep recursion.
+        is_first = threading.get_ident() == self._first_thread
         try:
-            with self.lock, self._meter.running():
+            with (
+                self.lock,
+                self._meter.running(),
+                nullcontext() if is_first else self.evaluator.session(),
+            ):
                 return work()
-        except (WorkLimitExceeded, MemoryLimitExceeded):  # the search is halted
+        except WorkLimitExceeded:  # the search is halted
             pass
         except Unrepresentable:
-            self._halt(NotCompilable("a state holds a set that is infinite or too large to list"))
+            self.halt(NotCompilable("a state holds a set that is infinite or too large to list"))
         except BaseException as error:
-            self._halt(error)
+            if not self._heap.words[h.FULL]:
+                self.halt(error)
         context.words[h.STATUS] = h.FAILED
         return 0
 
-    def _halt(self, error: BaseException) -> None:
+    def halt(self, error: BaseException) -> None:
+        """Ends the search, since an exception cannot pass through machine code."""
         self.error = self.error or error
         self._heap.words[h.HALT] = 1
         ctypes.c_int64.from_address(self._heap.words[h.SEARCH_HALT]).value = 1

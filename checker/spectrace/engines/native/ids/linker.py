@@ -72,7 +72,8 @@ class Linker:
             return  # wait for more to come together
         for number, unit in self._units.by_number.items():
             is_missed = runs[number] > MIN_LOOKUPS_PER_HIT * hits[number] + busy_runs // 4
-            unit.skips_memo |= is_missed and unit.mode is not Mode.REFERENCE and bool(unit.keys)
+            is_cheap = unit.mode is not Mode.REFERENCE and not unit.has_loop
+            unit.skips_memo |= is_missed and is_cheap and bool(unit.keys)
         busy = [unit for unit in self._unoptimised if weigh(unit) >= busy_runs]
         module = self._write_module(busy, inline=True)
         self.compile_pending()

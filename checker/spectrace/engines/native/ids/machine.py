@@ -8,6 +8,7 @@ import weakref
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
+from typing import Any
 
 import numpy as np
 
@@ -109,7 +110,9 @@ class Machine:
         self._idle: list[Context] = []
         self._leases: weakref.WeakKeyDictionary[Partition, Context] = weakref.WeakKeyDictionary()
         self._returns: list[Callable[[], object]] = []  # each ends a lease, once
-        self._callbacks = _GENERATE(self._list_initial), _GENERATE(self._list_successors)
+        self._callbacks = list(
+            map(self._make_callback, (self._list_initial, self._list_successors))
+        )
 
     # compiling
 
@@ -296,6 +299,16 @@ class Machine:
             compared=self.key_words,
             prepare_memo=self._attach,
         )
+
+    def _make_callback(self, function: Callable[..., int]) -> Any:
+        def call(*arguments: int) -> int:
+            try:
+                return function(*arguments)
+            except BaseException as error:  # or the search would take this for "no states"
+                self.fallback.halt(error)
+                return 0
+
+        return _GENERATE(call)
 
     def _list_initial(self, _row: int, out: int, cap: int, _stats: int, event: int) -> int:
         """`Kernel.initial`."""
