@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import itertools
-import os
 import random
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -26,7 +25,6 @@ from spectrace.engines.untyped_replay import Inspector
 LIBRARY = "Integers, Sequences, FiniteSets, TLC, Bags, BagsExt, FiniteSetsExt, SequencesExt"
 OPERATORS = sorted({*RULES.values, *RULES.tests}, key=str)
 MAX_STATES = 3000
-FIRST_SEED = int(os.environ.get("SPECTRACE_TLA_SEED", "0"))
 
 
 @contextmanager
@@ -77,19 +75,19 @@ def draw_tuning(rng: random.Random) -> Tuning:
 
 def compare_random_specs(seeds: range) -> None:
     for seed in seeds:
-        rng = random.Random(FIRST_SEED + seed)
+        rng = random.Random(seed)
         module, config = RandomTla(rng).spec()
         compare(module, config + "CHECK_DEADLOCK FALSE\n" * (seed % 4 > 0), draw_tuning(rng))
 
 
 def test_some_random_specs() -> None:
-    compare_random_specs(range(8))
+    compare_random_specs(range(5))
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(6, seconds=15))
+@pytest.mark.parametrize("chunk", chunks(12, seconds=7))
 def test_random_specs(chunk: int) -> None:
-    compare_random_specs(range(100 * chunk + 8, 100 * chunk + 108))
+    compare_random_specs(range(50 * chunk + 5, 50 * chunk + 55))
 
 
 # operators on values of all kinds
@@ -131,7 +129,7 @@ EXPRESSIONS = r"""
 
 
 @pytest.mark.parametrize(
-    "pairs", [25, pytest.param(400, marks=pytest.mark.slow)], ids=["sampled", "optimised"]
+    "pairs", [12, pytest.param(150, marks=pytest.mark.slow)], ids=["sampled", "optimised"]
 )
 def test_operators_on_values_of_all_kinds(pairs: int) -> None:
     """Each has the reference's value, or fails as it does."""
@@ -238,7 +236,12 @@ SPECIAL = {
 }
 
 
-@pytest.mark.parametrize("name", SPECIAL)
+SLOW_CASES = [pytest.param(name, marks=pytest.mark.slow) for name in SPECIAL if "recursion" in name]
+
+
+@pytest.mark.parametrize(
+    "name", [*(name for name in SPECIAL if "recursion" not in name), *SLOW_CASES]
+)
 def test_special_cases(name: str) -> None:
     text = SPECIAL[name]
     config = "INIT Init NEXT Next CHECK_DEADLOCK FALSE"

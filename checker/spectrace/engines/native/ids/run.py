@@ -137,6 +137,10 @@ class IdExploration(SearchRunner):
             self.close()
             raise
 
+    def close(self) -> None:
+        super().close()
+        self.search = None
+
     @property
     def can_use_disk(self) -> bool:
         """The search from disk compares whole rows, so it needs rows that have no key."""
