@@ -21,6 +21,7 @@ CASES = [
     ("E103", "closes nothing", "A == 1 + 2»)", ""),
     ("E103", "string is never closed", 'A == »"text', ""),
     ("E103", "comment is never closed", "»(* a (* b *)", ""),
+    ("E103", "no-break space", "A == 1»\u00a0+ 2", ""),
     ("E201", "already defined", "A == 1\n»A == 2", ""),
     ("E201", "already defined", "A(n) == \\E »n \\in {} : n", ""),
     ("E201", "module Sequences", "»Len(s) == 1", ""),

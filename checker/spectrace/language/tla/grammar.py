@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import re
+import unicodedata
 import warnings
-from functools import cache
+from functools import cache, partial
 
 import tree_sitter
 import tree_sitter_tlaplus
@@ -22,6 +23,8 @@ _BRACKET = re.compile(rf'{STRING}|!<<|!>>|<<|>>|[()\[\]{{}}⟨⟩"]')
 _SELECTED_SYMBOL = re.compile(
     rb"(?<=[\w)@:]!)(?!<<|>>|[@:](?![@>]))(?:[-+*/^%&|@<>:.#$?=]+|\\[a-z]+)(?= *[,)\n])"
 )
+_UNUSUAL = re.compile(rf"{STRING}|[^ -~\t\n]")
+_MATHEMATICAL = re.compile("[¬×÷‥…‖‼⁇⁺ℕℤℝ〈〉\u2190-\u22ff\u25a0-\u25ff\u27c0-\u2aff]")
 _HINTS = {
     r"!=": "write `#` or `/=` for inequality",
     r"^\s*\w+(\([\w\s,]*\))?\s*=[^=<>|]": "a definition needs `==`",
@@ -31,7 +34,6 @@ _HINTS = {
     r"\bEXCEPT\b(?!\s*!)": "an update is written `[f EXCEPT ![x] = e]`",
     r"\\[AE]\b[^:]*$": "a quantifier is written `\\A x \\in S : P`",
     r"//|/\*": "comments are written `\\* ...` or `(* ... *)`",
-    r"\ufffd": "the file is not UTF-8 text",
 }
 _GENERAL_HINT = "look for a missing operator, operand or comma here or just before"
 
@@ -51,7 +53,7 @@ def parse_tree(code: Code) -> Node:
     if root.has_error:
         root = parser.parse(_SELECTED_SYMBOL.sub(_disguise, code.data)).root_node
     if root.has_error:
-        raise _find_unmatched_bracket(code) or _explain(code, root)
+        raise _find_invalid_character(code) or _find_unmatched_bracket(code) or _explain(code, root)
     modules = [child for child in root.named_children if child.type == "module"]
     if not modules:
         location = Location(code.source, code.span(root.start_point, root.start_point))
@@ -65,15 +67,29 @@ def _disguise(symbol: re.Match[bytes]) -> bytes:
     return b"x" * len(symbol[0])
 
 
+def _report(code: Code, token: re.Match[str], message: str, hint: str) -> SpecErrors:
+    row = code.text.count("\n", 0, token.start()) + 1
+    column = token.start() - code.text.rfind("\n", 0, token.start())
+    span = Span(row, column, row, column + len(token[0]))
+    return errors.error(errors.SYNTAX, message, Location(code.source, span), hint)
+
+
+def _find_invalid_character(code: Code) -> SpecErrors | None:
+    for token in _UNUSUAL.finditer(code.text):
+        character = token[0]
+        if len(character) > 1 or _MATHEMATICAL.match(character):
+            continue
+        name = unicodedata.name(character, "a control character").lower()
+        hint = "outside of comments and strings, write ASCII or the mathematical symbols of TLA+"
+        if character == "\ufffd":
+            hint = "save the file as UTF-8"
+        return _report(code, token, f"invalid character U+{ord(character):04X} ({name})", hint)
+    return None
+
+
 def _find_unmatched_bracket(code: Code) -> SpecErrors | None:
     opened: list[re.Match[str]] = []
-
-    def report(token: re.Match[str], message: str, hint: str) -> SpecErrors:
-        row = code.text.count("\n", 0, token.start()) + 1
-        column = token.start() - code.text.rfind("\n", 0, token.start())
-        span = Span(row, column, row, column + len(token[0]))
-        return errors.error(errors.SYNTAX, message, Location(code.source, span), hint)
-
+    report = partial(_report, code)
     for token in _BRACKET.finditer(code.text):
         if token[0] == '"':
             return report(token, "this string is never closed", 'end it with `"` in the same line')
