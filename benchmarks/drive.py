@@ -80,12 +80,16 @@ def measure_speed() -> None:
         print(f"the graph has {result.transitions:,} transitions")
 
         command = [sys.executable, __file__, "--first-step", str(spec)]
-        empty = []
+        seconds: dict[str, list[float]] = {"empty cache": [], "new spec": [], "same spec": []}
         for i in range(REPEATS):
             os.environ["SPECTRACE_CACHE_DIR"] = str(Path(name, f"cache{i}"))
-            empty.append(measure(command).cpu)
-        filled = [measure(command).cpu for _ in range(REPEATS)]
-        print(f"first step: {median(empty):.2f} s, and {median(filled):.2f} s with a filled cache")
+            spec.write_text(GRID.replace("11", "10"))
+            seconds["empty cache"].append(measure(command).cpu)
+            spec.write_text(GRID)
+            seconds["new spec"].append(measure(command).cpu)
+            seconds["same spec"].append(measure(command).cpu)
+        for title, values in seconds.items():
+            print(f"a process with one step, {title}: {median(values):.2f} s")
 
 
 class HandMadeWorld:

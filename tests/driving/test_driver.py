@@ -69,10 +69,23 @@ instance faulty: fault loss <= 1, fault duplication <= 1, fault crash(Sink) <= 1
 """
 
 
+SAFE = """protocol safe
+var stage: 0..14 = 0
+var dial: 0..9999 = 0
+action Press(key: 0..2)
+    if stage < 14 and key == stage % 3
+        stage += 1
+    else
+        stage := 0
+action Turn(by: 1..3)
+    dial := (dial * 7 + by) % 10000
+"""
+
+
 @pytest.fixture(scope="module")
 def specs(tmp_path_factory):
     folder = tmp_path_factory.mktemp("specs")
-    for text in (COUNTER, DICE, JOBS, PIPE):
+    for text in (COUNTER, DICE, JOBS, PIPE, SAFE):
         (folder / f"{text.split()[1]}.spec").write_text(text)
     return folder
 
@@ -176,6 +189,26 @@ def test_guided_walks_replace_the_tour_of_a_large_graph(counter):
     result = spectrace.drive(counter, sizes={"top": 10**6}, max_transitions=1000, **QUICK)
     assert result.verdict == "accept" and list(result.phases) == ["walks", "guided"]
     assert not result.exhaustive and "too large for a tour" in str(result)
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("seed", range(3))
+def test_guided_walks_find_what_random_walks_do_not(specs, seed):
+    class Safe(Driver, spec=specs / "safe.spec"):
+        stage = 0
+
+        @action
+        def Press(self, key):
+            self.stage = self.stage + 1 if key == self.stage % 3 else 0
+            assert self.stage < 14
+
+        @action
+        def Turn(self, by):
+            pass
+
+    options = {"saved": False, "shrink": False, "seed": seed, "max_transitions": 100}
+    result = spectrace.drive(Safe, steps=5000, **options)
+    assert result.verdict == "reject" and list(result.phases) == ["walks", "guided"]
 
 
 def test_numbers_may_outgrow_the_packed_states(counter, tmp_path):

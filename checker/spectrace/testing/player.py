@@ -18,7 +18,7 @@ from spectrace.testing.observing import Observer
 from spectrace.testing.outputs import ReportedStep, read_report
 from spectrace.testing.specs import Move, Path
 
-MAX_CANDIDATES = 10_000  # states in which the code may be after a step
+MAX_CANDIDATES = 1_000  # states in which the code may be after a step
 MAX_TIMERS = 1_000  # that may fire before a due output counts as lost
 
 # Gets the situation and whether the event loop has work, and returns the next step or None.
@@ -56,6 +56,8 @@ class Behaviour:
     links: Sequence[Link] = ()
     """The explanations. After a failure, the first one ends in what the spec expected."""
     error: BaseException | None = None
+    waits: list[tuple[int, Situation]] = field(default_factory=list)
+    """After how many stimuli a fair output was due, and only a timer could still bring it."""
 
 
 class _Stop(Exception):
@@ -262,8 +264,10 @@ class _Run:
             self._merge_links()
             situation = self._guard(self.graph.situation, tuple(link.node for link in self.links))
             self.player.was_uncertain |= situation.is_restricted
-        if situation.nodes[0].due and self.runtime.idle and self._is_due():
-            raise self._lost_wake_up("the code is idle")
+        if situation.nodes[0].due and self.runtime.at_rest and self._is_due():
+            if self.runtime.idle:
+                raise self._lost_wake_up("the code is idle")
+            self.behaviour.waits.append((len(self.stimuli), situation))
         return situation
 
     def _guard(self, function: Callable[[Any], Any], argument: Any) -> Any:
@@ -356,7 +360,7 @@ class _Run:
         self._limit_links()
 
     def _limit_links(self) -> None:
-        if len(self.links) > MAX_CANDIDATES:
+        if len(self.links) > max(MAX_CANDIDATES, len(self.behaviour.starts)):
             self.player.was_uncertain = True
             raise _Stop
 

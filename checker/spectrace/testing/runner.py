@@ -6,6 +6,7 @@ import math
 import time
 from collections.abc import Iterator
 
+from spectrace.testing.graph import Plan
 from spectrace.testing.options import DriveOptions
 from spectrace.testing.player import Behaviour, Player
 from spectrace.testing.replay import Script, play_script
@@ -56,7 +57,7 @@ class Runner:
         player = self.player
         for name, behaviours in self._list_phases(store):
             before = player.steps
-            for behaviour in behaviours:
+            for behaviour in self._add_probes(behaviours):
                 self.result.phases[name] = player.steps - before
                 if behaviour.error is not None:
                     return behaviour
@@ -64,6 +65,21 @@ class Runner:
                     self.result.stopped_by = "time"
                     return None
         return None
+
+    def _add_probes(self, behaviours: Iterator[Behaviour]) -> Iterator[Behaviour]:
+        """Repeats each behaviour up to the new places where an output waited for a timer.
+
+        Only the end of a behaviour lets time pass to see whether the output comes.
+        """
+        probed = set()
+        for behaviour in behaviours:
+            yield behaviour
+            plan = behaviour.plan
+            for length, situation in behaviour.waits:
+                place = (situation, *plan.stimuli[max(length - 1, 0) : length])
+                if length < len(plan.stimuli) and place not in probed:
+                    probed.add(place)
+                    yield repeat(self.player, Plan(plan.start, plan.seed, plan.stimuli[:length]))
 
     def _list_phases(self, store: FailureStore | None) -> Iterator[tuple[str, Iterator[Behaviour]]]:
         options = self.options

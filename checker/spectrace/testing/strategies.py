@@ -7,9 +7,11 @@ from __future__ import annotations
 
 import random
 from collections import deque
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterator, Sequence, Sized
 from functools import lru_cache
+from typing import Any
 
+from spectrace.core.typed.values import Value
 from spectrace.testing.graph import TURN, Plan, Situation, Stimulus
 from spectrace.testing.player import Behaviour, Player
 from spectrace.testing.specs import Move, Signature
@@ -20,6 +22,8 @@ WEIGHTS = (0.02, 0.15, 1.0, 1.0)  # of the kinds of steps in a biased walk
 TURN_CHANCES = (0.2, 0.5, 0.8)
 MAX_NEARBY = 40  # situations in which the tour looks for a new step, before it starts over
 MAX_STORED_EDGES = 600_000  # in a graph that is too large for the tour
+RESUME_CHANCE = 0.8  # that a guided walk begins like one that has found something new
+NEW_MOVE = -1  # in place of the number of a variable with a new value
 RARE_CHANCE = 0.25  # that a guided walk takes the rarest step, if none is new
 
 
@@ -201,19 +205,24 @@ class Strategies:
     # large graphs
 
     def guided_walks(self, steps: int) -> Iterator[Behaviour]:
-        """Walks that prefer new steps. Half of them begin like one that has found such a step."""
-        counts: dict[Hashable, int] = {}
-        corpus: list[Plan] = []
+        """Walks that prefer new steps. Most of them go on from a new move or value of another."""
+        seen = _Seen([v.read for v in self.graph.spec.variables.values() if not v.is_hidden])
+        # By the variable with the new value, so that one with many values does not hide the others.
+        corpus: dict[int, list[tuple[Plan, int]]] = {}
         rng = self.rng
         while steps > 0:
             plan = Plan(*self._draw_start())
-            if corpus and rng.random() < 0.5:
-                plan = corpus[max(rng.randrange(len(corpus)), rng.randrange(len(corpus)))]
-            walker = _GuidedWalker(rng, min(steps, self._draw_length()), counts, plan.stimuli)
+            length = min(steps, self._draw_length())
+            if corpus and rng.random() < RESUME_CHANCE:
+                entries = rng.choice(list(corpus.values()))
+                earlier, end = entries[-1 - int(len(entries) * rng.random() ** 4)]  # a recent one
+                plan = Plan(earlier.start, earlier.seed, earlier.stimuli[:end])
+                length = min(length, 2 * MIN_COST)
+            walker = _GuidedWalker(rng, length, seen, plan.stimuli)
             behaviour = self.player.play(plan.start, plan.seed, walker)
-            played = behaviour.plan.stimuli
-            corpus += [Plan(plan.start, plan.seed, played[:n]) for n in walker.discoveries[-3:]]
-            steps -= max(MIN_COST, len(played))
+            for source, end in walker.discoveries.items():
+                corpus.setdefault(source, []).append((behaviour.plan, end))
+            steps -= max(MIN_COST, len(behaviour.plan.stimuli))
             yield behaviour
             self._limit_memory()
 
@@ -235,27 +244,51 @@ def _find_nearby(start: Situation) -> list[Stimulus]:
     return []
 
 
-class _GuidedWalker(Walker):
-    """Prefers a new way through an action, then a new move, then a new transition.
+class _Seen:
+    """What the guided walks have met so far."""
 
-    counts: how often each move and each effect was chosen, in all walks.
-    """
+    def __init__(self, readers: Sequence[Callable[[Any], Value]]) -> None:
+        self.readers = readers
+        self.counts: dict[Hashable, int] = {}
+        """How often each move and each effect was chosen."""
+        self._features: set[Hashable] = set()
+
+    def add_values(self, key: Hashable) -> Iterator[int]:
+        """The variables that have a new value or entry. Of a collection, only the size counts."""
+        for number, read in enumerate(self.readers):
+            before = len(self._features)
+            value = read(key)
+            for part in value.values() if isinstance(value, dict) else (value,):
+                if isinstance(part, int | str):
+                    self._features.add((number, part))
+                elif isinstance(part, Sized):
+                    self._features.add((number, "size", len(part)))
+            if len(self._features) > before:
+                yield number
+
+
+class _GuidedWalker(Walker):
+    """Prefers a new way through an action, then a new move, then a new transition."""
 
     def __init__(
         self,
         rng: random.Random,
         length: int,
-        counts: dict[Hashable, int],
+        seen: _Seen,
         prefix: Sequence[Stimulus],
     ) -> None:
         super().__init__(rng, length)
-        self.counts = counts
+        self.seen = seen
+        self.counts = seen.counts
         self.prefix = deque(prefix)
         self.taken = 0
-        self.discoveries: list[int] = []
-        """The lengths of the walk after each new move."""
+        self.discoveries: dict[int, int] = {}
+        """The length of the walk at the last new move, and each variable's last new value."""
 
     def __call__(self, situation: Situation, is_busy: bool) -> Stimulus | None:
+        if not situation.results:
+            for number in self.seen.add_values(situation.nodes[0].key):
+                self.discoveries[number] = self.taken
         self.taken += 1
         if self.prefix:
             stimulus = self.prefix.popleft()
@@ -284,5 +317,5 @@ class _GuidedWalker(Walker):
     def _count(self, move: Move) -> None:
         if move not in self.counts:
             self.counts[move] = 1
-            self.discoveries.append(self.taken)
+            self.discoveries[NEW_MOVE] = self.taken
         self.counts[move.effect] = self.counts.get(move.effect, 0) + 1
