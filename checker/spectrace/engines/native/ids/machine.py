@@ -37,7 +37,7 @@ from spectrace.engines.native.kernels import heap_fields as h
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Kernel, Partition, Rows
 
-FORMAT_VERSION = 1  # of ids, objects and rows; saved searches are valid only under the same one
+FORMAT_VERSION = 2  # of ids, objects and rows; saved searches are valid only under the same one
 MEMO_SHARE = 16  # the memos of all threads get one part in this many of the memory
 MAX_MEMO_BYTES = 1 << 29  # of one thread
 

@@ -15,12 +15,14 @@ from .heap_store import (
     find_position,
     intern,
     intern_set,
+    push_items,
     read_cache,
     write_cache,
 )
 from .heap_values import (
     domain_of,
     hash_words,
+    is_sequence,
     is_set,
     items_of,
     length_of,
@@ -32,7 +34,7 @@ from .table import CALLED, INLINED
 
 RENAMED = np.int64(2)  # the tag in the cache of operators
 LENIENT = np.int64(1)
-MAX_SMALL_LENGTH = 5  # longer values are likely to be new, so they are renamed last
+MAX_SMALL_LENGTH = 4  # longer values are likely to be new, so they are renamed last
 
 
 @njit("int64(int64, int64, int64)", **CALLED)
@@ -65,6 +67,21 @@ def rename(c, value, permutation):
     return write_cache(c, entry, value, permutation, RENAMED, result)
 
 
+@njit(**INLINED)
+def precedes(c, left, right, is_exact):
+    if not is_exact:
+        return left < right
+    status = load(c, h.STATUS)
+    order = compare(c, left, right)
+    store(c, h.STATUS, status)
+    return order < 0
+
+
+@njit(**INLINED)
+def is_long(c, value):
+    return value & 3 == 0 and length_of(c, value) > MAX_SMALL_LENGTH
+
+
 @njit(**CALLED)
 def find_least(c, value, tied, is_exact):
     """The least image of a value, and in the upper half the permutations that give it."""
@@ -73,28 +90,63 @@ def find_least(c, value, tied, is_exact):
     for index in range(length_of(c, tied)):
         permutation = get32(items_of(c, tied), index)
         image = rename(c, value, permutation)
-        status = load(c, h.STATUS)
-        if index == 0 or (compare(c, image, least) < 0 if is_exact else image < least):
+        if index == 0 or precedes(c, image, least, is_exact):
             least = image
             store(c, h.STACK, first)
-        store(c, h.STATUS, status)
         if image == least:
             push_id(c, permutation)
     return least | intern(c, first, np.int64(0)) << 32
 
 
 @njit(**INLINED)
-def minimise(c, value, tied, is_exact):
-    """`find_least` through its own cache."""
-    entry = c + h.LEAST_CACHE + (hash_words(value, tied) & h.LEAST_CACHE_BYTES - 16)
-    key = value | tied << 32
-    if load(entry, 0) == key:
-        return load(entry, 1)
-    result = find_least(c, value, tied, is_exact)
+def least_entry(c, value, tied):
+    """The address of an entry in the cache of `find_least`: its arguments, and its result."""
+    return c + h.LEAST_CACHE + (hash_words(value, tied) & h.LEAST_CACHE_BYTES - 16)
+
+
+@njit(**INLINED)
+def remember_least(c, value, tied, result):
     if load(c, h.STATUS) == 0:
-        store(entry, 0, key)
-        store(entry, 1, result)
+        store(least_entry(c, value, tied), 0, value | tied << 32)
+        store(least_entry(c, value, tied), 1, result)
     return result
+
+
+@njit(**CALLED)
+def narrow_by_elements(c, elements, tied, is_exact):
+    """The permutations that give a set the least possible first element.
+
+    Elements recur far more often than sets, so this rarely has to rename anything.
+    """
+    first = load(c, h.STACK)
+    least = np.int64(0)
+    for index in range(length_of(c, elements)):
+        element = get32(items_of(c, elements), index)
+        entry = least_entry(c, element, tied)
+        result = load(entry, 1)
+        if load(entry, 0) != element | tied << 32:
+            result = remember_least(c, element, tied, find_least(c, element, tied, is_exact))
+        image = result & h.ID_MASK
+        if index == 0 or precedes(c, image, least, is_exact):
+            least = image
+            store(c, h.STACK, first)
+        if image == least:
+            push_items(c, items_of(c, upper_id(result)), length_of(c, upper_id(result)))
+    return intern_set(c, first, LENIENT)
+
+
+@njit(**INLINED)
+def minimise(c, value, tied, is_exact):
+    """Like `find_least`, through the cache."""
+    # A variable may have the value of an element, so its entries differ by the lowest bit.
+    key = tied | 1
+    entry = least_entry(c, value, key)
+    if load(entry, 0) == value | key << 32:
+        return load(entry, 1)
+    if is_long(c, value) and length_of(c, tied) > 1 and not is_sequence(c, value):
+        elements = value if is_set(value) else domain_of(c, value)
+        tied = narrow_by_elements(c, elements, tied, is_exact)
+    return remember_least(c, value, key, find_least(c, value, tied, is_exact))
 
 
 @njit(**CALLED)
@@ -110,7 +162,7 @@ def canonicalise(c, state, out, is_exact):
     for rank in range(load(heap, h.VARIABLES)):
         index = load(load(heap, h.VARIABLE_ORDER), rank)
         value = get32(state, index)
-        if not is_exact and value & 3 == 0 and length_of(c, value) > MAX_SMALL_LENGTH:
+        if not is_exact and is_long(c, value):
             push_id(c, index)
             continue
         result = minimise(c, value, tied, is_exact)

@@ -1,4 +1,4 @@
-; made from eacd86488f8dc2975e1f172857b40181975ef88ec635f0b7b402528a6c98a7bf
+; made from 557be2b0d6987db96aac91927a95a9164a9ff839e97ba5b07954021401fdfd69
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -1341,317 +1341,771 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %8 = alloca i64, align 8
   %9 = alloca i64, align 8
   %10 = alloca i64, align 8
-  %11 = add i64 %0, 32
-  %12 = inttoptr i64 %11 to ptr
-  %13 = load i64, ptr %12, align 8
-  %14 = add i64 %13, 272
-  %15 = inttoptr i64 %14 to ptr
-  %16 = load i64, ptr %15, align 8
-  %17 = add i64 %0, 48
-  %18 = inttoptr i64 %17 to ptr
-  %19 = load i64, ptr %18, align 8
-  %20 = add i64 %13, 232
-  %21 = inttoptr i64 %20 to ptr
-  %22 = load i64, ptr %21, align 8
-  %23 = icmp slt i64 %22, 1
-  br i1 %23, label %111, label %24
-24:
-  %25 = add i64 %13, 280
-  %26 = inttoptr i64 %25 to ptr
-  %27 = icmp eq i64 %3, 0
-  %28 = add nsw i64 %0, 20972032
-  %29 = add i64 %0, 40
-  %30 = inttoptr i64 %29 to ptr
-  br label %185
-31:
-  %32 = load i64, ptr %18, align 8
-  %33 = trunc i64 %193 to i32
-  %34 = inttoptr i64 %32 to ptr
-  store i32 %33, ptr %34, align 4
-  %35 = add nsw i64 %32, 4
-  store i64 %35, ptr %18, align 8
-  br label %182
-36:
-  %37 = xor i64 %198, -7046029254386353131
-  %38 = xor i64 %186, -2960836687051489901
-  %39 = zext i64 %37 to i128
-  %40 = zext i64 %38 to i128
-  %41 = mul nuw i128 %39, %40
-  %42 = lshr i128 %41, 64
-  %43 = xor i128 %42, %41
-  %44 = trunc i128 %43 to i64
-  %45 = and i64 %44, 1048560
-  %46 = add nsw i64 %28, %45
-  %47 = shl i64 %186, 32
-  %48 = or disjoint i64 %47, %198
-  %49 = inttoptr i64 %46 to ptr
-  %50 = load i64, ptr %49, align 8
-  %51 = icmp eq i64 %50, %48
-  br i1 %51, label %52, label %56
-52:
-  %53 = add i64 %46, 8
-  %54 = inttoptr i64 %53 to ptr
-  %55 = load i64, ptr %54, align 8
-  br label %209
-56:
-  %57 = load i64, ptr %18, align 8
-  %58 = load i64, ptr %12, align 8
-  %59 = shl nsw i64 %186, 1
-  %60 = add nsw i64 %58, %59
-  %61 = inttoptr i64 %60 to ptr
-  %62 = load i32, ptr %61, align 4
-  %63 = lshr i32 %62, 1
-  %64 = icmp eq i32 %63, 0
-  br i1 %64, label %85, label %65
-65:
-  %66 = zext nneg i32 %63 to i64
-  %67 = add i64 %59, 8
-  br label %92
-68:
-  br i1 %27, label %72, label %69
-69:
-  store i64 0, ptr %9, align 8
-  call fastcc void @1(ptr %9, i64 %0, i64 %103, i64 %93)
-  %70 = load i64, ptr %9, align 8
-  %71 = icmp slt i64 %70, 0
-  br i1 %71, label %74, label %75
-72:
-  %73 = icmp slt i64 %103, %93
-  br i1 %73, label %74, label %75
+  %11 = alloca i64, align 8
+  %12 = alloca i64, align 8
+  %13 = alloca i64, align 8
+  %14 = alloca i64, align 8
+  %15 = alloca i64, align 8
+  %16 = alloca i64, align 8
+  %17 = alloca i64, align 8
+  %18 = alloca i64, align 8
+  %19 = alloca i64, align 8
+  %20 = alloca i64, align 8
+  %21 = add i64 %0, 32
+  %22 = inttoptr i64 %21 to ptr
+  %23 = load i64, ptr %22, align 8
+  %24 = add i64 %23, 272
+  %25 = inttoptr i64 %24 to ptr
+  %26 = load i64, ptr %25, align 8
+  %27 = add i64 %0, 48
+  %28 = inttoptr i64 %27 to ptr
+  %29 = load i64, ptr %28, align 8
+  %30 = add i64 %23, 232
+  %31 = inttoptr i64 %30 to ptr
+  %32 = load i64, ptr %31, align 8
+  %33 = icmp slt i64 %32, 1
+  br i1 %33, label %299, label %34
+34:
+  %35 = add i64 %23, 280
+  %36 = inttoptr i64 %35 to ptr
+  %37 = icmp eq i64 %3, 0
+  %38 = add nsw i64 %0, 20972032
+  %39 = add i64 %0, 40
+  %40 = inttoptr i64 %39 to ptr
+  br label %545
+41:
+  %42 = load i64, ptr %22, align 8
+  %43 = shl nuw nsw i64 %558, 1
+  %44 = add nsw i64 %42, %43
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i32, ptr %45, align 4
+  %47 = icmp ult i32 %46, 10
+  br i1 %47, label %53, label %48
+48:
+  %49 = load i64, ptr %28, align 8
+  %50 = trunc i64 %553 to i32
+  %51 = inttoptr i64 %49 to ptr
+  store i32 %50, ptr %51, align 4
+  %52 = add nsw i64 %49, 4
+  store i64 %52, ptr %28, align 8
+  br label %542
+53:
+  %54 = or i64 %546, 1
+  %55 = xor i64 %558, -7046029254386353131
+  %56 = xor i64 %54, -2960836687051489901
+  %57 = zext i64 %55 to i128
+  %58 = zext i64 %56 to i128
+  %59 = mul nuw i128 %57, %58
+  %60 = lshr i128 %59, 64
+  %61 = xor i128 %60, %59
+  %62 = trunc i128 %61 to i64
+  %63 = and i64 %62, 1048560
+  %64 = add nsw i64 %63, %38
+  %65 = inttoptr i64 %64 to ptr
+  %66 = load i64, ptr %65, align 8
+  %67 = shl i64 %54, 32
+  %68 = or disjoint i64 %67, %558
+  %69 = icmp eq i64 %66, %68
+  br i1 %69, label %70, label %74
+70:
+  %71 = add i64 %64, 8
+  %72 = inttoptr i64 %71 to ptr
+  %73 = load i64, ptr %72, align 8
+  br label %562
 74:
-  store i64 %57, ptr %18, align 8
-  store i64 %104, ptr %30, align 8
-  br label %77
-75:
-  store i64 %104, ptr %30, align 8
-  %76 = icmp eq i64 %103, %93
-  br i1 %76, label %77, label %82
-77:
-  %78 = phi i64 [ %103, %74 ], [ %93, %75 ]
-  %79 = load i64, ptr %18, align 8
-  %80 = inttoptr i64 %79 to ptr
-  store i32 %101, ptr %80, align 4
-  %81 = add nsw i64 %79, 4
-  store i64 %81, ptr %18, align 8
-  br label %82
+  %75 = load i64, ptr %22, align 8
+  br i1 %560, label %76, label %242
+76:
+  %77 = shl nuw nsw i64 %558, 1
+  %78 = add nsw i64 %75, %77
+  %79 = inttoptr i64 %78 to ptr
+  %80 = load i32, ptr %79, align 4
+  %81 = icmp ult i32 %80, 10
+  br i1 %81, label %242, label %82
 82:
-  %83 = phi i64 [ %78, %77 ], [ %93, %75 ]
-  %84 = icmp eq i64 %95, %66
-  br i1 %84, label %85, label %92
-85:
-  %86 = phi i64 [ 0, %56 ], [ %83, %82 ]
-  store i64 0, ptr %10, align 8
-  call fastcc void @3(ptr %10, i64 %0, i64 %57, i64 0)
-  %87 = load i64, ptr %10, align 8
-  %88 = shl i64 %87, 32
-  %89 = or i64 %88, %86
-  %90 = load i64, ptr %30, align 8
-  %91 = icmp eq i64 %90, 0
-  br i1 %91, label %106, label %209
-92:
-  %93 = phi i64 [ 0, %65 ], [ %83, %82 ]
-  %94 = phi i64 [ 0, %65 ], [ %95, %82 ]
-  %95 = add nuw nsw i64 %94, 1
-  %96 = load i64, ptr %12, align 8
-  %97 = shl i64 %94, 2
-  %98 = add i64 %67, %97
-  %99 = add i64 %98, %96
-  %100 = inttoptr i64 %99 to ptr
-  %101 = load i32, ptr %100, align 4
-  %102 = zext i32 %101 to i64
-  store i64 0, ptr %8, align 8
-  call fastcc void @2(ptr %8, i64 %0, i64 %198, i64 %102)
-  %103 = load i64, ptr %8, align 8
-  %104 = load i64, ptr %30, align 8
-  %105 = icmp eq i64 %94, 0
-  br i1 %105, label %74, label %68
-106:
-  store i64 %48, ptr %49, align 8
-  %107 = add i64 %46, 8
-  %108 = inttoptr i64 %107 to ptr
-  store i64 %89, ptr %108, align 8
-  br label %209
+  %83 = shl nsw i64 %546, 1
+  %84 = add nsw i64 %75, %83
+  %85 = inttoptr i64 %84 to ptr
+  %86 = load i32, ptr %85, align 4
+  %87 = icmp ugt i32 %86, 3
+  br i1 %87, label %88, label %242
+88:
+  %89 = and i64 %558, 4
+  %90 = icmp eq i64 %89, 0
+  br i1 %90, label %103, label %91
+91:
+  %92 = and i32 %80, 1
+  %93 = icmp eq i32 %92, 0
+  br i1 %93, label %94, label %242
+94:
+  %95 = add i64 %78, 4
+  %96 = inttoptr i64 %95 to ptr
+  %97 = load i32, ptr %96, align 4
+  %98 = zext i32 %97 to i64
+  %99 = shl nuw nsw i64 %98, 1
+  %100 = add nsw i64 %99, %75
+  %101 = inttoptr i64 %100 to ptr
+  %102 = load i32, ptr %101, align 4
+  br label %103
+103:
+  %104 = phi i32 [ %80, %88 ], [ %102, %94 ]
+  %105 = phi i64 [ %77, %88 ], [ %99, %94 ]
+  %106 = load i64, ptr %28, align 8
+  %107 = lshr i32 %104, 1
+  %108 = icmp eq i32 %107, 0
+  br i1 %108, label %197, label %109
 109:
-  %110 = load i64, ptr %18, align 8
-  br label %111
-111:
-  %112 = phi i64 [ %19, %4 ], [ %110, %109 ]
-  %113 = phi i64 [ %16, %4 ], [ %183, %109 ]
-  %114 = sub i64 %112, %19
-  %115 = add nuw i64 %114, 3
-  %116 = lshr i64 %115, 2
-  %117 = icmp slt i64 %114, 1
-  %118 = icmp eq i64 %116, 0
-  %119 = select i1 %117, i1 true, i1 %118
-  br i1 %119, label %251, label %120
-120:
-  %121 = add nsw i64 %0, 20972032
-  %122 = add i64 %0, 40
-  %123 = inttoptr i64 %122 to ptr
-  %124 = icmp eq i64 %3, 0
-  br label %215
+  %110 = zext nneg i32 %107 to i64
+  %111 = add nuw nsw i64 %105, 8
+  %112 = xor i64 %546, -2960836687051489901
+  %113 = zext i64 %112 to i128
+  %114 = shl i64 %546, 32
+  %115 = add i64 %83, 8
+  br label %200
+116:
+  store i64 0, ptr %18, align 8
+  %117 = load i64, ptr %28, align 8
+  %118 = add nsw i64 %204, %83
+  %119 = inttoptr i64 %118 to ptr
+  %120 = load i32, ptr %119, align 4
+  %121 = lshr i32 %120, 1
+  %122 = zext nneg i32 %121 to i64
+  %123 = icmp eq i32 %121, 0
+  br i1 %123, label %143, label %150
+124:
+  store i64 0, ptr %17, align 8
+  br i1 %37, label %125, label %127
 125:
-  %126 = add i64 %238, 8
-  %127 = inttoptr i64 %126 to ptr
-  %128 = load i64, ptr %127, align 8
-  br label %244
-129:
-  %130 = load i64, ptr %18, align 8
-  %131 = load i64, ptr %12, align 8
-  %132 = shl nsw i64 %216, 1
-  %133 = add nsw i64 %131, %132
-  %134 = inttoptr i64 %133 to ptr
-  %135 = load i32, ptr %134, align 4
-  %136 = lshr i32 %135, 1
-  %137 = icmp eq i32 %136, 0
-  br i1 %137, label %158, label %138
-138:
-  %139 = zext nneg i32 %136 to i64
-  %140 = add i64 %132, 8
-  br label %165
-141:
-  br i1 %124, label %145, label %142
-142:
-  store i64 0, ptr %6, align 8
-  call fastcc void @1(ptr %6, i64 %0, i64 %176, i64 %166)
-  %143 = load i64, ptr %6, align 8
-  %144 = icmp slt i64 %143, 0
-  br i1 %144, label %147, label %148
-145:
-  %146 = icmp slt i64 %176, %166
-  br i1 %146, label %147, label %148
-147:
-  store i64 %130, ptr %18, align 8
-  store i64 %177, ptr %123, align 8
-  br label %150
-148:
-  store i64 %177, ptr %123, align 8
-  %149 = icmp eq i64 %176, %166
-  br i1 %149, label %150, label %155
+  %126 = icmp slt i64 %161, %151
+  br i1 %126, label %135, label %131
+127:
+  %128 = load i64, ptr %40, align 8
+  call fastcc void @1(ptr %17, i64 %0, i64 %161, i64 %151)
+  %129 = load i64, ptr %17, align 8
+  store i64 %128, ptr %40, align 8
+  %130 = icmp sgt i64 %129, -1
+  br i1 %130, label %131, label %135
+131:
+  %132 = icmp eq i64 %161, %151
+  br i1 %132, label %133, label %140
+133:
+  %134 = load i64, ptr %28, align 8
+  br label %135
+135:
+  %136 = phi i64 [ %134, %133 ], [ %117, %150 ], [ %117, %127 ], [ %117, %125 ]
+  %137 = phi i64 [ %151, %133 ], [ %161, %150 ], [ %161, %127 ], [ %161, %125 ]
+  %138 = inttoptr i64 %136 to ptr
+  store i32 %159, ptr %138, align 4
+  %139 = add nsw i64 %136, 4
+  store i64 %139, ptr %28, align 8
+  br label %140
+140:
+  %141 = phi i64 [ %137, %135 ], [ %151, %131 ]
+  %142 = icmp eq i64 %153, %122
+  br i1 %142, label %143, label %150
+143:
+  %144 = phi i64 [ 0, %116 ], [ %141, %140 ]
+  store i64 0, ptr %19, align 8
+  call fastcc void @3(ptr %19, i64 %0, i64 %117, i64 0)
+  %145 = load i64, ptr %19, align 8
+  %146 = shl i64 %145, 32
+  %147 = or i64 %146, %144
+  %148 = load i64, ptr %40, align 8
+  %149 = icmp eq i64 %148, 0
+  br i1 %149, label %226, label %163
 150:
-  %151 = phi i64 [ %176, %147 ], [ %166, %148 ]
-  %152 = load i64, ptr %18, align 8
-  %153 = inttoptr i64 %152 to ptr
-  store i32 %174, ptr %153, align 4
-  %154 = add nsw i64 %152, 4
-  store i64 %154, ptr %18, align 8
-  br label %155
-155:
-  %156 = phi i64 [ %151, %150 ], [ %166, %148 ]
-  %157 = icmp eq i64 %168, %139
-  br i1 %157, label %158, label %165
-158:
-  %159 = phi i64 [ 0, %129 ], [ %156, %155 ]
-  store i64 0, ptr %7, align 8
-  call fastcc void @3(ptr %7, i64 %0, i64 %130, i64 0)
-  %160 = load i64, ptr %7, align 8
-  %161 = shl i64 %160, 32
-  %162 = or i64 %161, %159
-  %163 = load i64, ptr %123, align 8
-  %164 = icmp eq i64 %163, 0
-  br i1 %164, label %179, label %244
-165:
-  %166 = phi i64 [ 0, %138 ], [ %156, %155 ]
-  %167 = phi i64 [ 0, %138 ], [ %168, %155 ]
-  %168 = add nuw nsw i64 %167, 1
-  %169 = load i64, ptr %12, align 8
-  %170 = shl i64 %167, 2
-  %171 = add i64 %140, %170
-  %172 = add i64 %171, %169
-  %173 = inttoptr i64 %172 to ptr
-  %174 = load i32, ptr %173, align 4
-  %175 = zext i32 %174 to i64
-  store i64 0, ptr %5, align 8
-  call fastcc void @2(ptr %5, i64 %0, i64 %228, i64 %175)
-  %176 = load i64, ptr %5, align 8
-  %177 = load i64, ptr %123, align 8
-  %178 = icmp eq i64 %167, 0
-  br i1 %178, label %147, label %141
+  %151 = phi i64 [ %141, %140 ], [ 0, %116 ]
+  %152 = phi i64 [ %153, %140 ], [ 0, %116 ]
+  %153 = add nuw nsw i64 %152, 1
+  %154 = load i64, ptr %22, align 8
+  %155 = shl i64 %152, 2
+  %156 = add i64 %115, %155
+  %157 = add i64 %156, %154
+  %158 = inttoptr i64 %157 to ptr
+  %159 = load i32, ptr %158, align 4
+  %160 = zext i32 %159 to i64
+  store i64 0, ptr %18, align 8
+  call fastcc void @2(ptr %18, i64 %0, i64 %210, i64 %160)
+  %161 = load i64, ptr %18, align 8
+  %162 = icmp eq i64 %152, 0
+  br i1 %162, label %135, label %124
+163:
+  %164 = phi i64 [ %221, %200 ], [ %147, %226 ], [ %147, %143 ]
+  %165 = and i64 %164, 4294967295
+  %166 = icmp eq i64 %202, 0
+  br i1 %166, label %174, label %167
+167:
+  store i64 0, ptr %16, align 8
+  br i1 %37, label %168, label %170
+168:
+  %169 = icmp samesign ult i64 %165, %201
+  br i1 %169, label %174, label %175
+170:
+  %171 = load i64, ptr %40, align 8
+  call fastcc void @1(ptr %16, i64 %0, i64 %165, i64 %201)
+  %172 = load i64, ptr %16, align 8
+  store i64 %171, ptr %40, align 8
+  %173 = icmp sgt i64 %172, -1
+  br i1 %173, label %175, label %174
+174:
+  store i64 %106, ptr %28, align 8
+  br label %179
+175:
+  %176 = icmp eq i64 %165, %201
+  br i1 %176, label %177, label %194
+177:
+  %178 = load i64, ptr %28, align 8
+  br label %179
 179:
-  store i64 %240, ptr %241, align 8
-  %180 = add i64 %238, 8
-  %181 = inttoptr i64 %180 to ptr
-  store i64 %162, ptr %181, align 8
-  br label %244
-182:
-  %183 = phi i64 [ %214, %209 ], [ %186, %31 ]
-  %184 = icmp eq i64 %188, %22
-  br i1 %184, label %109, label %185
-185:
-  %186 = phi i64 [ %16, %24 ], [ %183, %182 ]
-  %187 = phi i64 [ 0, %24 ], [ %188, %182 ]
-  %188 = add nuw nsw i64 %187, 1
-  %189 = shl i64 %187, 3
-  %190 = load i64, ptr %26, align 8
-  %191 = add i64 %190, %189
-  %192 = inttoptr i64 %191 to ptr
-  %193 = load i64, ptr %192, align 8
-  %194 = shl i64 %193, 2
-  %195 = add i64 %194, %1
-  %196 = inttoptr i64 %195 to ptr
-  %197 = load i32, ptr %196, align 4
-  %198 = zext i32 %197 to i64
-  %199 = and i64 %198, 3
-  %200 = icmp eq i64 %199, 0
-  %201 = select i1 %27, i1 %200, i1 false
-  br i1 %201, label %202, label %36
-202:
-  %203 = load i64, ptr %12, align 8
-  %204 = shl nuw nsw i64 %198, 1
-  %205 = add nsw i64 %203, %204
-  %206 = inttoptr i64 %205 to ptr
-  %207 = load i32, ptr %206, align 4
-  %208 = icmp ugt i32 %207, 11
-  br i1 %208, label %31, label %36
-209:
-  %210 = phi i64 [ %55, %52 ], [ %89, %85 ], [ %89, %106 ]
-  %211 = trunc i64 %210 to i32
-  %212 = add i64 %194, %2
-  %213 = inttoptr i64 %212 to ptr
-  store i32 %211, ptr %213, align 4
-  %214 = lshr i64 %210, 32
-  br label %182
-215:
-  %216 = phi i64 [ %113, %120 ], [ %249, %244 ]
-  %217 = phi i64 [ %116, %120 ], [ %219, %244 ]
-  %218 = phi i64 [ %19, %120 ], [ %220, %244 ]
-  %219 = add nsw i64 %217, -1
-  %220 = add i64 %218, 4
-  %221 = inttoptr i64 %218 to ptr
-  %222 = load i32, ptr %221, align 4
-  %223 = zext i32 %222 to i64
-  %224 = shl nuw nsw i64 %223, 2
-  %225 = add i64 %224, %1
-  %226 = inttoptr i64 %225 to ptr
-  %227 = load i32, ptr %226, align 4
-  %228 = zext i32 %227 to i64
-  %229 = xor i64 %228, -7046029254386353131
-  %230 = xor i64 %216, -2960836687051489901
-  %231 = zext i64 %229 to i128
-  %232 = zext i64 %230 to i128
-  %233 = mul nuw i128 %231, %232
-  %234 = lshr i128 %233, 64
-  %235 = xor i128 %234, %233
-  %236 = trunc i128 %235 to i64
-  %237 = and i64 %236, 1048560
-  %238 = add nsw i64 %121, %237
-  %239 = shl i64 %216, 32
-  %240 = or disjoint i64 %239, %228
-  %241 = inttoptr i64 %238 to ptr
-  %242 = load i64, ptr %241, align 8
-  %243 = icmp eq i64 %242, %240
-  br i1 %243, label %125, label %129
-244:
-  %245 = phi i64 [ %128, %125 ], [ %162, %158 ], [ %162, %179 ]
-  %246 = trunc i64 %245 to i32
-  %247 = add i64 %224, %2
+  %180 = phi i64 [ %106, %174 ], [ %178, %177 ]
+  %181 = phi i64 [ %165, %174 ], [ %201, %177 ]
+  %182 = load i64, ptr %22, align 8
+  %183 = lshr i64 %164, 31
+  %184 = and i64 %183, 8589934590
+  %185 = add nsw i64 %182, %184
+  %186 = add nsw i64 %185, 8
+  %187 = inttoptr i64 %185 to ptr
+  %188 = load i32, ptr %187, align 4
+  %189 = lshr i32 %188, 1
+  %190 = zext nneg i32 %189 to i64
+  %191 = add nuw nsw i64 %190, 7
+  %192 = lshr i64 %191, 3
+  %193 = icmp eq i64 %192, 0
+  br i1 %193, label %227, label %230
+194:
+  %195 = phi i64 [ %181, %227 ], [ %201, %175 ]
+  %196 = icmp eq i64 %203, %110
+  br i1 %196, label %197, label %200
+197:
+  store i64 0, ptr %20, align 8
+  call fastcc void @4(ptr %20, i64 %0, i64 %106, i64 1)
+  %198 = load i64, ptr %20, align 8
+  %199 = load i64, ptr %22, align 8
+  br label %242
+200:
+  %201 = phi i64 [ 0, %109 ], [ %195, %194 ]
+  %202 = phi i64 [ 0, %109 ], [ %203, %194 ]
+  %203 = add nuw nsw i64 %202, 1
+  %204 = load i64, ptr %22, align 8
+  %205 = shl i64 %202, 2
+  %206 = add nuw nsw i64 %111, %205
+  %207 = add i64 %206, %204
+  %208 = inttoptr i64 %207 to ptr
+  %209 = load i32, ptr %208, align 4
+  %210 = zext i32 %209 to i64
+  %211 = xor i64 %210, -7046029254386353131
+  %212 = zext i64 %211 to i128
+  %213 = mul nuw i128 %212, %113
+  %214 = lshr i128 %213, 64
+  %215 = xor i128 %214, %213
+  %216 = trunc i128 %215 to i64
+  %217 = and i64 %216, 1048560
+  %218 = add nsw i64 %217, %38
+  %219 = add i64 %218, 8
+  %220 = inttoptr i64 %219 to ptr
+  %221 = load i64, ptr %220, align 8
+  %222 = inttoptr i64 %218 to ptr
+  %223 = load i64, ptr %222, align 8
+  %224 = or disjoint i64 %114, %210
+  %225 = icmp eq i64 %223, %224
+  br i1 %225, label %163, label %116
+226:
+  store i64 %224, ptr %222, align 8
+  store i64 %147, ptr %220, align 8
+  br label %163
+227:
+  %228 = shl nuw nsw i64 %190, 2
+  %229 = add nsw i64 %228, %180
+  store i64 %229, ptr %28, align 8
+  br label %194
+230:
+  %231 = phi i64 [ %233, %230 ], [ %192, %179 ]
+  %232 = phi i64 [ %234, %230 ], [ 0, %179 ]
+  %233 = add nsw i64 %231, -1
+  %234 = add nuw nsw i64 %232, 8
+  %235 = shl nsw i64 %232, 2
+  %236 = add nsw i64 %186, %235
+  %237 = add nsw i64 %235, %180
+  %238 = inttoptr i64 %237 to ptr
+  %239 = inttoptr i64 %236 to ptr
+  %240 = load <8 x i32>, ptr %239, align 4
+  store <8 x i32> %240, ptr %238, align 4
+  %241 = icmp samesign ugt i64 %231, 1
+  br i1 %241, label %230, label %227
+242:
+  %243 = phi i64 [ %75, %91 ], [ %199, %197 ], [ %75, %82 ], [ %75, %76 ], [ %75, %74 ]
+  %244 = phi i64 [ %546, %91 ], [ %198, %197 ], [ %546, %82 ], [ %546, %76 ], [ %546, %74 ]
+  store i64 0, ptr %14, align 8
+  %245 = load i64, ptr %28, align 8
+  %246 = shl nsw i64 %244, 1
+  %247 = add nsw i64 %246, %243
   %248 = inttoptr i64 %247 to ptr
-  store i32 %246, ptr %248, align 4
-  %249 = lshr i64 %245, 32
-  %250 = icmp sgt i64 %217, 1
-  br i1 %250, label %215, label %251
-251:
-  store i64 %19, ptr %18, align 8
+  %249 = load i32, ptr %248, align 4
+  %250 = lshr i32 %249, 1
+  %251 = icmp eq i32 %250, 0
+  br i1 %251, label %274, label %252
+252:
+  %253 = zext nneg i32 %250 to i64
+  %254 = add i64 %246, 8
+  br label %281
+255:
+  store i64 0, ptr %13, align 8
+  br i1 %37, label %256, label %258
+256:
+  %257 = icmp slt i64 %292, %282
+  br i1 %257, label %266, label %262
+258:
+  %259 = load i64, ptr %40, align 8
+  call fastcc void @1(ptr %13, i64 %0, i64 %292, i64 %282)
+  %260 = load i64, ptr %13, align 8
+  store i64 %259, ptr %40, align 8
+  %261 = icmp sgt i64 %260, -1
+  br i1 %261, label %262, label %266
+262:
+  %263 = icmp eq i64 %292, %282
+  br i1 %263, label %264, label %271
+264:
+  %265 = load i64, ptr %28, align 8
+  br label %266
+266:
+  %267 = phi i64 [ %265, %264 ], [ %245, %281 ], [ %245, %258 ], [ %245, %256 ]
+  %268 = phi i64 [ %282, %264 ], [ %292, %281 ], [ %292, %258 ], [ %292, %256 ]
+  %269 = inttoptr i64 %267 to ptr
+  store i32 %290, ptr %269, align 4
+  %270 = add nsw i64 %267, 4
+  store i64 %270, ptr %28, align 8
+  br label %271
+271:
+  %272 = phi i64 [ %268, %266 ], [ %282, %262 ]
+  %273 = icmp eq i64 %284, %253
+  br i1 %273, label %274, label %281
+274:
+  %275 = phi i64 [ 0, %242 ], [ %272, %271 ]
+  store i64 0, ptr %15, align 8
+  call fastcc void @3(ptr %15, i64 %0, i64 %245, i64 0)
+  %276 = load i64, ptr %15, align 8
+  %277 = shl i64 %276, 32
+  %278 = or i64 %277, %275
+  %279 = load i64, ptr %40, align 8
+  %280 = icmp eq i64 %279, 0
+  br i1 %280, label %294, label %562
+281:
+  %282 = phi i64 [ 0, %252 ], [ %272, %271 ]
+  %283 = phi i64 [ 0, %252 ], [ %284, %271 ]
+  %284 = add nuw nsw i64 %283, 1
+  %285 = load i64, ptr %22, align 8
+  %286 = shl i64 %283, 2
+  %287 = add i64 %254, %286
+  %288 = add i64 %287, %285
+  %289 = inttoptr i64 %288 to ptr
+  %290 = load i32, ptr %289, align 4
+  %291 = zext i32 %290 to i64
+  store i64 0, ptr %14, align 8
+  call fastcc void @2(ptr %14, i64 %0, i64 %558, i64 %291)
+  %292 = load i64, ptr %14, align 8
+  %293 = icmp eq i64 %283, 0
+  br i1 %293, label %266, label %255
+294:
+  store i64 %68, ptr %65, align 8
+  %295 = add i64 %64, 8
+  %296 = inttoptr i64 %295 to ptr
+  store i64 %278, ptr %296, align 8
+  br label %562
+297:
+  %298 = load i64, ptr %28, align 8
+  br label %299
+299:
+  %300 = phi i64 [ %29, %4 ], [ %298, %297 ]
+  %301 = phi i64 [ %26, %4 ], [ %543, %297 ]
+  %302 = sub i64 %300, %29
+  %303 = add nuw i64 %302, 3
+  %304 = lshr i64 %303, 2
+  %305 = icmp slt i64 %302, 1
+  %306 = icmp eq i64 %304, 0
+  %307 = select i1 %305, i1 true, i1 %306
+  br i1 %307, label %605, label %308
+308:
+  %309 = add nsw i64 %0, 20972032
+  %310 = icmp eq i64 %3, 0
+  %311 = add i64 %0, 40
+  %312 = inttoptr i64 %311 to ptr
+  br label %568
+313:
+  %314 = add i64 %592, 8
+  %315 = inttoptr i64 %314 to ptr
+  %316 = load i64, ptr %315, align 8
+  br label %598
+317:
+  %318 = and i64 %581, 3
+  %319 = icmp eq i64 %318, 0
+  %320 = load i64, ptr %22, align 8
+  br i1 %319, label %321, label %487
+321:
+  %322 = shl nuw nsw i64 %581, 1
+  %323 = add nsw i64 %320, %322
+  %324 = inttoptr i64 %323 to ptr
+  %325 = load i32, ptr %324, align 4
+  %326 = icmp ult i32 %325, 10
+  br i1 %326, label %487, label %327
+327:
+  %328 = shl nsw i64 %569, 1
+  %329 = add nsw i64 %320, %328
+  %330 = inttoptr i64 %329 to ptr
+  %331 = load i32, ptr %330, align 4
+  %332 = icmp ugt i32 %331, 3
+  br i1 %332, label %333, label %487
+333:
+  %334 = and i64 %581, 4
+  %335 = icmp eq i64 %334, 0
+  br i1 %335, label %348, label %336
+336:
+  %337 = and i32 %325, 1
+  %338 = icmp eq i32 %337, 0
+  br i1 %338, label %339, label %487
+339:
+  %340 = add i64 %323, 4
+  %341 = inttoptr i64 %340 to ptr
+  %342 = load i32, ptr %341, align 4
+  %343 = zext i32 %342 to i64
+  %344 = shl nuw nsw i64 %343, 1
+  %345 = add nsw i64 %344, %320
+  %346 = inttoptr i64 %345 to ptr
+  %347 = load i32, ptr %346, align 4
+  br label %348
+348:
+  %349 = phi i32 [ %325, %333 ], [ %347, %339 ]
+  %350 = phi i64 [ %322, %333 ], [ %344, %339 ]
+  %351 = load i64, ptr %28, align 8
+  %352 = lshr i32 %349, 1
+  %353 = icmp eq i32 %352, 0
+  br i1 %353, label %442, label %354
+354:
+  %355 = zext nneg i32 %352 to i64
+  %356 = add nuw nsw i64 %350, 8
+  %357 = xor i64 %569, -2960836687051489901
+  %358 = zext i64 %357 to i128
+  %359 = shl i64 %569, 32
+  %360 = add i64 %328, 8
+  br label %445
+361:
+  %362 = load i64, ptr %28, align 8
+  %363 = add nsw i64 %449, %328
+  %364 = inttoptr i64 %363 to ptr
+  %365 = load i32, ptr %364, align 4
+  %366 = lshr i32 %365, 1
+  %367 = zext nneg i32 %366 to i64
+  %368 = icmp eq i32 %366, 0
+  br i1 %368, label %388, label %395
+369:
+  br i1 %310, label %370, label %372
+370:
+  %371 = icmp slt i64 %406, %396
+  br i1 %371, label %380, label %376
+372:
+  %373 = load i64, ptr %312, align 8
+  store i64 0, ptr %9, align 8
+  call fastcc void @1(ptr %9, i64 %0, i64 %406, i64 %396)
+  %374 = load i64, ptr %9, align 8
+  store i64 %373, ptr %312, align 8
+  %375 = icmp sgt i64 %374, -1
+  br i1 %375, label %376, label %380
+376:
+  %377 = icmp eq i64 %406, %396
+  br i1 %377, label %378, label %385
+378:
+  %379 = load i64, ptr %28, align 8
+  br label %380
+380:
+  %381 = phi i64 [ %379, %378 ], [ %362, %395 ], [ %362, %372 ], [ %362, %370 ]
+  %382 = phi i64 [ %396, %378 ], [ %406, %395 ], [ %406, %372 ], [ %406, %370 ]
+  %383 = inttoptr i64 %381 to ptr
+  store i32 %404, ptr %383, align 4
+  %384 = add nsw i64 %381, 4
+  store i64 %384, ptr %28, align 8
+  br label %385
+385:
+  %386 = phi i64 [ %382, %380 ], [ %396, %376 ]
+  %387 = icmp eq i64 %398, %367
+  br i1 %387, label %388, label %395
+388:
+  %389 = phi i64 [ 0, %361 ], [ %386, %385 ]
+  store i64 0, ptr %11, align 8
+  call fastcc void @3(ptr %11, i64 %0, i64 %362, i64 0)
+  %390 = load i64, ptr %11, align 8
+  %391 = shl i64 %390, 32
+  %392 = or i64 %391, %389
+  %393 = load i64, ptr %312, align 8
+  %394 = icmp eq i64 %393, 0
+  br i1 %394, label %471, label %408
+395:
+  %396 = phi i64 [ %386, %385 ], [ 0, %361 ]
+  %397 = phi i64 [ %398, %385 ], [ 0, %361 ]
+  %398 = add nuw nsw i64 %397, 1
+  %399 = load i64, ptr %22, align 8
+  %400 = shl i64 %397, 2
+  %401 = add i64 %360, %400
+  %402 = add i64 %401, %399
+  %403 = inttoptr i64 %402 to ptr
+  %404 = load i32, ptr %403, align 4
+  %405 = zext i32 %404 to i64
+  store i64 0, ptr %10, align 8
+  call fastcc void @2(ptr %10, i64 %0, i64 %455, i64 %405)
+  %406 = load i64, ptr %10, align 8
+  %407 = icmp eq i64 %397, 0
+  br i1 %407, label %380, label %369
+408:
+  %409 = phi i64 [ %466, %445 ], [ %392, %471 ], [ %392, %388 ]
+  %410 = and i64 %409, 4294967295
+  %411 = icmp eq i64 %447, 0
+  br i1 %411, label %419, label %412
+412:
+  br i1 %310, label %413, label %415
+413:
+  %414 = icmp samesign ult i64 %410, %446
+  br i1 %414, label %419, label %420
+415:
+  %416 = load i64, ptr %312, align 8
+  store i64 0, ptr %8, align 8
+  call fastcc void @1(ptr %8, i64 %0, i64 %410, i64 %446)
+  %417 = load i64, ptr %8, align 8
+  store i64 %416, ptr %312, align 8
+  %418 = icmp sgt i64 %417, -1
+  br i1 %418, label %420, label %419
+419:
+  store i64 %351, ptr %28, align 8
+  br label %424
+420:
+  %421 = icmp eq i64 %410, %446
+  br i1 %421, label %422, label %439
+422:
+  %423 = load i64, ptr %28, align 8
+  br label %424
+424:
+  %425 = phi i64 [ %351, %419 ], [ %423, %422 ]
+  %426 = phi i64 [ %410, %419 ], [ %446, %422 ]
+  %427 = load i64, ptr %22, align 8
+  %428 = lshr i64 %409, 31
+  %429 = and i64 %428, 8589934590
+  %430 = add nsw i64 %427, %429
+  %431 = add nsw i64 %430, 8
+  %432 = inttoptr i64 %430 to ptr
+  %433 = load i32, ptr %432, align 4
+  %434 = lshr i32 %433, 1
+  %435 = zext nneg i32 %434 to i64
+  %436 = add nuw nsw i64 %435, 7
+  %437 = lshr i64 %436, 3
+  %438 = icmp eq i64 %437, 0
+  br i1 %438, label %472, label %475
+439:
+  %440 = phi i64 [ %426, %472 ], [ %446, %420 ]
+  %441 = icmp eq i64 %448, %355
+  br i1 %441, label %442, label %445
+442:
+  store i64 0, ptr %12, align 8
+  call fastcc void @4(ptr %12, i64 %0, i64 %351, i64 1)
+  %443 = load i64, ptr %12, align 8
+  %444 = load i64, ptr %22, align 8
+  br label %487
+445:
+  %446 = phi i64 [ 0, %354 ], [ %440, %439 ]
+  %447 = phi i64 [ 0, %354 ], [ %448, %439 ]
+  %448 = add nuw nsw i64 %447, 1
+  %449 = load i64, ptr %22, align 8
+  %450 = shl i64 %447, 2
+  %451 = add nuw nsw i64 %356, %450
+  %452 = add i64 %451, %449
+  %453 = inttoptr i64 %452 to ptr
+  %454 = load i32, ptr %453, align 4
+  %455 = zext i32 %454 to i64
+  %456 = xor i64 %455, -7046029254386353131
+  %457 = zext i64 %456 to i128
+  %458 = mul nuw i128 %457, %358
+  %459 = lshr i128 %458, 64
+  %460 = xor i128 %459, %458
+  %461 = trunc i128 %460 to i64
+  %462 = and i64 %461, 1048560
+  %463 = add nsw i64 %462, %309
+  %464 = add i64 %463, 8
+  %465 = inttoptr i64 %464 to ptr
+  %466 = load i64, ptr %465, align 8
+  %467 = inttoptr i64 %463 to ptr
+  %468 = load i64, ptr %467, align 8
+  %469 = or disjoint i64 %359, %455
+  %470 = icmp eq i64 %468, %469
+  br i1 %470, label %408, label %361
+471:
+  store i64 %469, ptr %467, align 8
+  store i64 %392, ptr %465, align 8
+  br label %408
+472:
+  %473 = shl nuw nsw i64 %435, 2
+  %474 = add nsw i64 %473, %425
+  store i64 %474, ptr %28, align 8
+  br label %439
+475:
+  %476 = phi i64 [ %478, %475 ], [ %437, %424 ]
+  %477 = phi i64 [ %479, %475 ], [ 0, %424 ]
+  %478 = add nsw i64 %476, -1
+  %479 = add nuw nsw i64 %477, 8
+  %480 = shl nsw i64 %477, 2
+  %481 = add nsw i64 %431, %480
+  %482 = add nsw i64 %480, %425
+  %483 = inttoptr i64 %482 to ptr
+  %484 = inttoptr i64 %481 to ptr
+  %485 = load <8 x i32>, ptr %484, align 4
+  store <8 x i32> %485, ptr %483, align 4
+  %486 = icmp samesign ugt i64 %476, 1
+  br i1 %486, label %475, label %472
+487:
+  %488 = phi i64 [ %320, %336 ], [ %444, %442 ], [ %320, %327 ], [ %320, %321 ], [ %320, %317 ]
+  %489 = phi i64 [ %569, %336 ], [ %443, %442 ], [ %569, %327 ], [ %569, %321 ], [ %569, %317 ]
+  %490 = load i64, ptr %28, align 8
+  %491 = shl nsw i64 %489, 1
+  %492 = add nsw i64 %491, %488
+  %493 = inttoptr i64 %492 to ptr
+  %494 = load i32, ptr %493, align 4
+  %495 = lshr i32 %494, 1
+  %496 = icmp eq i32 %495, 0
+  br i1 %496, label %519, label %497
+497:
+  %498 = zext nneg i32 %495 to i64
+  %499 = add i64 %491, 8
+  br label %526
+500:
+  br i1 %310, label %501, label %503
+501:
+  %502 = icmp slt i64 %537, %527
+  br i1 %502, label %511, label %507
+503:
+  %504 = load i64, ptr %312, align 8
+  store i64 0, ptr %5, align 8
+  call fastcc void @1(ptr %5, i64 %0, i64 %537, i64 %527)
+  %505 = load i64, ptr %5, align 8
+  store i64 %504, ptr %312, align 8
+  %506 = icmp sgt i64 %505, -1
+  br i1 %506, label %507, label %511
+507:
+  %508 = icmp eq i64 %537, %527
+  br i1 %508, label %509, label %516
+509:
+  %510 = load i64, ptr %28, align 8
+  br label %511
+511:
+  %512 = phi i64 [ %510, %509 ], [ %490, %526 ], [ %490, %503 ], [ %490, %501 ]
+  %513 = phi i64 [ %527, %509 ], [ %537, %526 ], [ %537, %503 ], [ %537, %501 ]
+  %514 = inttoptr i64 %512 to ptr
+  store i32 %535, ptr %514, align 4
+  %515 = add nsw i64 %512, 4
+  store i64 %515, ptr %28, align 8
+  br label %516
+516:
+  %517 = phi i64 [ %513, %511 ], [ %527, %507 ]
+  %518 = icmp eq i64 %529, %498
+  br i1 %518, label %519, label %526
+519:
+  %520 = phi i64 [ 0, %487 ], [ %517, %516 ]
+  store i64 0, ptr %7, align 8
+  call fastcc void @3(ptr %7, i64 %0, i64 %490, i64 0)
+  %521 = load i64, ptr %7, align 8
+  %522 = shl i64 %521, 32
+  %523 = or i64 %522, %520
+  %524 = load i64, ptr %312, align 8
+  %525 = icmp eq i64 %524, 0
+  br i1 %525, label %539, label %598
+526:
+  %527 = phi i64 [ 0, %497 ], [ %517, %516 ]
+  %528 = phi i64 [ 0, %497 ], [ %529, %516 ]
+  %529 = add nuw nsw i64 %528, 1
+  %530 = load i64, ptr %22, align 8
+  %531 = shl i64 %528, 2
+  %532 = add i64 %499, %531
+  %533 = add i64 %532, %530
+  %534 = inttoptr i64 %533 to ptr
+  %535 = load i32, ptr %534, align 4
+  %536 = zext i32 %535 to i64
+  store i64 0, ptr %6, align 8
+  call fastcc void @2(ptr %6, i64 %0, i64 %581, i64 %536)
+  %537 = load i64, ptr %6, align 8
+  %538 = icmp eq i64 %528, 0
+  br i1 %538, label %511, label %500
+539:
+  store i64 %596, ptr %593, align 8
+  %540 = add i64 %592, 8
+  %541 = inttoptr i64 %540 to ptr
+  store i64 %523, ptr %541, align 8
+  br label %598
+542:
+  %543 = phi i64 [ %567, %562 ], [ %546, %48 ]
+  %544 = icmp eq i64 %548, %32
+  br i1 %544, label %297, label %545
+545:
+  %546 = phi i64 [ %26, %34 ], [ %543, %542 ]
+  %547 = phi i64 [ 0, %34 ], [ %548, %542 ]
+  %548 = add nuw nsw i64 %547, 1
+  %549 = shl i64 %547, 3
+  %550 = load i64, ptr %36, align 8
+  %551 = add i64 %550, %549
+  %552 = inttoptr i64 %551 to ptr
+  %553 = load i64, ptr %552, align 8
+  %554 = shl i64 %553, 2
+  %555 = add i64 %554, %1
+  %556 = inttoptr i64 %555 to ptr
+  %557 = load i32, ptr %556, align 4
+  %558 = zext i32 %557 to i64
+  %559 = and i64 %558, 3
+  %560 = icmp eq i64 %559, 0
+  %561 = select i1 %37, i1 %560, i1 false
+  br i1 %561, label %41, label %53
+562:
+  %563 = phi i64 [ %73, %70 ], [ %278, %294 ], [ %278, %274 ]
+  %564 = trunc i64 %563 to i32
+  %565 = add i64 %554, %2
+  %566 = inttoptr i64 %565 to ptr
+  store i32 %564, ptr %566, align 4
+  %567 = lshr i64 %563, 32
+  br label %542
+568:
+  %569 = phi i64 [ %301, %308 ], [ %603, %598 ]
+  %570 = phi i64 [ %304, %308 ], [ %572, %598 ]
+  %571 = phi i64 [ %29, %308 ], [ %573, %598 ]
+  %572 = add nsw i64 %570, -1
+  %573 = add i64 %571, 4
+  %574 = inttoptr i64 %571 to ptr
+  %575 = load i32, ptr %574, align 4
+  %576 = zext i32 %575 to i64
+  %577 = shl nuw nsw i64 %576, 2
+  %578 = add i64 %577, %1
+  %579 = inttoptr i64 %578 to ptr
+  %580 = load i32, ptr %579, align 4
+  %581 = zext i32 %580 to i64
+  %582 = or i64 %569, 1
+  %583 = xor i64 %581, -7046029254386353131
+  %584 = xor i64 %582, -2960836687051489901
+  %585 = zext i64 %583 to i128
+  %586 = zext i64 %584 to i128
+  %587 = mul nuw i128 %585, %586
+  %588 = lshr i128 %587, 64
+  %589 = xor i128 %588, %587
+  %590 = trunc i128 %589 to i64
+  %591 = and i64 %590, 1048560
+  %592 = add nsw i64 %591, %309
+  %593 = inttoptr i64 %592 to ptr
+  %594 = load i64, ptr %593, align 8
+  %595 = shl i64 %582, 32
+  %596 = or disjoint i64 %595, %581
+  %597 = icmp eq i64 %594, %596
+  br i1 %597, label %313, label %317
+598:
+  %599 = phi i64 [ %316, %313 ], [ %523, %539 ], [ %523, %519 ]
+  %600 = trunc i64 %599 to i32
+  %601 = add i64 %577, %2
+  %602 = inttoptr i64 %601 to ptr
+  store i32 %600, ptr %602, align 4
+  %603 = lshr i64 %599, 32
+  %604 = icmp sgt i64 %570, 1
+  br i1 %604, label %568, label %605
+605:
+  store i64 %29, ptr %28, align 8
   ret i64 0
 }
 define i64 @index_objects(i64 %0, i64 %1) nounwind {
@@ -4515,5 +4969,5 @@ define i64 @is_prefix(i64 %0, i64 %1, i64 %2) nounwind {
   ret i64 %61
 }
 declare i8 @llvm.cttz.i8(i8, i1 immarg)
-declare i64 @llvm.smax.i64(i64, i64)
 declare i64 @llvm.smin.i64(i64, i64)
+declare i64 @llvm.smax.i64(i64, i64)
