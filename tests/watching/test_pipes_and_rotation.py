@@ -19,7 +19,7 @@ import pytest
 
 import spectrace
 from spectrace.conformance.events.binding import parse_binding
-from spectrace.conformance.logs import tail
+from spectrace.conformance.logs import following, tail
 from spectrace.conformance.logs.following import FollowedLog
 
 from .keyed_specs import ORDERS_BINDING
@@ -71,6 +71,20 @@ def test_the_end_of_a_pipe_is_the_end_of_the_log(
     pipe.close()
     result = spectrace.validate(orders, "-", BINDING, per=per, follow=True)
     assert (result.exit, result.data()["explained"]) == (0, 4)
+
+
+def test_a_rejection_is_reported_although_new_keys_keep_coming(
+    orders: spectrace.Model, pipe: BinaryIO, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    numbers = iter(range(1000))
+
+    def write_more(_: object) -> None:
+        pipe.write(text_of(f"Hold {next(numbers)}").encode())
+
+    monkeypatch.setattr(tail.Pipe, "wait", write_more)
+    monkeypatch.setattr(following, "CATCH_UP_SECONDS", 0.001)
+    pipe.write(text_of("Hold a", "Hold a").encode())
+    assert spectrace.validate(orders, "-", BINDING, follow=True).place == "<stdin>:2"
 
 
 def while_idle(monkeypatch: pytest.MonkeyPatch, *steps: Callable[[], object]) -> None:

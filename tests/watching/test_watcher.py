@@ -188,9 +188,13 @@ def test_a_block_fails_even_if_the_code_catches_the_error(orders: spectrace.Mode
 
 
 def test_a_block_fails_if_a_step_is_not_checked(jobs: spectrace.Model) -> None:
-    watcher = spectrace.watch(jobs, per="Job", max_states=1)
+    watcher = spectrace.watch(jobs, per="Job", max_states=1, on_reject=print)
+    watcher.did("Submit", "w")
+    assert watcher.verdict == "inconclusive"
     with pytest.raises(AssertionError, match="more than 1 candidate"), watcher.watching():
         watcher.did("Submit", "x")
+    with pytest.raises(spectrace.UnsupportedError, match="cannot go on checking Job y"):
+        spectrace.watch(jobs, per="Job", max_states=1).did("Submit", "y")
 
 
 # Limits

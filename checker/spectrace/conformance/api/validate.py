@@ -186,7 +186,8 @@ def _validate_logs(
 ) -> LogReport:
     for log in logs:  # a binding may read the requests themselves
         log.flattens_otlp = "resourceSpans" not in binding.text
-    order = _span_order(binding.order) if all(log.has_spans() for log in logs) else None
+    has_spans = all(log.is_otlp() for log in logs) and any(log.has_spans() for log in logs)
+    order = _span_order(binding.order) if has_spans else None
     if order is not None:
         binding = replace(binding, order=order)
     followed = logs[0] if isinstance(logs[0], FollowedLog) else None
@@ -208,7 +209,7 @@ def _validate_logs(
 def _span_order(given: OrderSection) -> OrderSection | None:
     """The order of spans by their starts and ends; None if the binding has an order of its own."""
     default = OrderSection()
-    if replace(given, uncertainty=0.0, lateness=default.lateness) != default:
+    if replace(given, node=default.node, uncertainty=0.0, lateness=default.lateness) != default:
         return None
     return replace(given, by="time", time=otlp.START, until=otlp.END, node=otlp.REFERENCE)
 
@@ -270,24 +271,31 @@ def _is_open(log: Log) -> bool:
 def _run_with_growing_sizes(
     make: Callable[[], Validation], run: Callable[[Validation], LogReport], log: FollowedLog
 ) -> LogReport:
-    """Validates a log again from its beginning while the sizes that it determines have grown."""
+    """Validates a log again from its beginning while the sizes that it determines have grown.
+
+    They may never stop growing, so a line that fails twice has failed for good.
+    """
     validation = make()
+    failed_at = None
     while True:
         before = validation.instance
-        failure = None
+        failed_before_at = failed_at
+        outcome: LogReport | UsageError
         try:
-            report = run(validation)
-            if log.interrupted and report.verdict == "accept":
-                return report
+            outcome = run(validation)
+            if log.interrupted and outcome.verdict == "accept":
+                return outcome
+            failed_at = None if outcome.verdict == "accept" else str(outcome.result.explained)
         except UsageError as error:  # perhaps a name that was not known yet
-            failure = error
-        log.follow = False
-        validation = make()
-        if (before.sizes, before.names) != (validation.instance.sizes, validation.instance.names):
-            continue
-        if failure is not None:
-            raise failure
-        return report
+            outcome = error
+            failed_at = error.text
+        if failed_at is None or failed_at != failed_before_at or log.source.has_ended:
+            log.follow = False
+            validation = make()
+        if (before.sizes, before.names) == (validation.instance.sizes, validation.instance.names):
+            if isinstance(outcome, UsageError):
+                raise outcome
+            return outcome
 
 
 @contextmanager

@@ -15,13 +15,18 @@ from contextlib import ExitStack, closing
 from itertools import count
 from pathlib import Path
 
-import msgspec
-
 from spectrace.base.errors import UsageError
 from spectrace.conformance.logs import otlp
 from spectrace.conformance.logs.encodings import DECOMPRESSORS, ZSTD, encoding_of
 from spectrace.conformance.logs.layouts import FRAME
-from spectrace.conformance.logs.lines import START_BYTES, Log, LogLine, Raw, flatten_otlp
+from spectrace.conformance.logs.lines import (
+    START_BYTES,
+    Log,
+    LogLine,
+    Raw,
+    flatten_otlp,
+    is_whole_line,
+)
 from spectrace.conformance.logs.tail import POLL_SECONDS, Pipe, RotatingFile
 
 NEXT_FILE = b"\0\n"  # stands between the lines of two files; no line starts with a zero byte
@@ -35,7 +40,7 @@ def is_stdin_ndjson() -> bool:
         return False
     start = stream.peek(START_BYTES)
     is_other = FRAME.match(start) or otlp.is_otlp(start.decode(errors="replace"))
-    return start.startswith(b"{") and _is_whole_line(start.partition(b"\n")[0]) and not is_other
+    return start.startswith(b"{") and is_whole_line(start.partition(b"\n")[0]) and not is_other
 
 
 class FollowedLog(Log):
@@ -83,9 +88,13 @@ class FollowedLog(Log):
     def close(self) -> None:
         self._resources.close()
 
+    def has_spans(self) -> bool:
+        """Spans may come later, so only a first line with log records rules them out."""
+        return self.is_otlp() and not otlp.LOG_RECORDS.match(self.start())
+
     def _lines(self) -> Iterator[LogLine]:
         lines = self.decode_rows(self._numbered_rows())
-        if not (self.flattens_otlp and otlp.is_otlp(self.start())):
+        if not self.is_otlp():
             return lines
         serials = count()
         return (line for request in lines for line in flatten_otlp(request, f".{next(serials)}"))
@@ -143,7 +152,7 @@ class FollowedLog(Log):
     def _end_file(self) -> list[Raw]:
         """A last line without its newline is complete if it is JSON, and else goes on."""
         self._undecided = b""
-        if not _is_whole_line(self._partial):
+        if not is_whole_line(self._partial):
             return [NEXT_FILE]
         last = self._partial
         self._partial = b""
@@ -162,10 +171,3 @@ class FollowedLog(Log):
             is_utf8 = encoding in ("utf-8", "utf-8-sig")
             self._decoder = None if is_utf8 else codecs.getincrementaldecoder(encoding)()
         return self._decoder.decode(data).encode() if self._decoder else data
-
-
-def _is_whole_line(raw: Raw) -> bool:
-    try:
-        return isinstance(msgspec.json.decode(raw), dict)
-    except (msgspec.DecodeError, RecursionError, UnicodeError):
-        return False

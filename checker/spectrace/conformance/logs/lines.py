@@ -135,9 +135,13 @@ class Log(metaclass=_LogType):
             raise UsageError(f"{self.name}: {_reason(why)}") from None
         return first.decode(encoding_of(first[:64]), "replace").removeprefix("\ufeff")
 
+    def is_otlp(self) -> bool:
+        """Raises UsageError."""
+        return self.flattens_otlp and otlp.is_otlp(self.start())
+
     def has_spans(self) -> bool:
         """Is this OTLP JSON with spans? Raises UsageError."""
-        return self.flattens_otlp and otlp.SPANS.match(self.start()) is not None
+        return self.is_otlp() and otlp.SPANS.search(self.bytes()) is not None
 
     def __iter__(self) -> Iterator[LogLine]:
         Log.latest = self
@@ -197,10 +201,15 @@ class Log(metaclass=_LogType):
 
     def _otlp_lines(self, rows: Iterable[Raw]) -> Iterator[LogLine]:
         """The spans and log records, in the order of their starts."""
-        try:
-            requests: Iterable[LogLine] = [self._line(1, self.decoder.decode(self.bytes()))]
-        except msgspec.DecodeError:  # it has one request in each line
+        content = self.bytes().lstrip()
+        requests: Iterable[LogLine]
+        if is_whole_line(content[: content.find(b"\n") + 1]):
             requests = self.decode_rows(enumerate(rows, 1))
+        else:  # one request has the whole file
+            try:
+                requests = [self._line(1, self.decoder.decode(content))]
+            except msgspec.DecodeError as why:
+                raise UsageError(f"{self.name}: not JSON: {why}") from None
         lines = [line for request in requests for line in flatten_otlp(request)]
         for line in sorted(lines, key=lambda line: line.data[otlp.START]):
             self.at = line.number
@@ -272,6 +281,14 @@ def flatten_otlp(request: LogLine, serial: str = "") -> list[LogLine]:
     except otlp.NotOtlp as why:
         raise UsageError(f"{request.place}: not OTLP JSON: {why}") from None
     return [LogLine(request.file, request.number, item) for item in items]
+
+
+def is_whole_line(raw: Raw) -> bool:
+    """Is this one JSON object?"""
+    try:
+        return isinstance(msgspec.json.decode(raw), dict)
+    except (msgspec.DecodeError, RecursionError, UnicodeError):
+        return False
 
 
 def _as_utf8(f: BinaryIO, encoding: str) -> Iterator[Raw]:

@@ -7,6 +7,7 @@ import time
 from collections.abc import Callable, Sequence
 from typing import Any
 
+from spectrace.base.errors import Error, UnsupportedError
 from spectrace.conformance.events.values import UnreadableValue
 from spectrace.conformance.watching.automaton import Edge, Node
 from spectrace.conformance.watching.explanation import Explanation
@@ -29,6 +30,7 @@ TOO_LATE = f"a span arrived after more than {UNDO} later spans of its key"
 TOO_MANY_WAITING = f"more than {MAX_WAITING:,} spans wait for overlapping spans to end"
 STILL_OPEN = "the verdict on a span depends on another that has not ended"
 
+Finding = Error | str  # a rejection, a limit that fails a test, or a warning
 IsOpen = Callable[[str, float], bool]  # has a span of this key started by then, and not ended?
 
 
@@ -42,7 +44,7 @@ class Monitor:
         self.stepper = Stepper(instance, self.reader, options)
         self.keys = KeyTable(self.stepper, options)
         self.tallies = [self.new_tally()]  # the total, then one for each open `watching` block
-        self.findings: list[Rejection | str] = []  # rejections and warnings to deliver
+        self.findings: list[Finding] = []
         self.span_sources: list[IsOpen] = []
         self.waiting: dict[str, KeyRecord] = {}  # the keys with unsettled spans
         self._waiting_spans = 0
@@ -83,6 +85,8 @@ class Monitor:
         earlier_names = record.names
         record.names = names
         if edge.target is not None:
+            if edge.target.limit and not record.node.limit and self.options.on_reject is None:
+                self._fail_at_limit(key, edge.target.limit)
             record.node = edge.target
             self._count(record, edge)
         else:
@@ -111,6 +115,11 @@ class Monitor:
         record.node = self.stepper.anywhere
         self._append(record, ANY_STEPS)
         self.keys.store(key, record, is_finished=False)
+
+    def _fail_at_limit(self, key: str, why: str) -> None:
+        """A test must not pass because its steps are no longer checked."""
+        subject = f"{self.options.per} {key}" if self.options.per else "the spec"
+        self.findings.append(UnsupportedError(f"cannot go on checking {subject}: {why}"))
 
     def _is_finished(self, node: Node) -> bool:
         return self.options.per is not None and self.stepper.is_finished(node)

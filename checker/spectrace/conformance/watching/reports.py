@@ -20,6 +20,7 @@ from spectrace.core.typed.values import Bag, Id, Map, Rec, Value
 
 MAX_FORMS = 1_000  # ways to call `did` that are remembered
 MAX_STEPS = 10_000  # readings of plain values that are remembered
+MAX_SHARED_NAMES = 16  # a key with more has no readings in common with others
 SCALARS = frozenset((str, int, bool, type(None)))
 COLLECTIONS = (list, tuple, set, frozenset)
 
@@ -95,7 +96,7 @@ class ReportReader:
                 self._actions.setdefault(spelling, []).append(action)
         self._forms: dict[tuple[Any, ...], Form] = {}
         self._signatures: dict[str, Signature] = {}
-        self._steps: dict[tuple[Any, ...] | None, Step] = {}
+        self._steps: dict[tuple[Any, ...] | None, tuple[Step, Names, Names]] = {}
 
     def step_names(self) -> list[str]:
         return list(self._actions)
@@ -184,15 +185,16 @@ class ReportReader:
         if form.key_position is not None:
             del others[form.key_position]
         kinds = [type(value) for value in others]  # tell True from 1
-        call = (form, *others, *kinds) if SCALARS.issuperset(kinds) else None
-        if call in self._steps:
-            return self._steps[call], names
+        is_plain = SCALARS.issuperset(kinds) and len(names) <= MAX_SHARED_NAMES
+        call = (form, id(names), *others, *kinds) if is_plain else None
+        if known := self._steps.get(call):
+            return known[0], known[1]
         reader = ValueReader(self.instance, self.sort, key, names)
         step = self._read(form, values, reader)
-        if call is not None and not reader.has_read_identity:
+        if call is not None and not reader.has_read_key:
             if len(self._steps) >= MAX_STEPS:
                 self._steps.clear()
-            self._steps[call] = step
+            self._steps[call] = step, reader.names, names  # the last keeps its id in use
         return step, reader.names
 
     def _read(self, form: Form, values: Sequence[Any], reader: ValueReader) -> Step:
@@ -220,7 +222,7 @@ class ValueReader:
         self.sort = sort
         self.key = key
         self.names = names
-        self.has_read_identity = False  # then the values mean something else for another key
+        self.has_read_key = False  # then the values mean something else for another key
 
     def observe(
         self,
@@ -300,8 +302,8 @@ class ValueReader:
         raise UnreadableValue(f"{reprlib.repr(value)} is not of type {types.show(t)}")
 
     def _identity(self, sort: str, name: str) -> Id:
-        self.has_read_identity = True
         if sort == self.sort:
+            self.has_read_key = True
             if name != self.key:
                 raise UnreadableValue(f"{name} is another {sort} than {self.key}")
             return Id(sort, 0)

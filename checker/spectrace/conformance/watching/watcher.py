@@ -14,7 +14,7 @@ from typing import Any
 
 from spectrace.base.arguments import validate_arguments, validate_seconds
 from spectrace.conformance.watching import adapters
-from spectrace.conformance.watching.monitor import SWEEP_SECONDS, Monitor, describe_value
+from spectrace.conformance.watching.monitor import SWEEP_SECONDS, Finding, Monitor, describe_value
 from spectrace.conformance.watching.options import WatchOptions
 from spectrace.conformance.watching.rejection import Rejection
 from spectrace.conformance.watching.reports import name_of
@@ -118,7 +118,7 @@ class Watcher:
             with suppress(Exception):
                 self._monitor.note_unchecked("the watcher has failed on a report")
 
-    def _finish(self, now: float | None = None, is_final: bool = False) -> list[Rejection | str]:
+    def _finish(self, now: float | None = None, is_final: bool = False) -> list[Finding]:
         """Settles the spans that can be settled, and takes the findings. Needs the lock."""
         monitor = self._monitor
         try:
@@ -149,20 +149,21 @@ class Watcher:
             with suppress(Rejection):  # a `watching` block has begun since
                 self._deliver(findings)
 
-    def _deliver(self, findings: list[Rejection | str]) -> None:
+    def _deliver(self, findings: list[Finding]) -> None:
         """Raises or calls back. The lock is not held, so a callback may block or report."""
         __tracebackhide__ = True
-        rejections = []
+        errors = []
         for finding in findings:
-            if isinstance(finding, Rejection):
-                rejections.append(finding)
-            else:
+            if isinstance(finding, str):
                 _warn(finding)
-        if rejections and self._monitor.raises:
-            for other in rejections[1:]:
-                rejections[0].add_note(other.text)
-            raise rejections[0]
-        for rejection in rejections:
+            else:
+                errors.append(finding)
+        if errors and self._monitor.raises:
+            for other in errors[1:]:
+                errors[0].add_note(other.text)
+            raise errors[0]
+        for rejection in errors:
+            assert isinstance(rejection, Rejection)  # as there is a callback
             self._call_back(rejection)
 
     def _call_back(self, rejection: Rejection) -> None:
