@@ -51,6 +51,7 @@ nav:
           - how-to/drive.md
           - how-to/drive-async.md
           - how-to/validate.md
+          - how-to/watch.md
           - how-to/extract.md
           - how-to/linearizable.md
           - how-to/isolation.md
@@ -83,6 +84,7 @@ nav:
       - reference/drivers.md
       - reference/drive-protocol.md
       - reference/bindings.md
+      - reference/watch.md
       - reference/tla-input.md
       - reference/audit.md
       - reference/coverage.md
