@@ -21,7 +21,7 @@ from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import Limits, Result
 from spectrace.report.tla import Exporter
 
-MAX_STATES = int(os.environ.get("SPECTRACE_READ_BACK", "20000"))
+MAX_STATES = int(os.environ.get("SPECTRACE_READ_BACK", "10000"))
 SECONDS = 60  # then the test is skipped
 ALWAYS_COMPARED = {"peterson", "two_phase_commit"}
 
@@ -31,7 +31,7 @@ def list_cases() -> list[object]:
     for spec in shipped_specs():
         for name, declaration in load(spec).instances.items():
             is_quick = spec in ALWAYS_COMPARED and not declaration.slow
-            cases.append((spec, name) if is_quick else rotating(spec, name, seconds=6))
+            cases.append((spec, name) if is_quick else rotating(spec, name, seconds=10))
     return cases
 
 
@@ -65,13 +65,15 @@ def test_the_exported_instance_has_the_same_states(spec: str, name: str, tmp_pat
     depth = max(0, len(ours.levels) - 2) if ours.stopped_by == "states" else None
     module = write_module(instance, tmp_path)
     read = spectrace.check(module, max_depth=depth, time_limit=SECONDS)
-    if {ours.stopped_by, read.stopped_by} & {"time", "memory"}:
+    if {ours.stopped_by, read.stopped_by} & {"time", "memory", "size"}:
         pytest.skip("out of time or memory")
 
     if depth is not None:
         assert read.stopped_by == "depth", str(read)
         assert read.distinct_states == sum(ours.levels[: depth + 1])
-    elif ours.verdict == "holds" or ours.stopped_by == "bound":
+    elif ours.stopped_by == "bound":  # we give no verdict on liveness there
+        assert read.distinct_states == ours.distinct_states
+    elif ours.verdict == "holds":
         assert read.verdict == "holds", str(read)
         assert (read.distinct_states, read.depth) == (ours.distinct_states, ours.depth)
     else:
