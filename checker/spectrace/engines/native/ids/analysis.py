@@ -26,7 +26,7 @@ MAX_ENTRIES_AS_KEYS = 3  # a term that reads more entries of a variable has it w
 # Costs, in units of about one comparison.
 LOOP_COST = 30
 MAX_COST = 1000
-_COSTS = {
+_COSTS: dict[Kind | str, int] = {
     **dict.fromkeys((Kind.NOT, Kind.AND, Kind.OR, Kind.IF, Kind.ACTION, Kind.FAIL), 0),
     **dict.fromkeys((Kind.EQUAL, Kind.EQUIVALENT, Kind.DOMAIN), 1),
     **dict.fromkeys((Kind.APPLY, Kind.IN), 2),
