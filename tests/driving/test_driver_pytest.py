@@ -14,6 +14,7 @@ from spectrace.testing.typed_spec import TypedSpec
 GUIDE = Path(__file__).parents[2] / "docs" / "how-to" / "drive.md"
 
 MORE_TESTS = """
+import pytest
 
 class WithFixture(Lock):
     def setup(self, tmp_path):
@@ -23,6 +24,26 @@ class WithFixture(Lock):
 
 def test_fixture(spectrace):
     assert spectrace.drive(WithFixture, steps=50).verdict == "accept"
+
+
+def test_blind(spectrace):
+    class Blind(Driver, spec="lock.spec"):
+        def perform(self, step):
+            pass
+
+    spectrace.drive(Blind, steps=50)
+
+
+def test_replay(spectrace):
+    steps = ["Client1: Request", "Server receives Ask from Client1"]
+
+    class Deaf(Lock):
+        def deliver(self, to, message):
+            pass
+
+    assert not spectrace.replay(Deaf, steps).reproduced
+    with pytest.raises(pytest.fail.Exception):
+        spectrace.replay(Lock, steps)
 
 
 def test_mistake(spectrace):
@@ -58,7 +79,8 @@ def test_the_guide(tmp_path, monkeypatch):
     Path("lock.py").write_text(fixed)
     Path("test_lock.py").write_text(test + MORE_TESTS)
     output = run_pytest(tmp_path)
-    assert "1 failed, 2 passed" in output and "did you mean `owner`" in output
+    assert "Blind: nothing is compared" in output
+    assert "1 failed, 4 passed" in output and "did you mean `owner`" in output
     assert "player.py" not in output
 
 

@@ -11,7 +11,7 @@ from spectrace.testing.errors import DriverError, Mismatch
 from spectrace.testing.specs import DrivenSpec, Key, Variable
 from spectrace.testing.values import ConversionError, is_plain, show_plain, snapshot
 
-MAX_REMEMBERED = 20_000  # values of each variable
+MAX_REMEMBERED = 100_000  # values of each variable
 _NEW = object()
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import warnings
 from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager
 from pathlib import Path
@@ -90,6 +91,8 @@ class Checker:
         result = self._drive(driver, args, options)
         if result.exit:
             pytest.fail(str(result), pytrace=False)
+        for text in result.warnings:  # nobody reads the report of a test that passes
+            warnings.warn(f"{result.driver}: {text}", stacklevel=2)
         return result
 
     def replay(

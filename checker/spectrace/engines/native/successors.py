@@ -30,7 +30,7 @@ from spectrace.engines.results import State
 
 WORD_BYTES = 8
 FIRST_CAPACITY = 64  # of the buffer, in successors
-MAX_CACHED_VALUES = 20_000  # of each variable
+MAX_CACHED_VALUES = 100_000  # of each variable
 
 
 class _LabelledCode(Exploration):
