@@ -22,6 +22,8 @@ from spectrace.tools.lsp.renaming import apply_edits, rename
 from spectrace.tools.lsp.specs import Specs
 
 WORDS = {t.pattern.value for t in parser().terminals} | {
+    "always",
+    "eventually",
     "steps",
     *BUILT_IN,
     *COUNTS,

@@ -163,7 +163,8 @@ def test_strong_fairness_leaves_a_part_of_a_component():
     assert search.find_counterexample(Eventually(Atom(2))) is not None
 
 
-def test_a_huge_tableau_is_refused():
+def test_a_huge_tableau_is_refused(monkeypatch):
+    monkeypatch.setattr("spectrace.core.temporal.tableau.MAX_ALTERNATIVES", 500)
     graph = Graph([[]], [0], [set()] * 60)
     choices = [Or((Always(Atom(2 * n)), Always(Atom(2 * n + 1)))) for n in range(30)]
     choices = [Eventually(Always(choice)) for choice in choices]
