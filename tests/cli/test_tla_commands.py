@@ -21,7 +21,7 @@ from spectrace.loading.tla_options import TlaOptions
 from spectrace.testing import Driver, action
 from spectrace.testing.tla_shapes import stands_for
 
-ENGINES = ["python", "native"]
+ENGINES = ["python", "compiled"]
 COUNTER = """
 VARIABLE x
 Init == x = 0
@@ -200,7 +200,7 @@ def test_all_violations(cli: Command) -> None:
     assert found == [("violated", "P"), ("violated", "Q"), ("deadlock", None)]
 
 
-@pytest.mark.parametrize("engine", ["auto", *ENGINES])
+@pytest.mark.parametrize("engine", ["native", *ENGINES])
 def test_output_is_printed_once(cli: Command, engine: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("spectrace.checking.tla.search.TRIAL_SECONDS", 1000)
     monkeypatch.setattr("spectrace.checking.tla.search.CpuMeter", lambda seconds: Meter(12))
@@ -217,7 +217,7 @@ def test_a_small_model_is_not_compiled(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_the_reference_search_takes_over_what_cannot_be_compiled() -> None:
     module = write_counter('P == TLCGet("distinct") < 3', "INVARIANT P")
-    result = spectrace.check(module, engine="native")
+    result = spectrace.check(module, engine="compiled")
     assert (result.property, result.engine) == ("P", "python")
     assert "without machine code" in str(result)
 
@@ -272,13 +272,13 @@ def test_strings_stay_text_in_a_page(cli: Command) -> None:
 
 
 def test_a_native_holds_is_audited() -> None:
-    audit = spectrace.check("Lock.tla", engine="native").audit
+    audit = spectrace.check("Lock.tla", engine="compiled").audit
     assert audit.complete and audit.states == 7
 
 
 def test_the_audit_notices_a_missing_state(cli: Command, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(IdExploration, "contains", lambda self, state, level: state[1] < 2)
-    outcome = cli("check", "Lock.tla", "--engine", "native")
+    outcome = cli("check", "Lock.tla", "--engine", "compiled")
     assert outcome.code == 71
     assert "has not explored" in outcome.err and "spectrace check Lock.tla" in outcome.err
 
@@ -295,7 +295,7 @@ def test_the_audit_notices_a_missed_violation(
     monkeypatch.setattr(IdExploration, "__init__", start_without_invariants)
     if sampled:
         monkeypatch.setattr(UntypedAudit, "_search", lambda self, initial: None)
-    outcome = cli("check", "LockCareless.cfg", "--engine", "native")
+    outcome = cli("check", "LockCareless.cfg", "--engine", "compiled")
     assert outcome.code == 71 and "Exclusive is violated" in outcome.err
 
 
@@ -307,7 +307,7 @@ def test_a_false_counterexample_is_not_shown(cli: Command, monkeypatch: pytest.M
         return kind, states[::2]
 
     monkeypatch.setattr(IdExploration, "_describe", skip_a_state)
-    assert cli("check", "LockCareless.cfg", "--engine", "native").code == 71
+    assert cli("check", "LockCareless.cfg", "--engine", "compiled").code == 71
 
 
 # ── other commands ──

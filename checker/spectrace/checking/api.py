@@ -46,7 +46,7 @@ def check(
     reduce: bool = False,
     deadlock: bool = True,
     threads: int = 1,
-    engine: Literal["auto", "native", "python"] = "auto",
+    engine: Literal["native", "compiled", "python"] = "native",
     max_states: int | None = None,
     max_depth: int | None = None,
     max_memory: int | None = None,
@@ -79,8 +79,8 @@ def check(
     - reduce: Merge states with equal futures. The counts then differ from TLC's.
     - deadlock: Report deadlocks.
     - threads: The number of threads.
-    - engine: "python" is the slow reference interpreter, and "native" is machine code. "auto" is
-      "native", except for TLA+ models that take less time to explore than to compile.
+    - engine: "python" is the slow reference interpreter. "native" is machine code, except for TLA+
+      models that take less time to explore than to compile; "compiled" makes no such exception.
     - max_states: A limit. At any limit the verdict is "unknown".
     - max_depth: A limit on the number of steps.
     - max_memory: A limit in bytes.
@@ -111,7 +111,7 @@ def check(
     started = time.perf_counter()
     arguments.check_numbers(0, max_states=max_states, max_depth=max_depth, max_memory=max_memory)
     limits = Limits(max_states, max_depth, max_memory, time_limit)
-    if engine == "auto" and not tla:
+    if engine == "compiled" and not tla:
         options = replace(options, engine="native")
     try:
         if tla:

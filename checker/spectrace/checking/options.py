@@ -21,8 +21,8 @@ class SearchOptions:
     reduce: bool = False
     deadlock: bool = True
     threads: int = 1
-    engine: Literal["auto", "native", "python"] = "native"
-    """Only TLA+ has "auto": machine code, unless the reference evaluator is done sooner."""
+    engine: Literal["native", "compiled", "python"] = "native"
+    """Only TLA+ has "compiled": machine code even if the reference evaluator would end sooner."""
 
     witnesses: tuple[str, ...] = ()
     """The `reachable` properties whose traces are wanted."""

@@ -55,9 +55,9 @@ def command(
         Option(
             "--engine",
             metavar="ENGINE",
-            help="native, python (the slow reference interpreter), or auto.",
+            help="native, python (the slow reference), or compiled (TLA+: small models too).",
         ),
-    ] = "auto",
+    ] = "native",
     witness: options.Witness = None,
     crosscheck: Annotated[
         bool,

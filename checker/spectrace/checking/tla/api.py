@@ -44,7 +44,7 @@ def check_module(
     except AuditError as error:
         from spectrace.auditing.disagreement import add_reproducer
 
-        add_reproducer(error, ["check", *tla.flags(), "--engine", "native", *options.flags()])
+        add_reproducer(error, ["check", *tla.flags(), "--engine", "compiled", *options.flags()])
         raise
     result.total = time.perf_counter() - started
     return result

@@ -108,7 +108,7 @@ class ModelSearch:
         # A search that is abandoned must leave nothing behind.
         may_write = self.opened.options.allow_writes and self.model.next.has_effects
         has_folder = self._is_saved or not isinstance(self.options.disk, bool)
-        return self.options.engine == "auto" and not has_folder and not may_write
+        return self.options.engine == "native" and not has_folder and not may_write
 
     def _try_reference(self) -> Conclusion | None:
         """The conclusion of the reference search, unless that takes longer than compiling."""
