@@ -108,7 +108,7 @@ def test_tlc_agrees_on_temporal_formulas(tmp_path: Path) -> None:
         by_exit: dict[int, list[str]] = {0: [], 13: []}
         for number in range(PROPERTIES):
             configure([f"P{number}"])
-            engine = "native" if number == 0 else "python"
+            engine = "compiled" if number == 0 else "python"
             by_exit[spectrace.check(module, deadlock=False, engine=engine).exit].append(
                 f"P{number}"
             )

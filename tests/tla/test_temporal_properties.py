@@ -8,7 +8,7 @@ import pytest
 
 import spectrace
 
-ENGINES = ["python", pytest.param("native", marks=pytest.mark.slow)]
+ENGINES = ["python", pytest.param("compiled", marks=pytest.mark.slow)]
 
 LOCK = r"""
 EXTENDS Naturals, TLC
