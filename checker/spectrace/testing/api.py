@@ -11,7 +11,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from spectrace.base import arguments
-from spectrace.engines.results import Limits
+from spectrace.base.command_result import CommandResult
+from spectrace.engines.results import Limits, Trace
 from spectrace.loading.api import bind_within
 from spectrace.loading.tla_options import find_tla_options
 from spectrace.testing.aio.runtime import Runtime
@@ -34,7 +35,7 @@ if TYPE_CHECKING:
 
 @arguments.validate_arguments
 def drive(
-    driver: Any,
+    driver: type[Driver] | str | Path,
     instance: str | None = None,
     sizes: Mapping[str, int | bool | str] | None = None,
     *,
@@ -49,25 +50,26 @@ def drive(
     step_timeout: float | None = 10.0,
     shrink: bool = True,
     saved: bool | str | Path = True,
-    replay: Any = None,
-    fixtures: Mapping[str, Any] | None = None,
+    replay: CommandResult | Trace | str | Path | Sequence[str] | None = None,
+    fixtures: Mapping[str, object] | None = None,
     echo: Callable[[str], None] | None = None,
 ) -> DriveResult:
     """Takes the steps of a spec in real code, and compares the two after each step.
 
         from spectrace.testing import Driver, action
 
-        class Jugs(Driver, spec="die_hard"):
-            skip = ["FillSmall", "EmptySmall", "SmallToBig", "BigToSmall"]
-            big = 0
+        class Commit(Driver, spec="two_phase_commit"):
+            skip = ["Prepared", "Commit", "Abort", "Prepare", "ChooseToAbort", "DecideCommit"]
+            state = "init"
 
             @action
-            def FillBig(self): self.big = 5
-            @action
-            def EmptyBig(self): self.big = 0
-            def observe(self): return {"big": self.big}
+            def DecideAbort(self):
+                self.state = "done_abort"
 
-        assert spectrace.drive(Jugs, steps=100).verdict == "accept"
+            def observe(self):
+                return {"tm": self.state}
+
+        assert spectrace.drive(Commit, steps=100).verdict == "accept"
 
     It plays the saved failures, then random walks, then every transition. A failure is shrunk.
 

@@ -115,15 +115,16 @@ class Checker:
         self, driver: type[Driver], args: tuple[Any, ...], options: dict[str, Any]
     ) -> DriveResult:
         from spectrace.base.errors import Error
-        from spectrace.testing import api
+        from spectrace.testing import Driver, api
         from spectrace.testing.saved import DEFAULT_FOLDER
 
         __tracebackhide__ = True
         try:
-            api.check_driver(driver)
             if request := self._request:
                 fixtures = dict(options.get("fixtures") or {})
-                missing = [name for name in api.list_fixtures(driver) if name not in fixtures]
+                is_class = isinstance(driver, type) and issubclass(driver, Driver)
+                wanted = api.list_fixtures(driver) if is_class else []
+                missing = [name for name in wanted if name not in fixtures]
                 fixtures |= {name: request.getfixturevalue(name) for name in missing}
                 options = {**options, "fixtures": fixtures}
                 if options.get("saved", True) is True:
