@@ -47,6 +47,7 @@ METHODS = {  # flags that correspond to a method of the result, or to another fu
     "test --junit": Tests.junit,
     "test --sarif": Tests.sarif,
     "validate --coverage": Validated.lines,
+    "validate --coverage-html": Validated.coverage_html,
     "validate --history": spectrace.linearizable,
 }
 ONLY_IN_A_TERMINAL = {
