@@ -6,7 +6,6 @@ import inspect
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
-from typing import Any
 
 from spectrace.base import arguments
 from spectrace.base.arguments import InvalidArgumentError, suggest_name
@@ -29,7 +28,7 @@ def watch(
     sizes: Mapping[str, int | bool | str] | None = None,
     *,
     per: str | None = None,
-    on_reject: Callable[..., Any] | None = None,
+    on_reject: Callable[..., object] | None = None,
     silent: Sequence[str] = (),
     skip: Sequence[str] = (),
     max_keys: int = options.MAX_KEYS,
