@@ -30,12 +30,6 @@ class IdSearch(MemorySearch):
             return super()._halt_reason() or "memory"
         return super()._halt_reason()
 
-    def _end_level(self, level: int) -> str | None:
-        """After a halt the last states of the level may be unchecked, so it is not finished."""
-        if self._halt.cell[0]:
-            return self._halt_reason()
-        return super()._end_level(level)
-
     def parent(self, state_id: int) -> int | None:
         local, owner = divmod(state_id, len(self._parts))
         parent = int(self._parts[owner].parent_ids()[local])

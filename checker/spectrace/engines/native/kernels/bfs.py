@@ -213,6 +213,7 @@ def next_level(p):
         or p[f.COUNT] == p[f.END]
         or p[f.DEPTH] == p[f.LAST]
         or p[f.ENDED] == f.MAX_ENDS
+        or load(p[f.HALT], 0) != 0
     ):
         return f.LEVEL_DONE
     save_counters(p)

@@ -471,6 +471,9 @@ class MemorySearch(StateStore):
 
         Returns what stopped the search, or None.
         """
+        # After a halt, the last states may be unchecked or still in a lane.
+        if self._halt.cell[0]:
+            return self._halt_reason() or "time"
         self._collect_events(level)
         distinct = self._distinct
         self._exhausted = distinct == (self._ends[-1] if self._ends else 0)

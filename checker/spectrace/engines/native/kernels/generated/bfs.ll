@@ -1,4 +1,4 @@
-; made from 0eb4647011e65de4ef2ba1811887061bb28a224a61b2063e5d427d5c0ead08a0
+; made from 808cfe563715744ce014efd6fbc96d82020d0d8dc1ae6c4aab63cb6b0125482d
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
@@ -2095,2293 +2095,2299 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %83 = getelementptr i8, ptr %0, i64 192
   br label %84
 84:
-  %85 = phi i64 [ %42, %30 ], [ %456, %2006 ]
-  %86 = phi i64 [ %44, %30 ], [ %2008, %2006 ]
+  %85 = phi i64 [ %42, %30 ], [ %461, %2011 ]
+  %86 = phi i64 [ %44, %30 ], [ %2013, %2011 ]
   br label %87
 87:
   %88 = load i64, ptr %45, align 8
   %89 = icmp eq i64 %85, %88
-  br i1 %89, label %90, label %141
+  br i1 %89, label %90, label %146
 90:
   %91 = load i64, ptr %13, align 8
   %92 = icmp sgt i64 %91, 1
-  br i1 %92, label %2062, label %93
+  br i1 %92, label %2067, label %93
 93:
   %94 = load i64, ptr %64, align 8
   %95 = icmp eq i64 %94, 0
-  br i1 %95, label %96, label %2062
+  br i1 %95, label %96, label %2067
 96:
   %97 = load i64, ptr %47, align 8
   %98 = icmp eq i64 %97, %85
-  br i1 %98, label %2062, label %99
+  br i1 %98, label %2067, label %99
 99:
   %100 = load i64, ptr %78, align 8
   %101 = load i64, ptr %79, align 8
   %102 = icmp eq i64 %100, %101
-  br i1 %102, label %2062, label %103
+  br i1 %102, label %2067, label %103
 103:
   %104 = load i64, ptr %80, align 8
   %105 = icmp eq i64 %104, 1024
-  br i1 %105, label %2062, label %106
+  br i1 %105, label %2067, label %106
 106:
-  %107 = load i64, ptr %81, align 8
-  %108 = load i64, ptr %76, align 8
-  %109 = inttoptr i64 %107 to ptr
-  store i64 %108, ptr %109, align 8
-  %110 = load i64, ptr %9, align 8
-  %111 = inttoptr i64 %110 to ptr
-  %112 = load i64, ptr %111, align 8
-  %113 = add i64 %107, 8
-  %114 = inttoptr i64 %113 to ptr
-  store i64 %112, ptr %114, align 8
-  %115 = load i64, ptr %82, align 8
-  %116 = icmp slt i64 %115, 1
-  br i1 %116, label %130, label %117
-117:
-  %118 = add i64 %107, 16
-  br label %119
-119:
-  %120 = phi i64 [ 0, %117 ], [ %121, %119 ]
-  %121 = add nuw nsw i64 %120, 1
-  %122 = shl i64 %120, 3
-  %123 = load i64, ptr %19, align 8
-  %124 = add i64 %123, %122
-  %125 = inttoptr i64 %124 to ptr
-  %126 = load i64, ptr %125, align 8
-  %127 = add i64 %118, %122
-  %128 = inttoptr i64 %127 to ptr
-  store i64 %126, ptr %128, align 8
-  %129 = icmp eq i64 %121, %115
-  br i1 %129, label %130, label %119
-130:
-  %131 = load i64, ptr %83, align 8
-  %132 = load i64, ptr %80, align 8
-  %133 = load i64, ptr %47, align 8
-  %134 = shl i64 %132, 3
-  %135 = add i64 %134, %131
-  %136 = inttoptr i64 %135 to ptr
-  store i64 %133, ptr %136, align 8
+  %107 = load i64, ptr %46, align 8
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load i64, ptr %108, align 8
+  %110 = icmp eq i64 %109, 0
+  br i1 %110, label %111, label %2067
+111:
+  %112 = load i64, ptr %81, align 8
+  %113 = load i64, ptr %76, align 8
+  %114 = inttoptr i64 %112 to ptr
+  store i64 %113, ptr %114, align 8
+  %115 = load i64, ptr %9, align 8
+  %116 = inttoptr i64 %115 to ptr
+  %117 = load i64, ptr %116, align 8
+  %118 = add i64 %112, 8
+  %119 = inttoptr i64 %118 to ptr
+  store i64 %117, ptr %119, align 8
+  %120 = load i64, ptr %82, align 8
+  %121 = icmp slt i64 %120, 1
+  br i1 %121, label %135, label %122
+122:
+  %123 = add i64 %112, 16
+  br label %124
+124:
+  %125 = phi i64 [ 0, %122 ], [ %126, %124 ]
+  %126 = add nuw nsw i64 %125, 1
+  %127 = shl i64 %125, 3
+  %128 = load i64, ptr %19, align 8
+  %129 = add i64 %128, %127
+  %130 = inttoptr i64 %129 to ptr
+  %131 = load i64, ptr %130, align 8
+  %132 = add i64 %123, %127
+  %133 = inttoptr i64 %132 to ptr
+  store i64 %131, ptr %133, align 8
+  %134 = icmp eq i64 %126, %120
+  br i1 %134, label %135, label %124
+135:
+  %136 = load i64, ptr %83, align 8
   %137 = load i64, ptr %80, align 8
-  %138 = add nsw i64 %137, 1
-  store i64 %138, ptr %80, align 8
-  %139 = load i64, ptr %78, align 8
-  %140 = add nsw i64 %139, 1
-  store i64 %140, ptr %78, align 8
-  store i64 %133, ptr %45, align 8
+  %138 = load i64, ptr %47, align 8
+  %139 = shl i64 %137, 3
+  %140 = add i64 %139, %136
+  %141 = inttoptr i64 %140 to ptr
+  store i64 %138, ptr %141, align 8
+  %142 = load i64, ptr %80, align 8
+  %143 = add nsw i64 %142, 1
+  store i64 %143, ptr %80, align 8
+  %144 = load i64, ptr %78, align 8
+  %145 = add nsw i64 %144, 1
+  store i64 %145, ptr %78, align 8
+  store i64 %138, ptr %45, align 8
   br label %87
-141:
-  %142 = icmp slt i64 %86, 1
-  br i1 %142, label %2062, label %143
-143:
-  %144 = load i64, ptr %46, align 8
-  %145 = inttoptr i64 %144 to ptr
-  %146 = load i64, ptr %145, align 8
-  %147 = icmp eq i64 %146, 0
-  br i1 %147, label %148, label %2062
+146:
+  %147 = icmp slt i64 %86, 1
+  br i1 %147, label %2067, label %148
 148:
-  %149 = load i64, ptr %47, align 8
-  %150 = add i64 %48, %149
-  %151 = load i64, ptr %49, align 8
-  %152 = icmp sgt i64 %150, %151
-  br i1 %152, label %2062, label %153
+  %149 = load i64, ptr %46, align 8
+  %150 = inttoptr i64 %149 to ptr
+  %151 = load i64, ptr %150, align 8
+  %152 = icmp eq i64 %151, 0
+  br i1 %152, label %153, label %2067
 153:
-  br i1 %50, label %154, label %181
-154:
-  %155 = load i64, ptr %13, align 8
-  %156 = icmp slt i64 %155, 1
-  br i1 %156, label %173, label %157
-157:
-  %158 = load i64, ptr %32, align 8
-  %159 = add i64 %158, 16
-  %160 = load i64, ptr %11, align 8
-  br label %161
-161:
-  %162 = phi i64 [ 0, %157 ], [ %171, %161 ]
-  %163 = phi i64 [ 0, %157 ], [ %164, %161 ]
-  %164 = add nuw nsw i64 %163, 1
-  %165 = mul i64 %163, 24
-  %166 = add i64 %159, %165
-  %167 = inttoptr i64 %166 to ptr
-  %168 = load i64, ptr %167, align 8
-  %169 = icmp eq i64 %163, %160
-  %170 = tail call i64 @llvm.smax.i64(i64 %168, i64 %162)
-  %171 = select i1 %169, i64 %162, i64 %170
-  %172 = icmp eq i64 %164, %155
-  br i1 %172, label %173, label %161
-173:
-  %174 = phi i64 [ 0, %154 ], [ %171, %161 ]
-  %175 = load i64, ptr %21, align 8
-  %176 = add nsw i64 %175, %174
-  %177 = load i64, ptr %7, align 8
-  %178 = add nsw i64 %176, %177
-  %179 = load i64, ptr %51, align 8
-  %180 = icmp sgt i64 %178, %179
-  br i1 %180, label %2062, label %181
-181:
-  %182 = icmp slt i64 %85, %88
-  %183 = select i1 %182, i1 %52, i1 false
-  br i1 %183, label %184, label %451
-184:
-  %185 = phi i64 [ %2051, %2049 ], [ %85, %181 ]
-  %186 = phi i64 [ %2050, %2049 ], [ 0, %181 ]
-  %187 = phi i64 [ %207, %2049 ], [ 0, %181 ]
-  %188 = phi i64 [ %209, %2049 ], [ 0, %181 ]
-  %189 = load i64, ptr %53, align 8
-  %190 = mul nsw i64 %185, %6
-  %191 = add nsw i64 %189, %190
-  %192 = mul nsw i64 %186, %6
-  %193 = add nsw i64 %192, %37
-  %194 = load i64, ptr %54, align 8
+  %154 = load i64, ptr %47, align 8
+  %155 = add i64 %48, %154
+  %156 = load i64, ptr %49, align 8
+  %157 = icmp sgt i64 %155, %156
+  br i1 %157, label %2067, label %158
+158:
+  br i1 %50, label %159, label %186
+159:
+  %160 = load i64, ptr %13, align 8
+  %161 = icmp slt i64 %160, 1
+  br i1 %161, label %178, label %162
+162:
+  %163 = load i64, ptr %32, align 8
+  %164 = add i64 %163, 16
+  %165 = load i64, ptr %11, align 8
+  br label %166
+166:
+  %167 = phi i64 [ 0, %162 ], [ %176, %166 ]
+  %168 = phi i64 [ 0, %162 ], [ %169, %166 ]
+  %169 = add nuw nsw i64 %168, 1
+  %170 = mul i64 %168, 24
+  %171 = add i64 %164, %170
+  %172 = inttoptr i64 %171 to ptr
+  %173 = load i64, ptr %172, align 8
+  %174 = icmp eq i64 %168, %165
+  %175 = tail call i64 @llvm.smax.i64(i64 %173, i64 %167)
+  %176 = select i1 %174, i64 %167, i64 %175
+  %177 = icmp eq i64 %169, %160
+  br i1 %177, label %178, label %166
+178:
+  %179 = phi i64 [ 0, %159 ], [ %176, %166 ]
+  %180 = load i64, ptr %21, align 8
+  %181 = add nsw i64 %180, %179
+  %182 = load i64, ptr %7, align 8
+  %183 = add nsw i64 %181, %182
+  %184 = load i64, ptr %51, align 8
+  %185 = icmp sgt i64 %183, %184
+  br i1 %185, label %2067, label %186
+186:
+  %187 = icmp slt i64 %85, %88
+  %188 = select i1 %187, i1 %52, i1 false
+  br i1 %188, label %189, label %456
+189:
+  %190 = phi i64 [ %2056, %2054 ], [ %85, %186 ]
+  %191 = phi i64 [ %2055, %2054 ], [ 0, %186 ]
+  %192 = phi i64 [ %212, %2054 ], [ 0, %186 ]
+  %193 = phi i64 [ %214, %2054 ], [ 0, %186 ]
+  %194 = load i64, ptr %53, align 8
+  %195 = mul nsw i64 %190, %6
+  %196 = add nsw i64 %194, %195
+  %197 = mul nsw i64 %191, %6
+  %198 = add nsw i64 %197, %37
+  %199 = load i64, ptr %54, align 8
   store i64 0, ptr %56, align 8
   store i64 0, ptr %58, align 8
   store i64 0, ptr %60, align 8
-  %195 = tail call i64 %61(i64 %191, i64 %193, i64 %8, i64 %20, i64 %10, i64 %18)
-  %196 = icmp sgt i64 %195, %8
-  br i1 %196, label %197, label %201
-197:
-  store i64 %195, ptr %69, align 8
-  %198 = load i64, ptr %46, align 8
-  %199 = inttoptr i64 %198 to ptr
-  %200 = load i64, ptr %199, align 8
-  br label %443
-201:
-  %202 = load i64, ptr %54, align 8
-  %203 = load i64, ptr %62, align 8
-  %204 = add nsw i64 %203, %195
-  %205 = sub i64 %187, %194
-  %206 = add i64 %205, %202
-  %207 = add i64 %206, %204
-  %208 = add nsw i64 %188, 1
-  %209 = add i64 %208, %204
-  %210 = icmp eq i64 %204, 0
-  br i1 %210, label %216, label %211
-211:
-  %212 = load i64, ptr %56, align 8
-  %213 = load i64, ptr %58, align 8
-  %214 = or i64 %213, %212
-  %215 = icmp eq i64 %214, 0
-  br i1 %215, label %353, label %216
+  %200 = tail call i64 %61(i64 %196, i64 %198, i64 %8, i64 %20, i64 %10, i64 %18)
+  %201 = icmp sgt i64 %200, %8
+  br i1 %201, label %202, label %206
+202:
+  store i64 %200, ptr %69, align 8
+  %203 = load i64, ptr %46, align 8
+  %204 = inttoptr i64 %203 to ptr
+  %205 = load i64, ptr %204, align 8
+  br label %448
+206:
+  %207 = load i64, ptr %54, align 8
+  %208 = load i64, ptr %62, align 8
+  %209 = add nsw i64 %208, %200
+  %210 = sub i64 %192, %199
+  %211 = add i64 %210, %207
+  %212 = add i64 %211, %209
+  %213 = add nsw i64 %193, 1
+  %214 = add i64 %213, %209
+  %215 = icmp eq i64 %209, 0
+  br i1 %215, label %221, label %216
 216:
-  %217 = load i64, ptr %9, align 8
-  %218 = add i64 %217, 8
-  %219 = inttoptr i64 %218 to ptr
-  %220 = load i64, ptr %219, align 8
-  %221 = add i64 %217, 16
-  %222 = inttoptr i64 %221 to ptr
-  %223 = load i64, ptr %222, align 8
-  %224 = icmp eq i64 %223, 0
-  br i1 %224, label %351, label %225
-225:
-  %226 = add nsw i64 %185, 1
-  br label %227
-227:
-  %228 = phi i64 [ %268, %266 ], [ 64, %225 ]
-  %229 = phi i64 [ %267, %266 ], [ %223, %225 ]
-  %230 = and i64 %229, 1
-  %231 = icmp eq i64 %230, 0
-  br i1 %231, label %266, label %232
+  %217 = load i64, ptr %56, align 8
+  %218 = load i64, ptr %58, align 8
+  %219 = or i64 %218, %217
+  %220 = icmp eq i64 %219, 0
+  br i1 %220, label %358, label %221
+221:
+  %222 = load i64, ptr %9, align 8
+  %223 = add i64 %222, 8
+  %224 = inttoptr i64 %223 to ptr
+  %225 = load i64, ptr %224, align 8
+  %226 = add i64 %222, 16
+  %227 = inttoptr i64 %226 to ptr
+  %228 = load i64, ptr %227, align 8
+  %229 = icmp eq i64 %228, 0
+  br i1 %229, label %356, label %230
+230:
+  %231 = add nsw i64 %190, 1
+  br label %232
 232:
-  %233 = load i64, ptr %63, align 8
-  %234 = shl i64 %228, 3
-  %235 = add i64 %233, %234
-  %236 = inttoptr i64 %235 to ptr
-  %237 = load i64, ptr %236, align 8
-  %238 = icmp slt i64 %237, 1
-  br i1 %238, label %264, label %239
-239:
-  %240 = add nsw i64 %237, -1
-  %241 = load i64, ptr %53, align 8
-  %242 = load i64, ptr %0, align 8
-  %243 = shl nsw i64 %242, 3
-  %244 = mul nsw i64 %243, %185
-  %245 = add nsw i64 %244, %241
-  %246 = mul nsw i64 %243, %240
-  %247 = add nsw i64 %246, %241
-  %248 = tail call i64 @llvm.smax.i64(i64 %242, i64 0)
-  br label %249
-249:
-  %250 = phi i64 [ 0, %239 ], [ %255, %254 ]
-  %251 = icmp eq i64 %250, %248
-  br i1 %251, label %265, label %254
-252:
-  %253 = icmp ult i64 %259, %262
-  br i1 %253, label %264, label %265
+  %233 = phi i64 [ %273, %271 ], [ 64, %230 ]
+  %234 = phi i64 [ %272, %271 ], [ %228, %230 ]
+  %235 = and i64 %234, 1
+  %236 = icmp eq i64 %235, 0
+  br i1 %236, label %271, label %237
+237:
+  %238 = load i64, ptr %63, align 8
+  %239 = shl i64 %233, 3
+  %240 = add i64 %238, %239
+  %241 = inttoptr i64 %240 to ptr
+  %242 = load i64, ptr %241, align 8
+  %243 = icmp slt i64 %242, 1
+  br i1 %243, label %269, label %244
+244:
+  %245 = add nsw i64 %242, -1
+  %246 = load i64, ptr %53, align 8
+  %247 = load i64, ptr %0, align 8
+  %248 = shl nsw i64 %247, 3
+  %249 = mul nsw i64 %248, %190
+  %250 = add nsw i64 %249, %246
+  %251 = mul nsw i64 %248, %245
+  %252 = add nsw i64 %251, %246
+  %253 = tail call i64 @llvm.smax.i64(i64 %247, i64 0)
+  br label %254
 254:
-  %255 = add nuw i64 %250, 1
-  %256 = shl i64 %250, 3
-  %257 = add i64 %245, %256
-  %258 = inttoptr i64 %257 to ptr
-  %259 = load i64, ptr %258, align 8
-  %260 = add i64 %247, %256
-  %261 = inttoptr i64 %260 to ptr
-  %262 = load i64, ptr %261, align 8
-  %263 = icmp eq i64 %259, %262
-  br i1 %263, label %249, label %252
-264:
-  store i64 %226, ptr %236, align 8
-  br label %265
-265:
-  store i64 1, ptr %64, align 8
-  br label %266
-266:
-  %267 = ashr i64 %229, 1
-  %268 = add nuw nsw i64 %228, 1
-  %269 = icmp eq i64 %267, 0
-  br i1 %269, label %351, label %227
+  %255 = phi i64 [ 0, %244 ], [ %260, %259 ]
+  %256 = icmp eq i64 %255, %253
+  br i1 %256, label %270, label %259
+257:
+  %258 = icmp ult i64 %264, %267
+  br i1 %258, label %269, label %270
+259:
+  %260 = add nuw i64 %255, 1
+  %261 = shl i64 %255, 3
+  %262 = add i64 %250, %261
+  %263 = inttoptr i64 %262 to ptr
+  %264 = load i64, ptr %263, align 8
+  %265 = add i64 %252, %261
+  %266 = inttoptr i64 %265 to ptr
+  %267 = load i64, ptr %266, align 8
+  %268 = icmp eq i64 %264, %267
+  br i1 %268, label %254, label %257
+269:
+  store i64 %231, ptr %241, align 8
+  br label %270
 270:
-  %271 = icmp slt i64 %220, 1048577
-  %272 = shl i64 %220, 3
-  %273 = add i64 %272, 1024
-  %274 = select i1 %271, i64 %273, i64 8389632
-  %275 = load i64, ptr %63, align 8
-  %276 = add i64 %275, %274
-  %277 = inttoptr i64 %276 to ptr
-  %278 = load i64, ptr %277, align 8
-  %279 = icmp slt i64 %278, 1
-  br i1 %279, label %347, label %280
-280:
-  %281 = add nsw i64 %278, -1
-  %282 = load i64, ptr %53, align 8
-  %283 = load i64, ptr %0, align 8
-  %284 = shl nsw i64 %283, 3
-  %285 = mul nsw i64 %284, %185
-  %286 = add nsw i64 %285, %282
-  %287 = mul nsw i64 %284, %281
-  %288 = add nsw i64 %287, %282
-  %289 = tail call i64 @llvm.smax.i64(i64 %283, i64 0)
-  br label %290
-290:
-  %291 = phi i64 [ 0, %280 ], [ %296, %295 ]
-  %292 = icmp eq i64 %291, %289
-  br i1 %292, label %350, label %295
-293:
-  %294 = icmp ult i64 %300, %303
-  br i1 %294, label %347, label %350
-295:
-  %296 = add nuw i64 %291, 1
-  %297 = shl i64 %291, 3
-  %298 = add i64 %286, %297
-  %299 = inttoptr i64 %298 to ptr
-  %300 = load i64, ptr %299, align 8
-  %301 = add i64 %288, %297
-  %302 = inttoptr i64 %301 to ptr
-  %303 = load i64, ptr %302, align 8
-  %304 = icmp eq i64 %300, %303
-  br i1 %304, label %290, label %293
-305:
-  %306 = icmp eq i64 %202, %194
-  %307 = select i1 %210, i1 %306, i1 false
-  br i1 %307, label %308, label %353
-308:
-  %309 = add i64 %217, 24
-  %310 = inttoptr i64 %309 to ptr
-  %311 = load i64, ptr %310, align 8
-  %312 = icmp eq i64 %311, 0
-  br i1 %312, label %313, label %353
-313:
-  %314 = load i64, ptr %65, align 8
-  %315 = icmp eq i64 %314, 0
-  br i1 %315, label %353, label %316
-316:
-  %317 = load i64, ptr %63, align 8
-  %318 = add i64 %317, 1024
-  %319 = inttoptr i64 %318 to ptr
-  %320 = load i64, ptr %319, align 8
-  %321 = icmp slt i64 %320, 1
-  br i1 %321, label %347, label %322
-322:
-  %323 = add nsw i64 %320, -1
-  %324 = load i64, ptr %53, align 8
-  %325 = load i64, ptr %0, align 8
-  %326 = shl nsw i64 %325, 3
-  %327 = mul nsw i64 %326, %185
-  %328 = add nsw i64 %327, %324
-  %329 = mul nsw i64 %326, %323
-  %330 = add nsw i64 %329, %324
-  %331 = tail call i64 @llvm.smax.i64(i64 %325, i64 0)
-  br label %332
-332:
-  %333 = phi i64 [ 0, %322 ], [ %338, %337 ]
-  %334 = icmp eq i64 %333, %331
-  br i1 %334, label %350, label %337
-335:
-  %336 = icmp ult i64 %342, %345
-  br i1 %336, label %347, label %350
-337:
-  %338 = add nuw i64 %333, 1
-  %339 = shl i64 %333, 3
-  %340 = add i64 %328, %339
-  %341 = inttoptr i64 %340 to ptr
-  %342 = load i64, ptr %341, align 8
-  %343 = add i64 %330, %339
-  %344 = inttoptr i64 %343 to ptr
-  %345 = load i64, ptr %344, align 8
-  %346 = icmp eq i64 %342, %345
-  br i1 %346, label %332, label %335
-347:
-  %348 = phi ptr [ %277, %270 ], [ %277, %293 ], [ %319, %335 ], [ %319, %316 ]
-  %349 = add nsw i64 %185, 1
-  store i64 %349, ptr %348, align 8
-  br label %350
-350:
   store i64 1, ptr %64, align 8
-  br label %353
-351:
-  %352 = icmp eq i64 %220, 0
-  br i1 %352, label %305, label %270
-353:
-  %354 = load i64, ptr %66, align 8
-  %355 = icmp eq i64 %354, 0
-  br i1 %355, label %414, label %356
+  br label %271
+271:
+  %272 = ashr i64 %234, 1
+  %273 = add nuw nsw i64 %233, 1
+  %274 = icmp eq i64 %272, 0
+  br i1 %274, label %356, label %232
+275:
+  %276 = icmp slt i64 %225, 1048577
+  %277 = shl i64 %225, 3
+  %278 = add i64 %277, 1024
+  %279 = select i1 %276, i64 %278, i64 8389632
+  %280 = load i64, ptr %63, align 8
+  %281 = add i64 %280, %279
+  %282 = inttoptr i64 %281 to ptr
+  %283 = load i64, ptr %282, align 8
+  %284 = icmp slt i64 %283, 1
+  br i1 %284, label %352, label %285
+285:
+  %286 = add nsw i64 %283, -1
+  %287 = load i64, ptr %53, align 8
+  %288 = load i64, ptr %0, align 8
+  %289 = shl nsw i64 %288, 3
+  %290 = mul nsw i64 %289, %190
+  %291 = add nsw i64 %290, %287
+  %292 = mul nsw i64 %289, %286
+  %293 = add nsw i64 %292, %287
+  %294 = tail call i64 @llvm.smax.i64(i64 %288, i64 0)
+  br label %295
+295:
+  %296 = phi i64 [ 0, %285 ], [ %301, %300 ]
+  %297 = icmp eq i64 %296, %294
+  br i1 %297, label %355, label %300
+298:
+  %299 = icmp ult i64 %305, %308
+  br i1 %299, label %352, label %355
+300:
+  %301 = add nuw i64 %296, 1
+  %302 = shl i64 %296, 3
+  %303 = add i64 %291, %302
+  %304 = inttoptr i64 %303 to ptr
+  %305 = load i64, ptr %304, align 8
+  %306 = add i64 %293, %302
+  %307 = inttoptr i64 %306 to ptr
+  %308 = load i64, ptr %307, align 8
+  %309 = icmp eq i64 %305, %308
+  br i1 %309, label %295, label %298
+310:
+  %311 = icmp eq i64 %207, %199
+  %312 = select i1 %215, i1 %311, i1 false
+  br i1 %312, label %313, label %358
+313:
+  %314 = add i64 %222, 24
+  %315 = inttoptr i64 %314 to ptr
+  %316 = load i64, ptr %315, align 8
+  %317 = icmp eq i64 %316, 0
+  br i1 %317, label %318, label %358
+318:
+  %319 = load i64, ptr %65, align 8
+  %320 = icmp eq i64 %319, 0
+  br i1 %320, label %358, label %321
+321:
+  %322 = load i64, ptr %63, align 8
+  %323 = add i64 %322, 1024
+  %324 = inttoptr i64 %323 to ptr
+  %325 = load i64, ptr %324, align 8
+  %326 = icmp slt i64 %325, 1
+  br i1 %326, label %352, label %327
+327:
+  %328 = add nsw i64 %325, -1
+  %329 = load i64, ptr %53, align 8
+  %330 = load i64, ptr %0, align 8
+  %331 = shl nsw i64 %330, 3
+  %332 = mul nsw i64 %331, %190
+  %333 = add nsw i64 %332, %329
+  %334 = mul nsw i64 %331, %328
+  %335 = add nsw i64 %334, %329
+  %336 = tail call i64 @llvm.smax.i64(i64 %330, i64 0)
+  br label %337
+337:
+  %338 = phi i64 [ 0, %327 ], [ %343, %342 ]
+  %339 = icmp eq i64 %338, %336
+  br i1 %339, label %355, label %342
+340:
+  %341 = icmp ult i64 %347, %350
+  br i1 %341, label %352, label %355
+342:
+  %343 = add nuw i64 %338, 1
+  %344 = shl i64 %338, 3
+  %345 = add i64 %333, %344
+  %346 = inttoptr i64 %345 to ptr
+  %347 = load i64, ptr %346, align 8
+  %348 = add i64 %335, %344
+  %349 = inttoptr i64 %348 to ptr
+  %350 = load i64, ptr %349, align 8
+  %351 = icmp eq i64 %347, %350
+  br i1 %351, label %337, label %340
+352:
+  %353 = phi ptr [ %282, %275 ], [ %282, %298 ], [ %324, %340 ], [ %324, %321 ]
+  %354 = add nsw i64 %190, 1
+  store i64 %354, ptr %353, align 8
+  br label %355
+355:
+  store i64 1, ptr %64, align 8
+  br label %358
 356:
-  %357 = load i64, ptr %67, align 8
-  %358 = load i64, ptr %68, align 8
-  %359 = load i64, ptr %0, align 8
-  %360 = and i64 %359, 1
-  %361 = icmp eq i64 %360, 0
-  br i1 %361, label %368, label %362
-362:
-  %363 = shl i64 %359, 3
-  %364 = add i64 %191, -8
-  %365 = add i64 %364, %363
-  %366 = inttoptr i64 %365 to ptr
-  %367 = load i64, ptr %366, align 8
-  br label %368
-368:
-  %369 = phi i64 [ %367, %362 ], [ -7046029254386353131, %356 ]
-  %370 = icmp slt i64 %359, 2
-  br i1 %370, label %371, label %380
-371:
-  %372 = phi i64 [ %369, %380 ], [ %369, %368 ], [ %412, %390 ]
-  %373 = mul i64 %372, -2960836687051489901
-  %374 = lshr i64 %373, 49
-  %375 = and i64 %374, %358
-  %376 = shl i64 %359, 3
-  %377 = mul i64 %376, %375
-  %378 = add nsw i64 %377, %357
-  %379 = icmp sgt i64 %359, 3
-  br i1 %379, label %2015, label %2026
-380:
-  %381 = add nsw i64 %359, -1
-  %382 = and i64 %381, -9223372036854775807
-  %383 = icmp eq i64 %382, 1
-  %384 = lshr i64 %381, 1
-  %385 = zext i1 %383 to i64
-  %386 = add nuw nsw i64 %384, %385
-  %387 = icmp eq i64 %386, 0
-  br i1 %387, label %371, label %388
-388:
-  %389 = add i64 %191, 8
-  br label %390
-390:
-  %391 = phi i64 [ %369, %388 ], [ %412, %390 ]
-  %392 = phi i64 [ %386, %388 ], [ %394, %390 ]
-  %393 = phi i64 [ 0, %388 ], [ %395, %390 ]
-  %394 = add nsw i64 %392, -1
-  %395 = add nuw i64 %393, 2
-  %396 = shl i64 %393, 3
-  %397 = add i64 %396, %191
-  %398 = inttoptr i64 %397 to ptr
-  %399 = load i64, ptr %398, align 8
-  %400 = xor i64 %399, -2960836687051489901
-  %401 = add i64 %389, %396
-  %402 = inttoptr i64 %401 to ptr
-  %403 = load i64, ptr %402, align 8
-  %404 = add i64 %393, -7046029254386353131
-  %405 = xor i64 %403, %404
-  %406 = zext i64 %400 to i128
-  %407 = zext i64 %405 to i128
-  %408 = mul nuw i128 %407, %406
-  %409 = lshr i128 %408, 64
-  %410 = xor i128 %409, %408
-  %411 = trunc i128 %410 to i64
-  %412 = xor i64 %391, %411
-  %413 = icmp samesign ugt i64 %392, 1
-  br i1 %413, label %390, label %371
-414:
-  %415 = phi i64 [ %2048, %2047 ], [ %195, %353 ]
-  %416 = mul nsw i64 %185, %14
-  %417 = add nsw i64 %416, %12
-  %418 = trunc i64 %417 to i32
-  %419 = insertelement <24 x i32> poison, i32 %418, i64 0
-  %420 = shufflevector <24 x i32> %419, <24 x i32> poison, <24 x i32> zeroinitializer
-  %421 = shl i64 %186, 2
-  %422 = add i64 %421, %40
-  %423 = inttoptr i64 %422 to ptr
-  store <24 x i32> %420, ptr %423, align 4
-  %424 = add i64 %415, -24
-  %425 = icmp slt i64 %424, 1
-  br i1 %425, label %2049, label %426
-426:
-  %427 = urem i64 %424, 24
-  %428 = icmp ne i64 %427, 0
-  %429 = udiv i64 %424, 24
-  %430 = zext i1 %428 to i64
-  %431 = add nuw nsw i64 %429, %430
-  %432 = icmp eq i64 %431, 0
-  br i1 %432, label %2049, label %433
-433:
-  %434 = phi i64 [ %436, %433 ], [ %431, %426 ]
-  %435 = phi i64 [ %437, %433 ], [ 24, %426 ]
-  %436 = add nsw i64 %434, -1
-  %437 = add i64 %435, 24
-  %438 = add nsw i64 %435, %186
-  %439 = shl i64 %438, 2
-  %440 = add i64 %439, %40
-  %441 = inttoptr i64 %440 to ptr
-  store <24 x i32> %420, ptr %441, align 4
-  %442 = icmp samesign ugt i64 %434, 1
-  br i1 %442, label %433, label %2049
-443:
-  %444 = phi i64 [ %200, %197 ], [ %2054, %2049 ]
-  %445 = phi i64 [ %185, %197 ], [ %2051, %2049 ]
-  %446 = phi i64 [ 4, %197 ], [ 0, %2049 ]
-  %447 = phi i64 [ %186, %197 ], [ %2050, %2049 ]
-  %448 = phi i64 [ %187, %197 ], [ %207, %2049 ]
-  %449 = phi i64 [ %188, %197 ], [ %209, %2049 ]
-  %450 = icmp eq i64 %444, 0
-  br i1 %450, label %451, label %2062
-451:
-  %452 = phi i64 [ %449, %443 ], [ 0, %181 ]
-  %453 = phi i64 [ %448, %443 ], [ 0, %181 ]
-  %454 = phi i64 [ %447, %443 ], [ 0, %181 ]
-  %455 = phi i64 [ %446, %443 ], [ 0, %181 ]
-  %456 = phi i64 [ %445, %443 ], [ %85, %181 ]
-  br i1 %31, label %457, label %691
-457:
-  %458 = load i64, ptr %0, align 8
-  %459 = load i64, ptr %23, align 8
-  %460 = load i64, ptr %71, align 8
-  %461 = load i64, ptr %74, align 8
-  %462 = load i64, ptr %75, align 8
-  %463 = icmp sgt i64 %459, 4
-  %464 = add i64 %459, -5
-  %465 = icmp ult i64 %464, 8
-  %466 = icmp slt i64 %454, 1
-  br i1 %465, label %467, label %473
-467:
-  br i1 %466, label %1902, label %468
-468:
-  %469 = add nsw i64 %459, -4
-  %470 = shl nuw nsw i64 %469, 2
-  %471 = and i64 %470, 9223372036854775800
-  %472 = shl nuw nsw i64 %469, 3
-  br label %622
+  %357 = icmp eq i64 %225, 0
+  br i1 %357, label %310, label %275
+358:
+  %359 = load i64, ptr %66, align 8
+  %360 = icmp eq i64 %359, 0
+  br i1 %360, label %419, label %361
+361:
+  %362 = load i64, ptr %67, align 8
+  %363 = load i64, ptr %68, align 8
+  %364 = load i64, ptr %0, align 8
+  %365 = and i64 %364, 1
+  %366 = icmp eq i64 %365, 0
+  br i1 %366, label %373, label %367
+367:
+  %368 = shl i64 %364, 3
+  %369 = add i64 %196, -8
+  %370 = add i64 %369, %368
+  %371 = inttoptr i64 %370 to ptr
+  %372 = load i64, ptr %371, align 8
+  br label %373
+373:
+  %374 = phi i64 [ %372, %367 ], [ -7046029254386353131, %361 ]
+  %375 = icmp slt i64 %364, 2
+  br i1 %375, label %376, label %385
+376:
+  %377 = phi i64 [ %374, %385 ], [ %374, %373 ], [ %417, %395 ]
+  %378 = mul i64 %377, -2960836687051489901
+  %379 = lshr i64 %378, 49
+  %380 = and i64 %379, %363
+  %381 = shl i64 %364, 3
+  %382 = mul i64 %381, %380
+  %383 = add nsw i64 %382, %362
+  %384 = icmp sgt i64 %364, 3
+  br i1 %384, label %2020, label %2031
+385:
+  %386 = add nsw i64 %364, -1
+  %387 = and i64 %386, -9223372036854775807
+  %388 = icmp eq i64 %387, 1
+  %389 = lshr i64 %386, 1
+  %390 = zext i1 %388 to i64
+  %391 = add nuw nsw i64 %389, %390
+  %392 = icmp eq i64 %391, 0
+  br i1 %392, label %376, label %393
+393:
+  %394 = add i64 %196, 8
+  br label %395
+395:
+  %396 = phi i64 [ %374, %393 ], [ %417, %395 ]
+  %397 = phi i64 [ %391, %393 ], [ %399, %395 ]
+  %398 = phi i64 [ 0, %393 ], [ %400, %395 ]
+  %399 = add nsw i64 %397, -1
+  %400 = add nuw i64 %398, 2
+  %401 = shl i64 %398, 3
+  %402 = add i64 %401, %196
+  %403 = inttoptr i64 %402 to ptr
+  %404 = load i64, ptr %403, align 8
+  %405 = xor i64 %404, -2960836687051489901
+  %406 = add i64 %394, %401
+  %407 = inttoptr i64 %406 to ptr
+  %408 = load i64, ptr %407, align 8
+  %409 = add i64 %398, -7046029254386353131
+  %410 = xor i64 %408, %409
+  %411 = zext i64 %405 to i128
+  %412 = zext i64 %410 to i128
+  %413 = mul nuw i128 %412, %411
+  %414 = lshr i128 %413, 64
+  %415 = xor i128 %414, %413
+  %416 = trunc i128 %415 to i64
+  %417 = xor i64 %396, %416
+  %418 = icmp samesign ugt i64 %397, 1
+  br i1 %418, label %395, label %376
+419:
+  %420 = phi i64 [ %2053, %2052 ], [ %200, %358 ]
+  %421 = mul nsw i64 %190, %14
+  %422 = add nsw i64 %421, %12
+  %423 = trunc i64 %422 to i32
+  %424 = insertelement <24 x i32> poison, i32 %423, i64 0
+  %425 = shufflevector <24 x i32> %424, <24 x i32> poison, <24 x i32> zeroinitializer
+  %426 = shl i64 %191, 2
+  %427 = add i64 %426, %40
+  %428 = inttoptr i64 %427 to ptr
+  store <24 x i32> %425, ptr %428, align 4
+  %429 = add i64 %420, -24
+  %430 = icmp slt i64 %429, 1
+  br i1 %430, label %2054, label %431
+431:
+  %432 = urem i64 %429, 24
+  %433 = icmp ne i64 %432, 0
+  %434 = udiv i64 %429, 24
+  %435 = zext i1 %433 to i64
+  %436 = add nuw nsw i64 %434, %435
+  %437 = icmp eq i64 %436, 0
+  br i1 %437, label %2054, label %438
+438:
+  %439 = phi i64 [ %441, %438 ], [ %436, %431 ]
+  %440 = phi i64 [ %442, %438 ], [ 24, %431 ]
+  %441 = add nsw i64 %439, -1
+  %442 = add i64 %440, 24
+  %443 = add nsw i64 %440, %191
+  %444 = shl i64 %443, 2
+  %445 = add i64 %444, %40
+  %446 = inttoptr i64 %445 to ptr
+  store <24 x i32> %425, ptr %446, align 4
+  %447 = icmp samesign ugt i64 %439, 1
+  br i1 %447, label %438, label %2054
+448:
+  %449 = phi i64 [ %205, %202 ], [ %2059, %2054 ]
+  %450 = phi i64 [ %190, %202 ], [ %2056, %2054 ]
+  %451 = phi i64 [ 4, %202 ], [ 0, %2054 ]
+  %452 = phi i64 [ %191, %202 ], [ %2055, %2054 ]
+  %453 = phi i64 [ %192, %202 ], [ %212, %2054 ]
+  %454 = phi i64 [ %193, %202 ], [ %214, %2054 ]
+  %455 = icmp eq i64 %449, 0
+  br i1 %455, label %456, label %2067
+456:
+  %457 = phi i64 [ %454, %448 ], [ 0, %186 ]
+  %458 = phi i64 [ %453, %448 ], [ 0, %186 ]
+  %459 = phi i64 [ %452, %448 ], [ 0, %186 ]
+  %460 = phi i64 [ %451, %448 ], [ 0, %186 ]
+  %461 = phi i64 [ %450, %448 ], [ %85, %186 ]
+  br i1 %31, label %462, label %696
+462:
+  %463 = load i64, ptr %0, align 8
+  %464 = load i64, ptr %23, align 8
+  %465 = load i64, ptr %71, align 8
+  %466 = load i64, ptr %74, align 8
+  %467 = load i64, ptr %75, align 8
+  %468 = icmp sgt i64 %464, 4
+  %469 = add i64 %464, -5
+  %470 = icmp ult i64 %469, 8
+  %471 = icmp slt i64 %459, 1
+  br i1 %470, label %472, label %478
+472:
+  br i1 %471, label %1907, label %473
 473:
-  br i1 %466, label %1902, label %474
-474:
-  %475 = add nsw i64 %459, -1
-  %476 = icmp slt i64 %459, 2
-  %477 = and i64 %475, -9223372036854775807
-  %478 = icmp eq i64 %477, 1
-  %479 = icmp ugt i64 %475, 1
-  %480 = zext i1 %479 to i64
-  %481 = zext i1 %478 to i64
-  %482 = add nuw nsw i64 %481, %480
-  %483 = and i64 %459, 1
-  %484 = icmp eq i64 %483, 0
-  %485 = shl i64 %475, 3
-  %486 = tail call i64 @llvm.usub.sat.i64(i64 %459, i64 12)
-  %487 = icmp sgt i64 %486, 0
-  %488 = shl nsw i64 %486, 3
-  %489 = sub nsw i64 %459, %486
-  %490 = shl i64 %489, 2
-  %491 = and i64 %490, -8
-  %492 = add i64 %491, -16
-  %493 = shl i64 %459, 3
-  %494 = add i64 %493, -32
-  %495 = icmp eq i64 %482, 0
-  %496 = select i1 %476, i1 true, i1 %495
-  br label %667
-497:
-  br i1 %487, label %498, label %540
-498:
-  %499 = phi i64 [ %538, %498 ], [ 0, %497 ]
-  %500 = phi i64 [ %537, %498 ], [ -7046029254386353131, %497 ]
-  %501 = shl nsw i64 %499, 3
-  %502 = add nsw i64 %501, %672
-  %503 = inttoptr i64 %502 to ptr
-  %504 = load <8 x i32>, ptr %503, align 8
-  %505 = add i64 %502, 32
-  %506 = inttoptr i64 %505 to ptr
-  %507 = load <8 x i32>, ptr %506, align 8
-  %508 = add i64 %502, 64
-  %509 = inttoptr i64 %508 to ptr
-  %510 = load <8 x i32>, ptr %509, align 8
-  %511 = add <8 x i32> %504, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %512 = bitcast <8 x i32> %511 to <4 x i64>
-  %513 = bitcast <8 x i32> %511 to <4 x i64>
-  %514 = and <4 x i64> %513, splat (i64 4294967295)
-  %515 = lshr <4 x i64> %512, splat (i64 32)
-  %516 = mul nuw <4 x i64> %514, %515
-  %517 = add <8 x i32> %507, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %518 = bitcast <8 x i32> %517 to <4 x i64>
-  %519 = bitcast <8 x i32> %517 to <4 x i64>
-  %520 = and <4 x i64> %519, splat (i64 4294967295)
-  %521 = lshr <4 x i64> %518, splat (i64 32)
-  %522 = mul nuw <4 x i64> %520, %521
-  %523 = add <8 x i32> %510, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %524 = bitcast <8 x i32> %523 to <4 x i64>
-  %525 = bitcast <8 x i32> %523 to <4 x i64>
-  %526 = and <4 x i64> %525, splat (i64 4294967295)
-  %527 = lshr <4 x i64> %524, splat (i64 32)
-  %528 = mul nuw <4 x i64> %526, %527
-  %529 = add <4 x i64> %522, %516
-  %530 = add <4 x i64> %529, %528
-  %531 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %530)
-  %532 = xor i64 %531, %500
-  %533 = zext i64 %532 to i128
-  %534 = mul nuw i128 %533, 15485907386658061715
-  %535 = lshr i128 %534, 64
-  %536 = xor i128 %535, %534
-  %537 = trunc i128 %536 to i64
-  %538 = add nuw nsw i64 %499, 12
-  %539 = icmp slt i64 %538, %486
-  br i1 %539, label %498, label %540
-540:
-  %541 = phi i64 [ -7046029254386353131, %497 ], [ %537, %498 ]
-  %542 = add nsw i64 %672, %488
-  %543 = inttoptr i64 %542 to ptr
-  %544 = load <8 x i32>, ptr %543, align 8
-  %545 = add i64 %492, %542
-  %546 = inttoptr i64 %545 to ptr
-  %547 = load <8 x i32>, ptr %546, align 8
-  %548 = add i64 %494, %672
-  %549 = inttoptr i64 %548 to ptr
-  %550 = load <8 x i32>, ptr %549, align 8
-  %551 = add <8 x i32> %544, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %552 = bitcast <8 x i32> %551 to <4 x i64>
-  %553 = bitcast <8 x i32> %551 to <4 x i64>
-  %554 = and <4 x i64> %553, splat (i64 4294967295)
-  %555 = lshr <4 x i64> %552, splat (i64 32)
-  %556 = mul nuw <4 x i64> %554, %555
-  %557 = add <8 x i32> %547, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %558 = bitcast <8 x i32> %557 to <4 x i64>
-  %559 = bitcast <8 x i32> %557 to <4 x i64>
-  %560 = and <4 x i64> %559, splat (i64 4294967295)
-  %561 = lshr <4 x i64> %558, splat (i64 32)
-  %562 = mul nuw <4 x i64> %560, %561
-  %563 = add <8 x i32> %550, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %564 = bitcast <8 x i32> %563 to <4 x i64>
-  %565 = bitcast <8 x i32> %563 to <4 x i64>
-  %566 = and <4 x i64> %565, splat (i64 4294967295)
-  %567 = lshr <4 x i64> %564, splat (i64 32)
-  %568 = mul nuw <4 x i64> %566, %567
-  %569 = add <4 x i64> %562, %556
-  %570 = add <4 x i64> %569, %568
-  %571 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %570)
-  %572 = xor i64 %571, %541
-  %573 = zext i64 %572 to i128
-  %574 = mul nuw i128 %573, 15485907386658061715
-  %575 = lshr i128 %574, 64
-  %576 = xor i128 %575, %574
-  %577 = trunc i128 %576 to i64
-  br label %673
-578:
-  br i1 %496, label %579, label %596
-579:
-  %580 = phi i64 [ -7046029254386353131, %578 ], [ %618, %598 ]
-  br i1 %484, label %586, label %581
-581:
-  %582 = add i64 %672, %485
-  %583 = inttoptr i64 %582 to ptr
-  %584 = load i64, ptr %583, align 8
-  %585 = xor i64 %584, %580
-  br label %586
+  %474 = add nsw i64 %464, -4
+  %475 = shl nuw nsw i64 %474, 2
+  %476 = and i64 %475, 9223372036854775800
+  %477 = shl nuw nsw i64 %474, 3
+  br label %627
+478:
+  br i1 %471, label %1907, label %479
+479:
+  %480 = add nsw i64 %464, -1
+  %481 = icmp slt i64 %464, 2
+  %482 = and i64 %480, -9223372036854775807
+  %483 = icmp eq i64 %482, 1
+  %484 = icmp ugt i64 %480, 1
+  %485 = zext i1 %484 to i64
+  %486 = zext i1 %483 to i64
+  %487 = add nuw nsw i64 %486, %485
+  %488 = and i64 %464, 1
+  %489 = icmp eq i64 %488, 0
+  %490 = shl i64 %480, 3
+  %491 = tail call i64 @llvm.usub.sat.i64(i64 %464, i64 12)
+  %492 = icmp sgt i64 %491, 0
+  %493 = shl nsw i64 %491, 3
+  %494 = sub nsw i64 %464, %491
+  %495 = shl i64 %494, 2
+  %496 = and i64 %495, -8
+  %497 = add i64 %496, -16
+  %498 = shl i64 %464, 3
+  %499 = add i64 %498, -32
+  %500 = icmp eq i64 %487, 0
+  %501 = select i1 %481, i1 true, i1 %500
+  br label %672
+502:
+  br i1 %492, label %503, label %545
+503:
+  %504 = phi i64 [ %543, %503 ], [ 0, %502 ]
+  %505 = phi i64 [ %542, %503 ], [ -7046029254386353131, %502 ]
+  %506 = shl nsw i64 %504, 3
+  %507 = add nsw i64 %506, %677
+  %508 = inttoptr i64 %507 to ptr
+  %509 = load <8 x i32>, ptr %508, align 8
+  %510 = add i64 %507, 32
+  %511 = inttoptr i64 %510 to ptr
+  %512 = load <8 x i32>, ptr %511, align 8
+  %513 = add i64 %507, 64
+  %514 = inttoptr i64 %513 to ptr
+  %515 = load <8 x i32>, ptr %514, align 8
+  %516 = add <8 x i32> %509, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %517 = bitcast <8 x i32> %516 to <4 x i64>
+  %518 = bitcast <8 x i32> %516 to <4 x i64>
+  %519 = and <4 x i64> %518, splat (i64 4294967295)
+  %520 = lshr <4 x i64> %517, splat (i64 32)
+  %521 = mul nuw <4 x i64> %519, %520
+  %522 = add <8 x i32> %512, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %523 = bitcast <8 x i32> %522 to <4 x i64>
+  %524 = bitcast <8 x i32> %522 to <4 x i64>
+  %525 = and <4 x i64> %524, splat (i64 4294967295)
+  %526 = lshr <4 x i64> %523, splat (i64 32)
+  %527 = mul nuw <4 x i64> %525, %526
+  %528 = add <8 x i32> %515, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %529 = bitcast <8 x i32> %528 to <4 x i64>
+  %530 = bitcast <8 x i32> %528 to <4 x i64>
+  %531 = and <4 x i64> %530, splat (i64 4294967295)
+  %532 = lshr <4 x i64> %529, splat (i64 32)
+  %533 = mul nuw <4 x i64> %531, %532
+  %534 = add <4 x i64> %527, %521
+  %535 = add <4 x i64> %534, %533
+  %536 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %535)
+  %537 = xor i64 %536, %505
+  %538 = zext i64 %537 to i128
+  %539 = mul nuw i128 %538, 15485907386658061715
+  %540 = lshr i128 %539, 64
+  %541 = xor i128 %540, %539
+  %542 = trunc i128 %541 to i64
+  %543 = add nuw nsw i64 %504, 12
+  %544 = icmp slt i64 %543, %491
+  br i1 %544, label %503, label %545
+545:
+  %546 = phi i64 [ -7046029254386353131, %502 ], [ %542, %503 ]
+  %547 = add nsw i64 %677, %493
+  %548 = inttoptr i64 %547 to ptr
+  %549 = load <8 x i32>, ptr %548, align 8
+  %550 = add i64 %497, %547
+  %551 = inttoptr i64 %550 to ptr
+  %552 = load <8 x i32>, ptr %551, align 8
+  %553 = add i64 %499, %677
+  %554 = inttoptr i64 %553 to ptr
+  %555 = load <8 x i32>, ptr %554, align 8
+  %556 = add <8 x i32> %549, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %557 = bitcast <8 x i32> %556 to <4 x i64>
+  %558 = bitcast <8 x i32> %556 to <4 x i64>
+  %559 = and <4 x i64> %558, splat (i64 4294967295)
+  %560 = lshr <4 x i64> %557, splat (i64 32)
+  %561 = mul nuw <4 x i64> %559, %560
+  %562 = add <8 x i32> %552, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %563 = bitcast <8 x i32> %562 to <4 x i64>
+  %564 = bitcast <8 x i32> %562 to <4 x i64>
+  %565 = and <4 x i64> %564, splat (i64 4294967295)
+  %566 = lshr <4 x i64> %563, splat (i64 32)
+  %567 = mul nuw <4 x i64> %565, %566
+  %568 = add <8 x i32> %555, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %569 = bitcast <8 x i32> %568 to <4 x i64>
+  %570 = bitcast <8 x i32> %568 to <4 x i64>
+  %571 = and <4 x i64> %570, splat (i64 4294967295)
+  %572 = lshr <4 x i64> %569, splat (i64 32)
+  %573 = mul nuw <4 x i64> %571, %572
+  %574 = add <4 x i64> %567, %561
+  %575 = add <4 x i64> %574, %573
+  %576 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %575)
+  %577 = xor i64 %576, %546
+  %578 = zext i64 %577 to i128
+  %579 = mul nuw i128 %578, 15485907386658061715
+  %580 = lshr i128 %579, 64
+  %581 = xor i128 %580, %579
+  %582 = trunc i128 %581 to i64
+  br label %678
+583:
+  br i1 %501, label %584, label %601
+584:
+  %585 = phi i64 [ -7046029254386353131, %583 ], [ %623, %603 ]
+  br i1 %489, label %591, label %586
 586:
-  %587 = phi i64 [ %585, %581 ], [ %580, %579 ]
-  %588 = lshr i64 %587, 32
-  %589 = xor i64 %588, %587
-  %590 = mul i64 %589, -2960836687051489901
-  %591 = lshr i64 %590, 32
-  %592 = xor i64 %591, %590
-  %593 = mul i64 %592, -2960836687051489901
-  %594 = lshr i64 %593, 32
-  %595 = xor i64 %594, %593
-  br label %673
-596:
-  %597 = add i64 %672, 8
-  br label %598
-598:
-  %599 = phi i64 [ -7046029254386353131, %596 ], [ %618, %598 ]
-  %600 = phi i64 [ 0, %596 ], [ %603, %598 ]
-  %601 = phi i64 [ %482, %596 ], [ %602, %598 ]
-  %602 = add nsw i64 %601, -1
-  %603 = add nuw nsw i64 %600, 2
-  %604 = shl i64 %600, 3
-  %605 = add i64 %604, %672
-  %606 = inttoptr i64 %605 to ptr
-  %607 = load i64, ptr %606, align 8
-  %608 = xor i64 %607, -2960836687051489901
-  %609 = add i64 %597, %604
-  %610 = inttoptr i64 %609 to ptr
-  %611 = load i64, ptr %610, align 8
-  %612 = xor i64 %611, %599
-  %613 = zext i64 %608 to i128
-  %614 = zext i64 %612 to i128
-  %615 = mul nuw i128 %614, %613
-  %616 = lshr i128 %615, 64
-  %617 = xor i128 %616, %615
-  %618 = trunc i128 %617 to i64
-  %619 = icmp sgt i64 %601, 1
-  br i1 %619, label %598, label %579
-620:
-  %621 = sub nsw i64 64, %462
-  br label %679
-622:
-  %623 = phi i64 [ 0, %468 ], [ %624, %622 ]
-  %624 = add nuw nsw i64 %623, 1
-  %625 = shl i64 %623, 3
-  %626 = mul nsw i64 %625, %458
-  %627 = add nsw i64 %626, %37
-  %628 = inttoptr i64 %627 to ptr
-  %629 = load <8 x i32>, ptr %628, align 8
-  %630 = add i64 %627, %471
-  %631 = inttoptr i64 %630 to ptr
-  %632 = load <8 x i32>, ptr %631, align 8
-  %633 = add i64 %627, %472
-  %634 = inttoptr i64 %633 to ptr
-  %635 = load <8 x i32>, ptr %634, align 8
-  %636 = add <8 x i32> %629, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %637 = bitcast <8 x i32> %636 to <4 x i64>
-  %638 = bitcast <8 x i32> %636 to <4 x i64>
-  %639 = and <4 x i64> %638, splat (i64 4294967295)
-  %640 = lshr <4 x i64> %637, splat (i64 32)
-  %641 = mul nuw <4 x i64> %639, %640
-  %642 = add <8 x i32> %632, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %643 = bitcast <8 x i32> %642 to <4 x i64>
-  %644 = bitcast <8 x i32> %642 to <4 x i64>
-  %645 = and <4 x i64> %644, splat (i64 4294967295)
-  %646 = lshr <4 x i64> %643, splat (i64 32)
-  %647 = mul nuw <4 x i64> %645, %646
-  %648 = add <8 x i32> %635, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %649 = bitcast <8 x i32> %648 to <4 x i64>
-  %650 = bitcast <8 x i32> %648 to <4 x i64>
-  %651 = and <4 x i64> %650, splat (i64 4294967295)
-  %652 = lshr <4 x i64> %649, splat (i64 32)
-  %653 = mul nuw <4 x i64> %651, %652
-  %654 = add <4 x i64> %647, %641
-  %655 = add <4 x i64> %654, %653
-  %656 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %655)
-  %657 = xor i64 %656, -7046029254386353131
-  %658 = zext i64 %657 to i128
-  %659 = mul nuw i128 %658, 15485907386658061715
-  %660 = lshr i128 %659, 64
-  %661 = xor i128 %660, %659
-  %662 = trunc i128 %661 to i64
-  %663 = or i64 %662, 4294967296
-  %664 = add i64 %625, %460
-  %665 = inttoptr i64 %664 to ptr
-  store i64 %663, ptr %665, align 8
-  %666 = icmp eq i64 %624, %454
-  br i1 %666, label %620, label %622
-667:
-  %668 = phi i64 [ 0, %474 ], [ %669, %673 ]
-  %669 = add nuw nsw i64 %668, 1
-  %670 = shl i64 %668, 3
-  %671 = mul nsw i64 %670, %458
-  %672 = add nsw i64 %671, %37
-  br i1 %463, label %497, label %578
-673:
-  %674 = phi i64 [ %577, %540 ], [ %595, %586 ]
-  %675 = or i64 %674, 4294967296
-  %676 = add i64 %670, %460
-  %677 = inttoptr i64 %676 to ptr
-  store i64 %675, ptr %677, align 8
-  %678 = icmp eq i64 %669, %454
-  br i1 %678, label %620, label %667
-679:
-  %680 = phi i64 [ 0, %620 ], [ %681, %679 ]
-  %681 = add nuw nsw i64 %680, 1
-  %682 = shl i64 %680, 3
-  %683 = add i64 %682, %460
-  %684 = inttoptr i64 %683 to ptr
-  %685 = load i64, ptr %684, align 8
-  %686 = lshr i64 %685, %621
-  %687 = shl nsw i64 %686, 6
-  %688 = add nsw i64 %687, %461
+  %587 = add i64 %677, %490
+  %588 = inttoptr i64 %587 to ptr
+  %589 = load i64, ptr %588, align 8
+  %590 = xor i64 %589, %585
+  br label %591
+591:
+  %592 = phi i64 [ %590, %586 ], [ %585, %584 ]
+  %593 = lshr i64 %592, 32
+  %594 = xor i64 %593, %592
+  %595 = mul i64 %594, -2960836687051489901
+  %596 = lshr i64 %595, 32
+  %597 = xor i64 %596, %595
+  %598 = mul i64 %597, -2960836687051489901
+  %599 = lshr i64 %598, 32
+  %600 = xor i64 %599, %598
+  br label %678
+601:
+  %602 = add i64 %677, 8
+  br label %603
+603:
+  %604 = phi i64 [ -7046029254386353131, %601 ], [ %623, %603 ]
+  %605 = phi i64 [ 0, %601 ], [ %608, %603 ]
+  %606 = phi i64 [ %487, %601 ], [ %607, %603 ]
+  %607 = add nsw i64 %606, -1
+  %608 = add nuw nsw i64 %605, 2
+  %609 = shl i64 %605, 3
+  %610 = add i64 %609, %677
+  %611 = inttoptr i64 %610 to ptr
+  %612 = load i64, ptr %611, align 8
+  %613 = xor i64 %612, -2960836687051489901
+  %614 = add i64 %602, %609
+  %615 = inttoptr i64 %614 to ptr
+  %616 = load i64, ptr %615, align 8
+  %617 = xor i64 %616, %604
+  %618 = zext i64 %613 to i128
+  %619 = zext i64 %617 to i128
+  %620 = mul nuw i128 %619, %618
+  %621 = lshr i128 %620, 64
+  %622 = xor i128 %621, %620
+  %623 = trunc i128 %622 to i64
+  %624 = icmp sgt i64 %606, 1
+  br i1 %624, label %603, label %584
+625:
+  %626 = sub nsw i64 64, %467
+  br label %684
+627:
+  %628 = phi i64 [ 0, %473 ], [ %629, %627 ]
+  %629 = add nuw nsw i64 %628, 1
+  %630 = shl i64 %628, 3
+  %631 = mul nsw i64 %630, %463
+  %632 = add nsw i64 %631, %37
+  %633 = inttoptr i64 %632 to ptr
+  %634 = load <8 x i32>, ptr %633, align 8
+  %635 = add i64 %632, %476
+  %636 = inttoptr i64 %635 to ptr
+  %637 = load <8 x i32>, ptr %636, align 8
+  %638 = add i64 %632, %477
+  %639 = inttoptr i64 %638 to ptr
+  %640 = load <8 x i32>, ptr %639, align 8
+  %641 = add <8 x i32> %634, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %642 = bitcast <8 x i32> %641 to <4 x i64>
+  %643 = bitcast <8 x i32> %641 to <4 x i64>
+  %644 = and <4 x i64> %643, splat (i64 4294967295)
+  %645 = lshr <4 x i64> %642, splat (i64 32)
+  %646 = mul nuw <4 x i64> %644, %645
+  %647 = add <8 x i32> %637, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %648 = bitcast <8 x i32> %647 to <4 x i64>
+  %649 = bitcast <8 x i32> %647 to <4 x i64>
+  %650 = and <4 x i64> %649, splat (i64 4294967295)
+  %651 = lshr <4 x i64> %648, splat (i64 32)
+  %652 = mul nuw <4 x i64> %650, %651
+  %653 = add <8 x i32> %640, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %654 = bitcast <8 x i32> %653 to <4 x i64>
+  %655 = bitcast <8 x i32> %653 to <4 x i64>
+  %656 = and <4 x i64> %655, splat (i64 4294967295)
+  %657 = lshr <4 x i64> %654, splat (i64 32)
+  %658 = mul nuw <4 x i64> %656, %657
+  %659 = add <4 x i64> %652, %646
+  %660 = add <4 x i64> %659, %658
+  %661 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %660)
+  %662 = xor i64 %661, -7046029254386353131
+  %663 = zext i64 %662 to i128
+  %664 = mul nuw i128 %663, 15485907386658061715
+  %665 = lshr i128 %664, 64
+  %666 = xor i128 %665, %664
+  %667 = trunc i128 %666 to i64
+  %668 = or i64 %667, 4294967296
+  %669 = add i64 %630, %465
+  %670 = inttoptr i64 %669 to ptr
+  store i64 %668, ptr %670, align 8
+  %671 = icmp eq i64 %629, %459
+  br i1 %671, label %625, label %627
+672:
+  %673 = phi i64 [ 0, %479 ], [ %674, %678 ]
+  %674 = add nuw nsw i64 %673, 1
+  %675 = shl i64 %673, 3
+  %676 = mul nsw i64 %675, %463
+  %677 = add nsw i64 %676, %37
+  br i1 %468, label %502, label %583
+678:
+  %679 = phi i64 [ %582, %545 ], [ %600, %591 ]
+  %680 = or i64 %679, 4294967296
+  %681 = add i64 %675, %465
+  %682 = inttoptr i64 %681 to ptr
+  store i64 %680, ptr %682, align 8
+  %683 = icmp eq i64 %674, %459
+  br i1 %683, label %625, label %672
+684:
+  %685 = phi i64 [ 0, %625 ], [ %686, %684 ]
+  %686 = add nuw nsw i64 %685, 1
+  %687 = shl i64 %685, 3
+  %688 = add i64 %687, %465
   %689 = inttoptr i64 %688 to ptr
-  tail call void @llvm.prefetch.p0(ptr %689, i32 0, i32 3, i32 1)
-  %690 = icmp eq i64 %681, %454
-  br i1 %690, label %1902, label %679
-691:
-  %692 = load i64, ptr %70, align 8
-  %693 = icmp eq i64 %16, %692
-  br i1 %693, label %698, label %694
-694:
-  %695 = load i64, ptr %66, align 8
-  %696 = icmp eq i64 %695, 0
-  %697 = select i1 %696, i64 %456, i64 %85
-  br label %698
-698:
-  %699 = phi i64 [ %85, %691 ], [ %697, %694 ]
-  %700 = load i64, ptr %0, align 8
-  %701 = load i64, ptr %71, align 8
-  %702 = load i64, ptr %72, align 8
-  %703 = load i64, ptr %73, align 8
-  %704 = load i64, ptr %68, align 8
-  switch i64 %700, label %1396 [
-    i64 1, label %705
-    i64 2, label %832
-    i64 3, label %999
-    i64 4, label %1192
+  %690 = load i64, ptr %689, align 8
+  %691 = lshr i64 %690, %626
+  %692 = shl nsw i64 %691, 6
+  %693 = add nsw i64 %692, %466
+  %694 = inttoptr i64 %693 to ptr
+  tail call void @llvm.prefetch.p0(ptr %694, i32 0, i32 3, i32 1)
+  %695 = icmp eq i64 %686, %459
+  br i1 %695, label %1907, label %684
+696:
+  %697 = load i64, ptr %70, align 8
+  %698 = icmp eq i64 %16, %697
+  br i1 %698, label %703, label %699
+699:
+  %700 = load i64, ptr %66, align 8
+  %701 = icmp eq i64 %700, 0
+  %702 = select i1 %701, i64 %461, i64 %85
+  br label %703
+703:
+  %704 = phi i64 [ %85, %696 ], [ %702, %699 ]
+  %705 = load i64, ptr %0, align 8
+  %706 = load i64, ptr %71, align 8
+  %707 = load i64, ptr %72, align 8
+  %708 = load i64, ptr %73, align 8
+  %709 = load i64, ptr %68, align 8
+  switch i64 %705, label %1401 [
+    i64 1, label %710
+    i64 2, label %837
+    i64 3, label %1004
+    i64 4, label %1197
   ]
-705:
-  %706 = load i64, ptr %53, align 8
-  %707 = load i64, ptr %74, align 8
-  %708 = load i64, ptr %13, align 8
-  %709 = icmp eq i64 %708, 1
-  br i1 %709, label %710, label %713
 710:
-  %711 = load i64, ptr %75, align 8
-  %712 = sub nsw i64 64, %711
-  br label %713
-713:
-  %714 = phi i64 [ %712, %710 ], [ 63, %705 ]
-  %715 = sub i64 %456, %699
-  %716 = icmp slt i64 %715, 1
-  br i1 %716, label %717, label %764
-717:
-  %718 = icmp sgt i64 %454, 0
-  br i1 %718, label %780, label %1902
-719:
-  %720 = icmp eq i64 %830, 0
-  br i1 %720, label %761, label %721
-721:
-  %722 = phi i64 [ %759, %721 ], [ %803, %719 ]
-  %723 = phi i64 [ %727, %721 ], [ %830, %719 ]
-  %724 = tail call i64 @llvm.cttz.i64(i64 %723, i1 true)
-  %725 = add nsw i64 %724, %805
-  %726 = add nsw i64 %723, -1
-  %727 = and i64 %726, %723
-  %728 = shl nsw i64 %725, 3
-  %729 = add nsw i64 %728, %37
-  %730 = inttoptr i64 %729 to ptr
-  %731 = load i64, ptr %730, align 8
-  %732 = xor i64 %731, -7046029254386353131
-  %733 = lshr i64 %732, 32
-  %734 = xor i64 %733, %732
-  %735 = mul i64 %734, -2960836687051489901
-  %736 = lshr i64 %735, 32
-  %737 = xor i64 %736, %735
-  %738 = mul i64 %737, -2960836687051489901
-  %739 = lshr i64 %738, 32
-  %740 = xor i64 %739, %738
-  %741 = or i64 %740, 4294967296
-  %742 = shl i64 %722, 3
-  %743 = add i64 %742, %701
-  %744 = inttoptr i64 %743 to ptr
-  store i64 %741, ptr %744, align 8
-  %745 = lshr i64 %741, %714
-  %746 = shl nsw i64 %745, 6
-  %747 = add nsw i64 %746, %707
-  %748 = inttoptr i64 %747 to ptr
-  tail call void @llvm.prefetch.p0(ptr %748, i32 0, i32 3, i32 1)
-  %749 = add nsw i64 %742, %37
-  %750 = load i64, ptr %730, align 8
-  %751 = inttoptr i64 %749 to ptr
-  store i64 %750, ptr %751, align 8
-  %752 = shl i64 %725, 2
-  %753 = add i64 %752, %40
-  %754 = inttoptr i64 %753 to ptr
-  %755 = load i32, ptr %754, align 4
-  %756 = shl i64 %722, 2
-  %757 = add i64 %756, %40
-  %758 = inttoptr i64 %757 to ptr
-  store i32 %755, ptr %758, align 4
-  %759 = add nsw i64 %722, 1
-  %760 = icmp eq i64 %727, 0
-  br i1 %760, label %761, label %721
-761:
-  %762 = phi i64 [ %803, %719 ], [ %803, %802 ], [ %759, %721 ]
-  %763 = icmp samesign ugt i64 %804, 1
-  br i1 %763, label %802, label %1902
-764:
-  %765 = phi i64 [ %767, %764 ], [ %715, %713 ]
-  %766 = phi i64 [ %768, %764 ], [ %699, %713 ]
-  %767 = add nsw i64 %765, -1
-  %768 = add i64 %766, 1
-  %769 = shl nsw i64 %766, 3
-  %770 = add nsw i64 %769, %706
-  %771 = inttoptr i64 %770 to ptr
-  %772 = load i64, ptr %771, align 8
-  %773 = mul i64 %772, -2960836687051489901
-  %774 = lshr i64 %773, 49
-  %775 = and i64 %774, %704
-  %776 = shl nuw nsw i64 %775, 3
-  %777 = add nsw i64 %776, %703
-  %778 = inttoptr i64 %777 to ptr
-  store i64 %772, ptr %778, align 8
-  %779 = icmp samesign ugt i64 %765, 1
-  br i1 %779, label %764, label %717
-780:
-  %781 = phi i64 [ %782, %780 ], [ 0, %717 ]
-  %782 = add nuw nsw i64 %781, 1
-  %783 = shl i64 %781, 3
-  %784 = add nsw i64 %783, %37
-  %785 = inttoptr i64 %784 to ptr
-  %786 = load i64, ptr %785, align 8
-  %787 = mul i64 %786, -2960836687051489901
-  %788 = lshr i64 %787, 49
-  %789 = and i64 %788, %704
-  %790 = shl nuw nsw i64 %789, 3
-  %791 = add nsw i64 %790, %703
-  %792 = add i64 %783, %702
-  %793 = inttoptr i64 %792 to ptr
-  store i64 %791, ptr %793, align 8
-  %794 = icmp eq i64 %454, %782
-  br i1 %794, label %795, label %780
-795:
-  %796 = urem i64 %454, 60
-  %797 = icmp ne i64 %796, 0
-  %798 = udiv i64 %454, 60
-  %799 = zext i1 %797 to i64
-  %800 = add nuw nsw i64 %798, %799
-  %801 = icmp eq i64 %800, 0
-  br i1 %801, label %1902, label %802
-802:
-  %803 = phi i64 [ %762, %761 ], [ 0, %795 ]
-  %804 = phi i64 [ %806, %761 ], [ %800, %795 ]
-  %805 = phi i64 [ %807, %761 ], [ 0, %795 ]
-  %806 = add nsw i64 %804, -1
-  %807 = add i64 %805, 60
-  %808 = tail call i64 @llvm.smin.i64(i64 %807, i64 %454)
-  %809 = sub i64 %808, %805
-  %810 = icmp slt i64 %809, 1
-  br i1 %810, label %761, label %811
-811:
-  %812 = phi i64 [ %830, %811 ], [ 0, %802 ]
-  %813 = phi i64 [ %815, %811 ], [ %809, %802 ]
-  %814 = phi i64 [ %816, %811 ], [ %805, %802 ]
-  %815 = add nsw i64 %813, -1
-  %816 = add i64 %814, 1
-  %817 = shl i64 %814, 3
-  %818 = add i64 %817, %702
-  %819 = inttoptr i64 %818 to ptr
-  %820 = load i64, ptr %819, align 8
-  %821 = add nsw i64 %817, %37
-  %822 = inttoptr i64 %821 to ptr
-  %823 = load i64, ptr %822, align 8
-  %824 = inttoptr i64 %820 to ptr
+  %711 = load i64, ptr %53, align 8
+  %712 = load i64, ptr %74, align 8
+  %713 = load i64, ptr %13, align 8
+  %714 = icmp eq i64 %713, 1
+  br i1 %714, label %715, label %718
+715:
+  %716 = load i64, ptr %75, align 8
+  %717 = sub nsw i64 64, %716
+  br label %718
+718:
+  %719 = phi i64 [ %717, %715 ], [ 63, %710 ]
+  %720 = sub i64 %461, %704
+  %721 = icmp slt i64 %720, 1
+  br i1 %721, label %722, label %769
+722:
+  %723 = icmp sgt i64 %459, 0
+  br i1 %723, label %785, label %1907
+724:
+  %725 = icmp eq i64 %835, 0
+  br i1 %725, label %766, label %726
+726:
+  %727 = phi i64 [ %764, %726 ], [ %808, %724 ]
+  %728 = phi i64 [ %732, %726 ], [ %835, %724 ]
+  %729 = tail call i64 @llvm.cttz.i64(i64 %728, i1 true)
+  %730 = add nsw i64 %729, %810
+  %731 = add nsw i64 %728, -1
+  %732 = and i64 %731, %728
+  %733 = shl nsw i64 %730, 3
+  %734 = add nsw i64 %733, %37
+  %735 = inttoptr i64 %734 to ptr
+  %736 = load i64, ptr %735, align 8
+  %737 = xor i64 %736, -7046029254386353131
+  %738 = lshr i64 %737, 32
+  %739 = xor i64 %738, %737
+  %740 = mul i64 %739, -2960836687051489901
+  %741 = lshr i64 %740, 32
+  %742 = xor i64 %741, %740
+  %743 = mul i64 %742, -2960836687051489901
+  %744 = lshr i64 %743, 32
+  %745 = xor i64 %744, %743
+  %746 = or i64 %745, 4294967296
+  %747 = shl i64 %727, 3
+  %748 = add i64 %747, %706
+  %749 = inttoptr i64 %748 to ptr
+  store i64 %746, ptr %749, align 8
+  %750 = lshr i64 %746, %719
+  %751 = shl nsw i64 %750, 6
+  %752 = add nsw i64 %751, %712
+  %753 = inttoptr i64 %752 to ptr
+  tail call void @llvm.prefetch.p0(ptr %753, i32 0, i32 3, i32 1)
+  %754 = add nsw i64 %747, %37
+  %755 = load i64, ptr %735, align 8
+  %756 = inttoptr i64 %754 to ptr
+  store i64 %755, ptr %756, align 8
+  %757 = shl i64 %730, 2
+  %758 = add i64 %757, %40
+  %759 = inttoptr i64 %758 to ptr
+  %760 = load i32, ptr %759, align 4
+  %761 = shl i64 %727, 2
+  %762 = add i64 %761, %40
+  %763 = inttoptr i64 %762 to ptr
+  store i32 %760, ptr %763, align 4
+  %764 = add nsw i64 %727, 1
+  %765 = icmp eq i64 %732, 0
+  br i1 %765, label %766, label %726
+766:
+  %767 = phi i64 [ %808, %724 ], [ %808, %807 ], [ %764, %726 ]
+  %768 = icmp samesign ugt i64 %809, 1
+  br i1 %768, label %807, label %1907
+769:
+  %770 = phi i64 [ %772, %769 ], [ %720, %718 ]
+  %771 = phi i64 [ %773, %769 ], [ %704, %718 ]
+  %772 = add nsw i64 %770, -1
+  %773 = add i64 %771, 1
+  %774 = shl nsw i64 %771, 3
+  %775 = add nsw i64 %774, %711
+  %776 = inttoptr i64 %775 to ptr
+  %777 = load i64, ptr %776, align 8
+  %778 = mul i64 %777, -2960836687051489901
+  %779 = lshr i64 %778, 49
+  %780 = and i64 %779, %709
+  %781 = shl nuw nsw i64 %780, 3
+  %782 = add nsw i64 %781, %708
+  %783 = inttoptr i64 %782 to ptr
+  store i64 %777, ptr %783, align 8
+  %784 = icmp samesign ugt i64 %770, 1
+  br i1 %784, label %769, label %722
+785:
+  %786 = phi i64 [ %787, %785 ], [ 0, %722 ]
+  %787 = add nuw nsw i64 %786, 1
+  %788 = shl i64 %786, 3
+  %789 = add nsw i64 %788, %37
+  %790 = inttoptr i64 %789 to ptr
+  %791 = load i64, ptr %790, align 8
+  %792 = mul i64 %791, -2960836687051489901
+  %793 = lshr i64 %792, 49
+  %794 = and i64 %793, %709
+  %795 = shl nuw nsw i64 %794, 3
+  %796 = add nsw i64 %795, %708
+  %797 = add i64 %788, %707
+  %798 = inttoptr i64 %797 to ptr
+  store i64 %796, ptr %798, align 8
+  %799 = icmp eq i64 %459, %787
+  br i1 %799, label %800, label %785
+800:
+  %801 = urem i64 %459, 60
+  %802 = icmp ne i64 %801, 0
+  %803 = udiv i64 %459, 60
+  %804 = zext i1 %802 to i64
+  %805 = add nuw nsw i64 %803, %804
+  %806 = icmp eq i64 %805, 0
+  br i1 %806, label %1907, label %807
+807:
+  %808 = phi i64 [ %767, %766 ], [ 0, %800 ]
+  %809 = phi i64 [ %811, %766 ], [ %805, %800 ]
+  %810 = phi i64 [ %812, %766 ], [ 0, %800 ]
+  %811 = add nsw i64 %809, -1
+  %812 = add i64 %810, 60
+  %813 = tail call i64 @llvm.smin.i64(i64 %812, i64 %459)
+  %814 = sub i64 %813, %810
+  %815 = icmp slt i64 %814, 1
+  br i1 %815, label %766, label %816
+816:
+  %817 = phi i64 [ %835, %816 ], [ 0, %807 ]
+  %818 = phi i64 [ %820, %816 ], [ %814, %807 ]
+  %819 = phi i64 [ %821, %816 ], [ %810, %807 ]
+  %820 = add nsw i64 %818, -1
+  %821 = add i64 %819, 1
+  %822 = shl i64 %819, 3
+  %823 = add i64 %822, %707
+  %824 = inttoptr i64 %823 to ptr
   %825 = load i64, ptr %824, align 8
-  %826 = icmp ne i64 %823, %825
-  %827 = zext i1 %826 to i64
-  store i64 %823, ptr %824, align 8
-  %828 = sub nsw i64 %814, %805
-  %829 = shl nuw i64 %827, %828
-  %830 = or i64 %829, %812
-  %831 = icmp samesign ugt i64 %813, 1
-  br i1 %831, label %811, label %719
-832:
-  %833 = load i64, ptr %53, align 8
-  %834 = load i64, ptr %74, align 8
-  %835 = load i64, ptr %13, align 8
-  %836 = icmp eq i64 %835, 1
-  br i1 %836, label %837, label %840
+  %826 = add nsw i64 %822, %37
+  %827 = inttoptr i64 %826 to ptr
+  %828 = load i64, ptr %827, align 8
+  %829 = inttoptr i64 %825 to ptr
+  %830 = load i64, ptr %829, align 8
+  %831 = icmp ne i64 %828, %830
+  %832 = zext i1 %831 to i64
+  store i64 %828, ptr %829, align 8
+  %833 = sub nsw i64 %819, %810
+  %834 = shl nuw i64 %832, %833
+  %835 = or i64 %834, %817
+  %836 = icmp samesign ugt i64 %818, 1
+  br i1 %836, label %816, label %724
 837:
-  %838 = load i64, ptr %75, align 8
-  %839 = sub nsw i64 64, %838
-  br label %840
-840:
-  %841 = phi i64 [ %839, %837 ], [ 63, %832 ]
-  %842 = sub i64 %456, %699
-  %843 = icmp slt i64 %842, 1
-  br i1 %843, label %844, label %902
-844:
-  %845 = icmp sgt i64 %454, 0
-  br i1 %845, label %931, label %1902
-846:
-  %847 = icmp eq i64 %997, 0
-  br i1 %847, label %899, label %848
-848:
-  %849 = phi i64 [ %897, %848 ], [ %967, %846 ]
-  %850 = phi i64 [ %869, %848 ], [ %997, %846 ]
-  %851 = tail call i64 @llvm.cttz.i64(i64 %850, i1 true)
-  %852 = add nsw i64 %851, %969
-  %853 = shl nsw i64 %852, 4
-  %854 = add nsw i64 %853, %37
-  %855 = add i64 %854, 8
-  %856 = inttoptr i64 %854 to ptr
-  %857 = load i64, ptr %856, align 8
-  %858 = xor i64 %857, -2960836687051489901
-  %859 = inttoptr i64 %855 to ptr
-  %860 = load i64, ptr %859, align 8
-  %861 = xor i64 %860, -7046029254386353131
-  %862 = zext i64 %858 to i128
-  %863 = zext i64 %861 to i128
-  %864 = mul nuw i128 %863, %862
-  %865 = lshr i128 %864, 64
-  %866 = xor i128 %865, %864
-  %867 = trunc i128 %866 to i64
-  %868 = add nsw i64 %850, -1
-  %869 = and i64 %868, %850
-  %870 = lshr i64 %867, 32
-  %871 = xor i64 %870, %867
-  %872 = mul i64 %871, -2960836687051489901
-  %873 = lshr i64 %872, 32
-  %874 = xor i64 %873, %872
-  %875 = mul i64 %874, -2960836687051489901
-  %876 = lshr i64 %875, 32
-  %877 = xor i64 %876, %875
-  %878 = or i64 %877, 4294967296
-  %879 = shl i64 %849, 3
-  %880 = add i64 %879, %701
-  %881 = inttoptr i64 %880 to ptr
-  store i64 %878, ptr %881, align 8
-  %882 = lshr i64 %878, %841
-  %883 = shl nsw i64 %882, 6
-  %884 = add nsw i64 %883, %834
-  %885 = inttoptr i64 %884 to ptr
-  tail call void @llvm.prefetch.p0(ptr %885, i32 0, i32 3, i32 1)
-  %886 = shl nsw i64 %849, 4
-  %887 = add nsw i64 %886, %37
-  %888 = inttoptr i64 %887 to ptr
-  %889 = load <2 x i64>, ptr %856, align 8
-  store <2 x i64> %889, ptr %888, align 8
-  %890 = shl i64 %852, 2
-  %891 = add i64 %890, %40
-  %892 = inttoptr i64 %891 to ptr
-  %893 = load i32, ptr %892, align 4
-  %894 = shl i64 %849, 2
-  %895 = add i64 %894, %40
-  %896 = inttoptr i64 %895 to ptr
-  store i32 %893, ptr %896, align 4
-  %897 = add nsw i64 %849, 1
-  %898 = icmp eq i64 %869, 0
-  br i1 %898, label %899, label %848
-899:
-  %900 = phi i64 [ %967, %846 ], [ %967, %966 ], [ %897, %848 ]
-  %901 = icmp samesign ugt i64 %968, 1
-  br i1 %901, label %966, label %1902
-902:
-  %903 = phi i64 [ %921, %902 ], [ %842, %840 ]
-  %904 = phi i64 [ %922, %902 ], [ %699, %840 ]
-  %905 = shl nsw i64 %904, 4
-  %906 = add nsw i64 %905, %833
-  %907 = add i64 %906, 8
-  %908 = inttoptr i64 %906 to ptr
-  %909 = load i64, ptr %908, align 8
-  %910 = xor i64 %909, -2960836687051489901
-  %911 = inttoptr i64 %907 to ptr
-  %912 = load i64, ptr %911, align 8
-  %913 = xor i64 %912, -7046029254386353131
-  %914 = zext i64 %910 to i128
-  %915 = zext i64 %913 to i128
-  %916 = mul nuw i128 %915, %914
-  %917 = lshr i128 %916, 64
-  %918 = xor i128 %917, %916
-  %919 = trunc i128 %918 to i64
-  %920 = xor i64 %919, -7046029254386353131
-  %921 = add nsw i64 %903, -1
-  %922 = add i64 %904, 1
-  %923 = mul i64 %920, -2960836687051489901
-  %924 = lshr i64 %923, 49
-  %925 = and i64 %924, %704
-  %926 = shl nuw nsw i64 %925, 4
-  %927 = add nsw i64 %926, %703
-  %928 = inttoptr i64 %927 to ptr
-  %929 = load <2 x i64>, ptr %908, align 8
-  store <2 x i64> %929, ptr %928, align 8
-  %930 = icmp samesign ugt i64 %903, 1
-  br i1 %930, label %902, label %844
-931:
-  %932 = phi i64 [ %949, %931 ], [ 0, %844 ]
-  %933 = shl nsw i64 %932, 4
-  %934 = add nsw i64 %933, %37
-  %935 = add i64 %934, 8
-  %936 = inttoptr i64 %934 to ptr
-  %937 = load i64, ptr %936, align 8
-  %938 = xor i64 %937, -2960836687051489901
-  %939 = inttoptr i64 %935 to ptr
-  %940 = load i64, ptr %939, align 8
-  %941 = xor i64 %940, -7046029254386353131
-  %942 = zext i64 %938 to i128
-  %943 = zext i64 %941 to i128
-  %944 = mul nuw i128 %943, %942
-  %945 = lshr i128 %944, 64
-  %946 = xor i128 %945, %944
-  %947 = trunc i128 %946 to i64
-  %948 = xor i64 %947, -7046029254386353131
-  %949 = add nuw nsw i64 %932, 1
-  %950 = mul i64 %948, -2960836687051489901
-  %951 = lshr i64 %950, 49
-  %952 = and i64 %951, %704
-  %953 = shl nuw nsw i64 %952, 4
-  %954 = add nsw i64 %953, %703
-  %955 = shl i64 %932, 3
-  %956 = add i64 %955, %702
-  %957 = inttoptr i64 %956 to ptr
-  store i64 %954, ptr %957, align 8
-  %958 = icmp eq i64 %454, %949
-  br i1 %958, label %959, label %931
-959:
-  %960 = urem i64 %454, 60
-  %961 = icmp ne i64 %960, 0
-  %962 = udiv i64 %454, 60
-  %963 = zext i1 %961 to i64
-  %964 = add nuw nsw i64 %962, %963
-  %965 = icmp eq i64 %964, 0
-  br i1 %965, label %1902, label %966
-966:
-  %967 = phi i64 [ %900, %899 ], [ 0, %959 ]
-  %968 = phi i64 [ %970, %899 ], [ %964, %959 ]
-  %969 = phi i64 [ %971, %899 ], [ 0, %959 ]
-  %970 = add nsw i64 %968, -1
-  %971 = add i64 %969, 60
-  %972 = tail call i64 @llvm.smin.i64(i64 %971, i64 %454)
-  %973 = sub i64 %972, %969
-  %974 = icmp slt i64 %973, 1
-  br i1 %974, label %899, label %975
-975:
-  %976 = phi i64 [ %997, %975 ], [ 0, %966 ]
-  %977 = phi i64 [ %979, %975 ], [ %973, %966 ]
-  %978 = phi i64 [ %980, %975 ], [ %969, %966 ]
-  %979 = add nsw i64 %977, -1
-  %980 = add i64 %978, 1
-  %981 = shl i64 %978, 3
-  %982 = add i64 %981, %702
-  %983 = inttoptr i64 %982 to ptr
-  %984 = load i64, ptr %983, align 8
-  %985 = shl nsw i64 %978, 4
-  %986 = add nsw i64 %985, %37
-  %987 = inttoptr i64 %986 to ptr
-  %988 = load <2 x i64>, ptr %987, align 8
-  %989 = inttoptr i64 %984 to ptr
-  %990 = load <2 x i64>, ptr %989, align 8
-  %991 = icmp ne <2 x i64> %988, %990
-  %992 = bitcast <2 x i1> %991 to i2
-  %993 = icmp ne i2 %992, 0
-  %994 = zext i1 %993 to i64
-  store <2 x i64> %988, ptr %989, align 8
-  %995 = sub nsw i64 %978, %969
-  %996 = shl nuw i64 %994, %995
-  %997 = or i64 %996, %976
-  %998 = icmp samesign ugt i64 %977, 1
-  br i1 %998, label %975, label %846
-999:
-  %1000 = load i64, ptr %53, align 8
-  %1001 = load i64, ptr %74, align 8
-  %1002 = load i64, ptr %13, align 8
-  %1003 = icmp eq i64 %1002, 1
-  br i1 %1003, label %1004, label %1007
+  %838 = load i64, ptr %53, align 8
+  %839 = load i64, ptr %74, align 8
+  %840 = load i64, ptr %13, align 8
+  %841 = icmp eq i64 %840, 1
+  br i1 %841, label %842, label %845
+842:
+  %843 = load i64, ptr %75, align 8
+  %844 = sub nsw i64 64, %843
+  br label %845
+845:
+  %846 = phi i64 [ %844, %842 ], [ 63, %837 ]
+  %847 = sub i64 %461, %704
+  %848 = icmp slt i64 %847, 1
+  br i1 %848, label %849, label %907
+849:
+  %850 = icmp sgt i64 %459, 0
+  br i1 %850, label %936, label %1907
+851:
+  %852 = icmp eq i64 %1002, 0
+  br i1 %852, label %904, label %853
+853:
+  %854 = phi i64 [ %902, %853 ], [ %972, %851 ]
+  %855 = phi i64 [ %874, %853 ], [ %1002, %851 ]
+  %856 = tail call i64 @llvm.cttz.i64(i64 %855, i1 true)
+  %857 = add nsw i64 %856, %974
+  %858 = shl nsw i64 %857, 4
+  %859 = add nsw i64 %858, %37
+  %860 = add i64 %859, 8
+  %861 = inttoptr i64 %859 to ptr
+  %862 = load i64, ptr %861, align 8
+  %863 = xor i64 %862, -2960836687051489901
+  %864 = inttoptr i64 %860 to ptr
+  %865 = load i64, ptr %864, align 8
+  %866 = xor i64 %865, -7046029254386353131
+  %867 = zext i64 %863 to i128
+  %868 = zext i64 %866 to i128
+  %869 = mul nuw i128 %868, %867
+  %870 = lshr i128 %869, 64
+  %871 = xor i128 %870, %869
+  %872 = trunc i128 %871 to i64
+  %873 = add nsw i64 %855, -1
+  %874 = and i64 %873, %855
+  %875 = lshr i64 %872, 32
+  %876 = xor i64 %875, %872
+  %877 = mul i64 %876, -2960836687051489901
+  %878 = lshr i64 %877, 32
+  %879 = xor i64 %878, %877
+  %880 = mul i64 %879, -2960836687051489901
+  %881 = lshr i64 %880, 32
+  %882 = xor i64 %881, %880
+  %883 = or i64 %882, 4294967296
+  %884 = shl i64 %854, 3
+  %885 = add i64 %884, %706
+  %886 = inttoptr i64 %885 to ptr
+  store i64 %883, ptr %886, align 8
+  %887 = lshr i64 %883, %846
+  %888 = shl nsw i64 %887, 6
+  %889 = add nsw i64 %888, %839
+  %890 = inttoptr i64 %889 to ptr
+  tail call void @llvm.prefetch.p0(ptr %890, i32 0, i32 3, i32 1)
+  %891 = shl nsw i64 %854, 4
+  %892 = add nsw i64 %891, %37
+  %893 = inttoptr i64 %892 to ptr
+  %894 = load <2 x i64>, ptr %861, align 8
+  store <2 x i64> %894, ptr %893, align 8
+  %895 = shl i64 %857, 2
+  %896 = add i64 %895, %40
+  %897 = inttoptr i64 %896 to ptr
+  %898 = load i32, ptr %897, align 4
+  %899 = shl i64 %854, 2
+  %900 = add i64 %899, %40
+  %901 = inttoptr i64 %900 to ptr
+  store i32 %898, ptr %901, align 4
+  %902 = add nsw i64 %854, 1
+  %903 = icmp eq i64 %874, 0
+  br i1 %903, label %904, label %853
+904:
+  %905 = phi i64 [ %972, %851 ], [ %972, %971 ], [ %902, %853 ]
+  %906 = icmp samesign ugt i64 %973, 1
+  br i1 %906, label %971, label %1907
+907:
+  %908 = phi i64 [ %926, %907 ], [ %847, %845 ]
+  %909 = phi i64 [ %927, %907 ], [ %704, %845 ]
+  %910 = shl nsw i64 %909, 4
+  %911 = add nsw i64 %910, %838
+  %912 = add i64 %911, 8
+  %913 = inttoptr i64 %911 to ptr
+  %914 = load i64, ptr %913, align 8
+  %915 = xor i64 %914, -2960836687051489901
+  %916 = inttoptr i64 %912 to ptr
+  %917 = load i64, ptr %916, align 8
+  %918 = xor i64 %917, -7046029254386353131
+  %919 = zext i64 %915 to i128
+  %920 = zext i64 %918 to i128
+  %921 = mul nuw i128 %920, %919
+  %922 = lshr i128 %921, 64
+  %923 = xor i128 %922, %921
+  %924 = trunc i128 %923 to i64
+  %925 = xor i64 %924, -7046029254386353131
+  %926 = add nsw i64 %908, -1
+  %927 = add i64 %909, 1
+  %928 = mul i64 %925, -2960836687051489901
+  %929 = lshr i64 %928, 49
+  %930 = and i64 %929, %709
+  %931 = shl nuw nsw i64 %930, 4
+  %932 = add nsw i64 %931, %708
+  %933 = inttoptr i64 %932 to ptr
+  %934 = load <2 x i64>, ptr %913, align 8
+  store <2 x i64> %934, ptr %933, align 8
+  %935 = icmp samesign ugt i64 %908, 1
+  br i1 %935, label %907, label %849
+936:
+  %937 = phi i64 [ %954, %936 ], [ 0, %849 ]
+  %938 = shl nsw i64 %937, 4
+  %939 = add nsw i64 %938, %37
+  %940 = add i64 %939, 8
+  %941 = inttoptr i64 %939 to ptr
+  %942 = load i64, ptr %941, align 8
+  %943 = xor i64 %942, -2960836687051489901
+  %944 = inttoptr i64 %940 to ptr
+  %945 = load i64, ptr %944, align 8
+  %946 = xor i64 %945, -7046029254386353131
+  %947 = zext i64 %943 to i128
+  %948 = zext i64 %946 to i128
+  %949 = mul nuw i128 %948, %947
+  %950 = lshr i128 %949, 64
+  %951 = xor i128 %950, %949
+  %952 = trunc i128 %951 to i64
+  %953 = xor i64 %952, -7046029254386353131
+  %954 = add nuw nsw i64 %937, 1
+  %955 = mul i64 %953, -2960836687051489901
+  %956 = lshr i64 %955, 49
+  %957 = and i64 %956, %709
+  %958 = shl nuw nsw i64 %957, 4
+  %959 = add nsw i64 %958, %708
+  %960 = shl i64 %937, 3
+  %961 = add i64 %960, %707
+  %962 = inttoptr i64 %961 to ptr
+  store i64 %959, ptr %962, align 8
+  %963 = icmp eq i64 %459, %954
+  br i1 %963, label %964, label %936
+964:
+  %965 = urem i64 %459, 60
+  %966 = icmp ne i64 %965, 0
+  %967 = udiv i64 %459, 60
+  %968 = zext i1 %966 to i64
+  %969 = add nuw nsw i64 %967, %968
+  %970 = icmp eq i64 %969, 0
+  br i1 %970, label %1907, label %971
+971:
+  %972 = phi i64 [ %905, %904 ], [ 0, %964 ]
+  %973 = phi i64 [ %975, %904 ], [ %969, %964 ]
+  %974 = phi i64 [ %976, %904 ], [ 0, %964 ]
+  %975 = add nsw i64 %973, -1
+  %976 = add i64 %974, 60
+  %977 = tail call i64 @llvm.smin.i64(i64 %976, i64 %459)
+  %978 = sub i64 %977, %974
+  %979 = icmp slt i64 %978, 1
+  br i1 %979, label %904, label %980
+980:
+  %981 = phi i64 [ %1002, %980 ], [ 0, %971 ]
+  %982 = phi i64 [ %984, %980 ], [ %978, %971 ]
+  %983 = phi i64 [ %985, %980 ], [ %974, %971 ]
+  %984 = add nsw i64 %982, -1
+  %985 = add i64 %983, 1
+  %986 = shl i64 %983, 3
+  %987 = add i64 %986, %707
+  %988 = inttoptr i64 %987 to ptr
+  %989 = load i64, ptr %988, align 8
+  %990 = shl nsw i64 %983, 4
+  %991 = add nsw i64 %990, %37
+  %992 = inttoptr i64 %991 to ptr
+  %993 = load <2 x i64>, ptr %992, align 8
+  %994 = inttoptr i64 %989 to ptr
+  %995 = load <2 x i64>, ptr %994, align 8
+  %996 = icmp ne <2 x i64> %993, %995
+  %997 = bitcast <2 x i1> %996 to i2
+  %998 = icmp ne i2 %997, 0
+  %999 = zext i1 %998 to i64
+  store <2 x i64> %993, ptr %994, align 8
+  %1000 = sub nsw i64 %983, %974
+  %1001 = shl nuw i64 %999, %1000
+  %1002 = or i64 %1001, %981
+  %1003 = icmp samesign ugt i64 %982, 1
+  br i1 %1003, label %980, label %851
 1004:
-  %1005 = load i64, ptr %75, align 8
-  %1006 = sub nsw i64 64, %1005
-  br label %1007
-1007:
-  %1008 = phi i64 [ %1006, %1004 ], [ 63, %999 ]
-  %1009 = sub i64 %456, %699
-  %1010 = icmp slt i64 %1009, 1
-  br i1 %1010, label %1011, label %1076
-1011:
-  %1012 = icmp sgt i64 %454, 0
-  br i1 %1012, label %1111, label %1902
-1013:
-  %1014 = icmp eq i64 %1190, 0
-  br i1 %1014, label %1073, label %1015
-1015:
-  %1016 = phi i64 [ %1071, %1015 ], [ %1150, %1013 ]
-  %1017 = phi i64 [ %1036, %1015 ], [ %1190, %1013 ]
-  %1018 = tail call i64 @llvm.cttz.i64(i64 %1017, i1 true)
-  %1019 = add nsw i64 %1018, %1152
-  %1020 = mul nsw i64 %1019, 24
-  %1021 = add nsw i64 %1020, %37
-  %1022 = add i64 %1021, 8
-  %1023 = inttoptr i64 %1021 to ptr
-  %1024 = load i64, ptr %1023, align 8
-  %1025 = xor i64 %1024, -2960836687051489901
-  %1026 = inttoptr i64 %1022 to ptr
-  %1027 = load i64, ptr %1026, align 8
-  %1028 = xor i64 %1027, -7046029254386353131
-  %1029 = zext i64 %1025 to i128
-  %1030 = zext i64 %1028 to i128
-  %1031 = mul nuw i128 %1030, %1029
-  %1032 = lshr i128 %1031, 64
-  %1033 = xor i128 %1032, %1031
-  %1034 = trunc i128 %1033 to i64
-  %1035 = add nsw i64 %1017, -1
-  %1036 = and i64 %1035, %1017
-  %1037 = add i64 %1021, 16
-  %1038 = inttoptr i64 %1037 to ptr
-  %1039 = load i64, ptr %1038, align 8
-  %1040 = xor i64 %1039, %1034
-  %1041 = lshr i64 %1040, 32
-  %1042 = xor i64 %1041, %1040
-  %1043 = mul i64 %1042, -2960836687051489901
-  %1044 = lshr i64 %1043, 32
-  %1045 = xor i64 %1044, %1043
-  %1046 = mul i64 %1045, -2960836687051489901
-  %1047 = lshr i64 %1046, 32
-  %1048 = xor i64 %1047, %1046
-  %1049 = or i64 %1048, 4294967296
-  %1050 = shl i64 %1016, 3
-  %1051 = add i64 %1050, %701
-  %1052 = inttoptr i64 %1051 to ptr
-  store i64 %1049, ptr %1052, align 8
-  %1053 = lshr i64 %1049, %1008
-  %1054 = shl nsw i64 %1053, 6
-  %1055 = add nsw i64 %1054, %1001
-  %1056 = inttoptr i64 %1055 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1056, i32 0, i32 3, i32 1)
-  %1057 = mul nsw i64 %1016, 24
-  %1058 = add nsw i64 %1057, %37
-  %1059 = inttoptr i64 %1058 to ptr
-  %1060 = load <2 x i64>, ptr %1023, align 8
-  store <2 x i64> %1060, ptr %1059, align 8
-  %1061 = load i64, ptr %1038, align 8
-  %1062 = add i64 %1058, 16
-  %1063 = inttoptr i64 %1062 to ptr
-  store i64 %1061, ptr %1063, align 8
-  %1064 = shl i64 %1019, 2
-  %1065 = add i64 %1064, %40
-  %1066 = inttoptr i64 %1065 to ptr
-  %1067 = load i32, ptr %1066, align 4
-  %1068 = shl i64 %1016, 2
-  %1069 = add i64 %1068, %40
-  %1070 = inttoptr i64 %1069 to ptr
-  store i32 %1067, ptr %1070, align 4
-  %1071 = add nsw i64 %1016, 1
-  %1072 = icmp eq i64 %1036, 0
-  br i1 %1072, label %1073, label %1015
-1073:
-  %1074 = phi i64 [ %1150, %1013 ], [ %1150, %1149 ], [ %1071, %1015 ]
-  %1075 = icmp samesign ugt i64 %1151, 1
-  br i1 %1075, label %1149, label %1902
-1076:
-  %1077 = phi i64 [ %1098, %1076 ], [ %1009, %1007 ]
-  %1078 = phi i64 [ %1099, %1076 ], [ %699, %1007 ]
-  %1079 = mul nsw i64 %1078, 24
-  %1080 = add nsw i64 %1079, %1000
-  %1081 = add i64 %1080, 16
-  %1082 = inttoptr i64 %1081 to ptr
-  %1083 = load i64, ptr %1082, align 8
-  %1084 = add i64 %1080, 8
-  %1085 = inttoptr i64 %1080 to ptr
-  %1086 = load i64, ptr %1085, align 8
-  %1087 = xor i64 %1086, -2960836687051489901
-  %1088 = inttoptr i64 %1084 to ptr
-  %1089 = load i64, ptr %1088, align 8
-  %1090 = xor i64 %1089, -7046029254386353131
-  %1091 = zext i64 %1087 to i128
-  %1092 = zext i64 %1090 to i128
-  %1093 = mul nuw i128 %1092, %1091
-  %1094 = lshr i128 %1093, 64
-  %1095 = xor i128 %1094, %1093
-  %1096 = trunc i128 %1095 to i64
-  %1097 = xor i64 %1083, %1096
-  %1098 = add nsw i64 %1077, -1
-  %1099 = add i64 %1078, 1
-  %1100 = mul i64 %1097, -2960836687051489901
-  %1101 = lshr i64 %1100, 49
-  %1102 = and i64 %1101, %704
-  %1103 = mul nuw nsw i64 %1102, 24
-  %1104 = add nsw i64 %1103, %703
-  %1105 = inttoptr i64 %1104 to ptr
-  %1106 = load <2 x i64>, ptr %1085, align 8
-  store <2 x i64> %1106, ptr %1105, align 8
-  %1107 = load i64, ptr %1082, align 8
-  %1108 = add i64 %1104, 16
-  %1109 = inttoptr i64 %1108 to ptr
-  store i64 %1107, ptr %1109, align 8
-  %1110 = icmp samesign ugt i64 %1077, 1
-  br i1 %1110, label %1076, label %1011
-1111:
-  %1112 = phi i64 [ %1132, %1111 ], [ 0, %1011 ]
-  %1113 = mul nuw nsw i64 %1112, 24
-  %1114 = add nsw i64 %1113, %37
-  %1115 = add i64 %1114, 16
-  %1116 = inttoptr i64 %1115 to ptr
-  %1117 = load i64, ptr %1116, align 8
-  %1118 = add i64 %1114, 8
-  %1119 = inttoptr i64 %1114 to ptr
-  %1120 = load i64, ptr %1119, align 8
-  %1121 = xor i64 %1120, -2960836687051489901
-  %1122 = inttoptr i64 %1118 to ptr
-  %1123 = load i64, ptr %1122, align 8
-  %1124 = xor i64 %1123, -7046029254386353131
-  %1125 = zext i64 %1121 to i128
-  %1126 = zext i64 %1124 to i128
-  %1127 = mul nuw i128 %1126, %1125
-  %1128 = lshr i128 %1127, 64
-  %1129 = xor i128 %1128, %1127
-  %1130 = trunc i128 %1129 to i64
-  %1131 = xor i64 %1117, %1130
-  %1132 = add nuw nsw i64 %1112, 1
-  %1133 = mul i64 %1131, -2960836687051489901
-  %1134 = lshr i64 %1133, 49
-  %1135 = and i64 %1134, %704
-  %1136 = mul nuw nsw i64 %1135, 24
-  %1137 = add nsw i64 %1136, %703
-  %1138 = shl i64 %1112, 3
-  %1139 = add i64 %1138, %702
-  %1140 = inttoptr i64 %1139 to ptr
-  store i64 %1137, ptr %1140, align 8
-  %1141 = icmp eq i64 %454, %1132
-  br i1 %1141, label %1142, label %1111
-1142:
-  %1143 = urem i64 %454, 60
-  %1144 = icmp ne i64 %1143, 0
-  %1145 = udiv i64 %454, 60
-  %1146 = zext i1 %1144 to i64
-  %1147 = add nuw nsw i64 %1145, %1146
-  %1148 = icmp eq i64 %1147, 0
-  br i1 %1148, label %1902, label %1149
-1149:
-  %1150 = phi i64 [ %1074, %1073 ], [ 0, %1142 ]
-  %1151 = phi i64 [ %1153, %1073 ], [ %1147, %1142 ]
-  %1152 = phi i64 [ %1154, %1073 ], [ 0, %1142 ]
-  %1153 = add nsw i64 %1151, -1
-  %1154 = add i64 %1152, 60
-  %1155 = tail call i64 @llvm.smin.i64(i64 %1154, i64 %454)
-  %1156 = sub i64 %1155, %1152
-  %1157 = icmp slt i64 %1156, 1
-  br i1 %1157, label %1073, label %1158
-1158:
-  %1159 = phi i64 [ %1190, %1158 ], [ 0, %1149 ]
-  %1160 = phi i64 [ %1162, %1158 ], [ %1156, %1149 ]
-  %1161 = phi i64 [ %1163, %1158 ], [ %1152, %1149 ]
-  %1162 = add nsw i64 %1160, -1
-  %1163 = add i64 %1161, 1
-  %1164 = shl i64 %1161, 3
-  %1165 = add i64 %1164, %702
-  %1166 = inttoptr i64 %1165 to ptr
-  %1167 = load i64, ptr %1166, align 8
-  %1168 = mul nsw i64 %1161, 24
-  %1169 = add nsw i64 %1168, %37
-  %1170 = inttoptr i64 %1169 to ptr
-  %1171 = load <2 x i64>, ptr %1170, align 8
-  %1172 = inttoptr i64 %1167 to ptr
-  %1173 = load <2 x i64>, ptr %1172, align 8
-  %1174 = icmp ne <2 x i64> %1171, %1173
-  %1175 = bitcast <2 x i1> %1174 to i2
-  %1176 = add i64 %1169, 16
-  %1177 = inttoptr i64 %1176 to ptr
-  %1178 = load i64, ptr %1177, align 8
-  %1179 = add i64 %1167, 16
-  %1180 = inttoptr i64 %1179 to ptr
-  %1181 = load i64, ptr %1180, align 8
-  %1182 = icmp ne i64 %1178, %1181
-  %1183 = zext i1 %1182 to i2
-  %1184 = or i2 %1183, %1175
-  %1185 = icmp ne i2 %1184, 0
-  %1186 = zext i1 %1185 to i64
-  store <2 x i64> %1171, ptr %1172, align 8
-  %1187 = load i64, ptr %1177, align 8
-  store i64 %1187, ptr %1180, align 8
-  %1188 = sub nsw i64 %1161, %1152
-  %1189 = shl nuw i64 %1186, %1188
-  %1190 = or i64 %1189, %1159
-  %1191 = icmp samesign ugt i64 %1160, 1
-  br i1 %1191, label %1158, label %1013
-1192:
-  %1193 = load i64, ptr %53, align 8
-  %1194 = load i64, ptr %74, align 8
-  %1195 = load i64, ptr %13, align 8
-  %1196 = icmp eq i64 %1195, 1
-  br i1 %1196, label %1197, label %1200
+  %1005 = load i64, ptr %53, align 8
+  %1006 = load i64, ptr %74, align 8
+  %1007 = load i64, ptr %13, align 8
+  %1008 = icmp eq i64 %1007, 1
+  br i1 %1008, label %1009, label %1012
+1009:
+  %1010 = load i64, ptr %75, align 8
+  %1011 = sub nsw i64 64, %1010
+  br label %1012
+1012:
+  %1013 = phi i64 [ %1011, %1009 ], [ 63, %1004 ]
+  %1014 = sub i64 %461, %704
+  %1015 = icmp slt i64 %1014, 1
+  br i1 %1015, label %1016, label %1081
+1016:
+  %1017 = icmp sgt i64 %459, 0
+  br i1 %1017, label %1116, label %1907
+1018:
+  %1019 = icmp eq i64 %1195, 0
+  br i1 %1019, label %1078, label %1020
+1020:
+  %1021 = phi i64 [ %1076, %1020 ], [ %1155, %1018 ]
+  %1022 = phi i64 [ %1041, %1020 ], [ %1195, %1018 ]
+  %1023 = tail call i64 @llvm.cttz.i64(i64 %1022, i1 true)
+  %1024 = add nsw i64 %1023, %1157
+  %1025 = mul nsw i64 %1024, 24
+  %1026 = add nsw i64 %1025, %37
+  %1027 = add i64 %1026, 8
+  %1028 = inttoptr i64 %1026 to ptr
+  %1029 = load i64, ptr %1028, align 8
+  %1030 = xor i64 %1029, -2960836687051489901
+  %1031 = inttoptr i64 %1027 to ptr
+  %1032 = load i64, ptr %1031, align 8
+  %1033 = xor i64 %1032, -7046029254386353131
+  %1034 = zext i64 %1030 to i128
+  %1035 = zext i64 %1033 to i128
+  %1036 = mul nuw i128 %1035, %1034
+  %1037 = lshr i128 %1036, 64
+  %1038 = xor i128 %1037, %1036
+  %1039 = trunc i128 %1038 to i64
+  %1040 = add nsw i64 %1022, -1
+  %1041 = and i64 %1040, %1022
+  %1042 = add i64 %1026, 16
+  %1043 = inttoptr i64 %1042 to ptr
+  %1044 = load i64, ptr %1043, align 8
+  %1045 = xor i64 %1044, %1039
+  %1046 = lshr i64 %1045, 32
+  %1047 = xor i64 %1046, %1045
+  %1048 = mul i64 %1047, -2960836687051489901
+  %1049 = lshr i64 %1048, 32
+  %1050 = xor i64 %1049, %1048
+  %1051 = mul i64 %1050, -2960836687051489901
+  %1052 = lshr i64 %1051, 32
+  %1053 = xor i64 %1052, %1051
+  %1054 = or i64 %1053, 4294967296
+  %1055 = shl i64 %1021, 3
+  %1056 = add i64 %1055, %706
+  %1057 = inttoptr i64 %1056 to ptr
+  store i64 %1054, ptr %1057, align 8
+  %1058 = lshr i64 %1054, %1013
+  %1059 = shl nsw i64 %1058, 6
+  %1060 = add nsw i64 %1059, %1006
+  %1061 = inttoptr i64 %1060 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1061, i32 0, i32 3, i32 1)
+  %1062 = mul nsw i64 %1021, 24
+  %1063 = add nsw i64 %1062, %37
+  %1064 = inttoptr i64 %1063 to ptr
+  %1065 = load <2 x i64>, ptr %1028, align 8
+  store <2 x i64> %1065, ptr %1064, align 8
+  %1066 = load i64, ptr %1043, align 8
+  %1067 = add i64 %1063, 16
+  %1068 = inttoptr i64 %1067 to ptr
+  store i64 %1066, ptr %1068, align 8
+  %1069 = shl i64 %1024, 2
+  %1070 = add i64 %1069, %40
+  %1071 = inttoptr i64 %1070 to ptr
+  %1072 = load i32, ptr %1071, align 4
+  %1073 = shl i64 %1021, 2
+  %1074 = add i64 %1073, %40
+  %1075 = inttoptr i64 %1074 to ptr
+  store i32 %1072, ptr %1075, align 4
+  %1076 = add nsw i64 %1021, 1
+  %1077 = icmp eq i64 %1041, 0
+  br i1 %1077, label %1078, label %1020
+1078:
+  %1079 = phi i64 [ %1155, %1018 ], [ %1155, %1154 ], [ %1076, %1020 ]
+  %1080 = icmp samesign ugt i64 %1156, 1
+  br i1 %1080, label %1154, label %1907
+1081:
+  %1082 = phi i64 [ %1103, %1081 ], [ %1014, %1012 ]
+  %1083 = phi i64 [ %1104, %1081 ], [ %704, %1012 ]
+  %1084 = mul nsw i64 %1083, 24
+  %1085 = add nsw i64 %1084, %1005
+  %1086 = add i64 %1085, 16
+  %1087 = inttoptr i64 %1086 to ptr
+  %1088 = load i64, ptr %1087, align 8
+  %1089 = add i64 %1085, 8
+  %1090 = inttoptr i64 %1085 to ptr
+  %1091 = load i64, ptr %1090, align 8
+  %1092 = xor i64 %1091, -2960836687051489901
+  %1093 = inttoptr i64 %1089 to ptr
+  %1094 = load i64, ptr %1093, align 8
+  %1095 = xor i64 %1094, -7046029254386353131
+  %1096 = zext i64 %1092 to i128
+  %1097 = zext i64 %1095 to i128
+  %1098 = mul nuw i128 %1097, %1096
+  %1099 = lshr i128 %1098, 64
+  %1100 = xor i128 %1099, %1098
+  %1101 = trunc i128 %1100 to i64
+  %1102 = xor i64 %1088, %1101
+  %1103 = add nsw i64 %1082, -1
+  %1104 = add i64 %1083, 1
+  %1105 = mul i64 %1102, -2960836687051489901
+  %1106 = lshr i64 %1105, 49
+  %1107 = and i64 %1106, %709
+  %1108 = mul nuw nsw i64 %1107, 24
+  %1109 = add nsw i64 %1108, %708
+  %1110 = inttoptr i64 %1109 to ptr
+  %1111 = load <2 x i64>, ptr %1090, align 8
+  store <2 x i64> %1111, ptr %1110, align 8
+  %1112 = load i64, ptr %1087, align 8
+  %1113 = add i64 %1109, 16
+  %1114 = inttoptr i64 %1113 to ptr
+  store i64 %1112, ptr %1114, align 8
+  %1115 = icmp samesign ugt i64 %1082, 1
+  br i1 %1115, label %1081, label %1016
+1116:
+  %1117 = phi i64 [ %1137, %1116 ], [ 0, %1016 ]
+  %1118 = mul nuw nsw i64 %1117, 24
+  %1119 = add nsw i64 %1118, %37
+  %1120 = add i64 %1119, 16
+  %1121 = inttoptr i64 %1120 to ptr
+  %1122 = load i64, ptr %1121, align 8
+  %1123 = add i64 %1119, 8
+  %1124 = inttoptr i64 %1119 to ptr
+  %1125 = load i64, ptr %1124, align 8
+  %1126 = xor i64 %1125, -2960836687051489901
+  %1127 = inttoptr i64 %1123 to ptr
+  %1128 = load i64, ptr %1127, align 8
+  %1129 = xor i64 %1128, -7046029254386353131
+  %1130 = zext i64 %1126 to i128
+  %1131 = zext i64 %1129 to i128
+  %1132 = mul nuw i128 %1131, %1130
+  %1133 = lshr i128 %1132, 64
+  %1134 = xor i128 %1133, %1132
+  %1135 = trunc i128 %1134 to i64
+  %1136 = xor i64 %1122, %1135
+  %1137 = add nuw nsw i64 %1117, 1
+  %1138 = mul i64 %1136, -2960836687051489901
+  %1139 = lshr i64 %1138, 49
+  %1140 = and i64 %1139, %709
+  %1141 = mul nuw nsw i64 %1140, 24
+  %1142 = add nsw i64 %1141, %708
+  %1143 = shl i64 %1117, 3
+  %1144 = add i64 %1143, %707
+  %1145 = inttoptr i64 %1144 to ptr
+  store i64 %1142, ptr %1145, align 8
+  %1146 = icmp eq i64 %459, %1137
+  br i1 %1146, label %1147, label %1116
+1147:
+  %1148 = urem i64 %459, 60
+  %1149 = icmp ne i64 %1148, 0
+  %1150 = udiv i64 %459, 60
+  %1151 = zext i1 %1149 to i64
+  %1152 = add nuw nsw i64 %1150, %1151
+  %1153 = icmp eq i64 %1152, 0
+  br i1 %1153, label %1907, label %1154
+1154:
+  %1155 = phi i64 [ %1079, %1078 ], [ 0, %1147 ]
+  %1156 = phi i64 [ %1158, %1078 ], [ %1152, %1147 ]
+  %1157 = phi i64 [ %1159, %1078 ], [ 0, %1147 ]
+  %1158 = add nsw i64 %1156, -1
+  %1159 = add i64 %1157, 60
+  %1160 = tail call i64 @llvm.smin.i64(i64 %1159, i64 %459)
+  %1161 = sub i64 %1160, %1157
+  %1162 = icmp slt i64 %1161, 1
+  br i1 %1162, label %1078, label %1163
+1163:
+  %1164 = phi i64 [ %1195, %1163 ], [ 0, %1154 ]
+  %1165 = phi i64 [ %1167, %1163 ], [ %1161, %1154 ]
+  %1166 = phi i64 [ %1168, %1163 ], [ %1157, %1154 ]
+  %1167 = add nsw i64 %1165, -1
+  %1168 = add i64 %1166, 1
+  %1169 = shl i64 %1166, 3
+  %1170 = add i64 %1169, %707
+  %1171 = inttoptr i64 %1170 to ptr
+  %1172 = load i64, ptr %1171, align 8
+  %1173 = mul nsw i64 %1166, 24
+  %1174 = add nsw i64 %1173, %37
+  %1175 = inttoptr i64 %1174 to ptr
+  %1176 = load <2 x i64>, ptr %1175, align 8
+  %1177 = inttoptr i64 %1172 to ptr
+  %1178 = load <2 x i64>, ptr %1177, align 8
+  %1179 = icmp ne <2 x i64> %1176, %1178
+  %1180 = bitcast <2 x i1> %1179 to i2
+  %1181 = add i64 %1174, 16
+  %1182 = inttoptr i64 %1181 to ptr
+  %1183 = load i64, ptr %1182, align 8
+  %1184 = add i64 %1172, 16
+  %1185 = inttoptr i64 %1184 to ptr
+  %1186 = load i64, ptr %1185, align 8
+  %1187 = icmp ne i64 %1183, %1186
+  %1188 = zext i1 %1187 to i2
+  %1189 = or i2 %1188, %1180
+  %1190 = icmp ne i2 %1189, 0
+  %1191 = zext i1 %1190 to i64
+  store <2 x i64> %1176, ptr %1177, align 8
+  %1192 = load i64, ptr %1182, align 8
+  store i64 %1192, ptr %1185, align 8
+  %1193 = sub nsw i64 %1166, %1157
+  %1194 = shl nuw i64 %1191, %1193
+  %1195 = or i64 %1194, %1164
+  %1196 = icmp samesign ugt i64 %1165, 1
+  br i1 %1196, label %1163, label %1018
 1197:
-  %1198 = load i64, ptr %75, align 8
-  %1199 = sub nsw i64 64, %1198
-  br label %1200
-1200:
-  %1201 = phi i64 [ %1199, %1197 ], [ 63, %1192 ]
-  %1202 = sub i64 %456, %699
-  %1203 = icmp slt i64 %1202, 1
-  br i1 %1203, label %1240, label %1352
-1204:
-  %1205 = add nsw i64 %1353, -1
-  %1206 = add i64 %1354, 1
-  %1207 = mul i64 %1238, -2960836687051489901
-  %1208 = lshr i64 %1207, 49
-  %1209 = and i64 %1208, %704
-  %1210 = shl nuw nsw i64 %1209, 5
-  %1211 = add nsw i64 %1210, %703
-  %1212 = inttoptr i64 %1211 to ptr
-  %1213 = inttoptr i64 %1356 to ptr
-  %1214 = load <4 x i64>, ptr %1213, align 8
-  store <4 x i64> %1214, ptr %1212, align 8
-  %1215 = icmp sgt i64 %1353, 1
-  br i1 %1215, label %1352, label %1240
-1216:
-  %1217 = phi i64 [ -7046029254386353131, %1352 ], [ %1238, %1216 ]
-  %1218 = phi i64 [ 2, %1352 ], [ %1220, %1216 ]
-  %1219 = phi i64 [ 0, %1352 ], [ %1221, %1216 ]
-  %1220 = add nsw i64 %1218, -1
-  %1221 = add nuw nsw i64 %1219, 2
-  %1222 = shl i64 %1219, 3
-  %1223 = add i64 %1222, %1356
-  %1224 = inttoptr i64 %1223 to ptr
-  %1225 = load i64, ptr %1224, align 8
-  %1226 = xor i64 %1225, -2960836687051489901
-  %1227 = add i64 %1357, %1222
-  %1228 = inttoptr i64 %1227 to ptr
-  %1229 = load i64, ptr %1228, align 8
-  %1230 = add nuw nsw i64 %1219, -7046029254386353131
-  %1231 = xor i64 %1229, %1230
-  %1232 = zext i64 %1226 to i128
-  %1233 = zext i64 %1231 to i128
-  %1234 = mul nuw i128 %1233, %1232
-  %1235 = lshr i128 %1234, 64
-  %1236 = xor i128 %1235, %1234
-  %1237 = trunc i128 %1236 to i64
-  %1238 = xor i64 %1217, %1237
-  %1239 = icmp samesign ugt i64 %1218, 1
-  br i1 %1239, label %1216, label %1204
-1240:
-  %1241 = icmp sgt i64 %454, 0
-  br i1 %1241, label %1358, label %1902
-1242:
-  %1243 = add nuw nsw i64 %1359, 1
-  %1244 = mul i64 %1275, -2960836687051489901
-  %1245 = lshr i64 %1244, 49
-  %1246 = and i64 %1245, %704
-  %1247 = shl nuw nsw i64 %1246, 5
-  %1248 = add nsw i64 %1247, %703
-  %1249 = shl i64 %1359, 3
-  %1250 = add i64 %1249, %702
-  %1251 = inttoptr i64 %1250 to ptr
-  store i64 %1248, ptr %1251, align 8
-  %1252 = icmp eq i64 %454, %1243
-  br i1 %1252, label %1277, label %1358
-1253:
-  %1254 = phi i64 [ -7046029254386353131, %1358 ], [ %1275, %1253 ]
-  %1255 = phi i64 [ 2, %1358 ], [ %1257, %1253 ]
-  %1256 = phi i64 [ 0, %1358 ], [ %1258, %1253 ]
-  %1257 = add nsw i64 %1255, -1
-  %1258 = add nuw nsw i64 %1256, 2
-  %1259 = shl i64 %1256, 3
-  %1260 = add i64 %1259, %1361
-  %1261 = inttoptr i64 %1260 to ptr
-  %1262 = load i64, ptr %1261, align 8
-  %1263 = xor i64 %1262, -2960836687051489901
-  %1264 = add i64 %1362, %1259
-  %1265 = inttoptr i64 %1264 to ptr
-  %1266 = load i64, ptr %1265, align 8
-  %1267 = add nuw nsw i64 %1256, -7046029254386353131
-  %1268 = xor i64 %1266, %1267
-  %1269 = zext i64 %1263 to i128
-  %1270 = zext i64 %1268 to i128
-  %1271 = mul nuw i128 %1270, %1269
-  %1272 = lshr i128 %1271, 64
-  %1273 = xor i128 %1272, %1271
-  %1274 = trunc i128 %1273 to i64
-  %1275 = xor i64 %1254, %1274
-  %1276 = icmp samesign ugt i64 %1255, 1
-  br i1 %1276, label %1253, label %1242
-1277:
-  %1278 = urem i64 %454, 60
-  %1279 = icmp ne i64 %1278, 0
-  %1280 = udiv i64 %454, 60
-  %1281 = zext i1 %1279 to i64
-  %1282 = add nuw nsw i64 %1280, %1281
-  %1283 = icmp eq i64 %1282, 0
-  br i1 %1283, label %1902, label %1363
-1284:
-  %1285 = icmp eq i64 %1394, 0
-  br i1 %1285, label %1349, label %1286
-1286:
-  %1287 = phi i64 [ %1325, %1294 ], [ %1364, %1284 ]
-  %1288 = phi i64 [ %1296, %1294 ], [ %1394, %1284 ]
-  %1289 = tail call i64 @llvm.cttz.i64(i64 %1288, i1 true)
-  %1290 = add nsw i64 %1289, %1366
-  %1291 = shl nsw i64 %1290, 5
-  %1292 = add nsw i64 %1291, %37
-  %1293 = add i64 %1292, 8
-  br label %1327
-1294:
-  %1295 = add nsw i64 %1288, -1
-  %1296 = and i64 %1295, %1288
-  %1297 = lshr i64 %1347, 32
-  %1298 = xor i64 %1297, %1347
-  %1299 = mul i64 %1298, -2960836687051489901
-  %1300 = lshr i64 %1299, 32
-  %1301 = xor i64 %1300, %1299
-  %1302 = mul i64 %1301, -2960836687051489901
-  %1303 = lshr i64 %1302, 32
-  %1304 = xor i64 %1303, %1302
-  %1305 = or i64 %1304, 4294967296
-  %1306 = shl i64 %1287, 3
-  %1307 = add i64 %1306, %701
-  %1308 = inttoptr i64 %1307 to ptr
-  store i64 %1305, ptr %1308, align 8
-  %1309 = lshr i64 %1305, %1201
-  %1310 = shl nsw i64 %1309, 6
-  %1311 = add nsw i64 %1310, %1194
-  %1312 = inttoptr i64 %1311 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1312, i32 0, i32 3, i32 1)
-  %1313 = shl nsw i64 %1287, 5
-  %1314 = add nsw i64 %1313, %37
-  %1315 = inttoptr i64 %1314 to ptr
-  %1316 = inttoptr i64 %1292 to ptr
-  %1317 = load <4 x i64>, ptr %1316, align 8
-  store <4 x i64> %1317, ptr %1315, align 8
-  %1318 = shl i64 %1290, 2
-  %1319 = add i64 %1318, %40
+  %1198 = load i64, ptr %53, align 8
+  %1199 = load i64, ptr %74, align 8
+  %1200 = load i64, ptr %13, align 8
+  %1201 = icmp eq i64 %1200, 1
+  br i1 %1201, label %1202, label %1205
+1202:
+  %1203 = load i64, ptr %75, align 8
+  %1204 = sub nsw i64 64, %1203
+  br label %1205
+1205:
+  %1206 = phi i64 [ %1204, %1202 ], [ 63, %1197 ]
+  %1207 = sub i64 %461, %704
+  %1208 = icmp slt i64 %1207, 1
+  br i1 %1208, label %1245, label %1357
+1209:
+  %1210 = add nsw i64 %1358, -1
+  %1211 = add i64 %1359, 1
+  %1212 = mul i64 %1243, -2960836687051489901
+  %1213 = lshr i64 %1212, 49
+  %1214 = and i64 %1213, %709
+  %1215 = shl nuw nsw i64 %1214, 5
+  %1216 = add nsw i64 %1215, %708
+  %1217 = inttoptr i64 %1216 to ptr
+  %1218 = inttoptr i64 %1361 to ptr
+  %1219 = load <4 x i64>, ptr %1218, align 8
+  store <4 x i64> %1219, ptr %1217, align 8
+  %1220 = icmp sgt i64 %1358, 1
+  br i1 %1220, label %1357, label %1245
+1221:
+  %1222 = phi i64 [ -7046029254386353131, %1357 ], [ %1243, %1221 ]
+  %1223 = phi i64 [ 2, %1357 ], [ %1225, %1221 ]
+  %1224 = phi i64 [ 0, %1357 ], [ %1226, %1221 ]
+  %1225 = add nsw i64 %1223, -1
+  %1226 = add nuw nsw i64 %1224, 2
+  %1227 = shl i64 %1224, 3
+  %1228 = add i64 %1227, %1361
+  %1229 = inttoptr i64 %1228 to ptr
+  %1230 = load i64, ptr %1229, align 8
+  %1231 = xor i64 %1230, -2960836687051489901
+  %1232 = add i64 %1362, %1227
+  %1233 = inttoptr i64 %1232 to ptr
+  %1234 = load i64, ptr %1233, align 8
+  %1235 = add nuw nsw i64 %1224, -7046029254386353131
+  %1236 = xor i64 %1234, %1235
+  %1237 = zext i64 %1231 to i128
+  %1238 = zext i64 %1236 to i128
+  %1239 = mul nuw i128 %1238, %1237
+  %1240 = lshr i128 %1239, 64
+  %1241 = xor i128 %1240, %1239
+  %1242 = trunc i128 %1241 to i64
+  %1243 = xor i64 %1222, %1242
+  %1244 = icmp samesign ugt i64 %1223, 1
+  br i1 %1244, label %1221, label %1209
+1245:
+  %1246 = icmp sgt i64 %459, 0
+  br i1 %1246, label %1363, label %1907
+1247:
+  %1248 = add nuw nsw i64 %1364, 1
+  %1249 = mul i64 %1280, -2960836687051489901
+  %1250 = lshr i64 %1249, 49
+  %1251 = and i64 %1250, %709
+  %1252 = shl nuw nsw i64 %1251, 5
+  %1253 = add nsw i64 %1252, %708
+  %1254 = shl i64 %1364, 3
+  %1255 = add i64 %1254, %707
+  %1256 = inttoptr i64 %1255 to ptr
+  store i64 %1253, ptr %1256, align 8
+  %1257 = icmp eq i64 %459, %1248
+  br i1 %1257, label %1282, label %1363
+1258:
+  %1259 = phi i64 [ -7046029254386353131, %1363 ], [ %1280, %1258 ]
+  %1260 = phi i64 [ 2, %1363 ], [ %1262, %1258 ]
+  %1261 = phi i64 [ 0, %1363 ], [ %1263, %1258 ]
+  %1262 = add nsw i64 %1260, -1
+  %1263 = add nuw nsw i64 %1261, 2
+  %1264 = shl i64 %1261, 3
+  %1265 = add i64 %1264, %1366
+  %1266 = inttoptr i64 %1265 to ptr
+  %1267 = load i64, ptr %1266, align 8
+  %1268 = xor i64 %1267, -2960836687051489901
+  %1269 = add i64 %1367, %1264
+  %1270 = inttoptr i64 %1269 to ptr
+  %1271 = load i64, ptr %1270, align 8
+  %1272 = add nuw nsw i64 %1261, -7046029254386353131
+  %1273 = xor i64 %1271, %1272
+  %1274 = zext i64 %1268 to i128
+  %1275 = zext i64 %1273 to i128
+  %1276 = mul nuw i128 %1275, %1274
+  %1277 = lshr i128 %1276, 64
+  %1278 = xor i128 %1277, %1276
+  %1279 = trunc i128 %1278 to i64
+  %1280 = xor i64 %1259, %1279
+  %1281 = icmp samesign ugt i64 %1260, 1
+  br i1 %1281, label %1258, label %1247
+1282:
+  %1283 = urem i64 %459, 60
+  %1284 = icmp ne i64 %1283, 0
+  %1285 = udiv i64 %459, 60
+  %1286 = zext i1 %1284 to i64
+  %1287 = add nuw nsw i64 %1285, %1286
+  %1288 = icmp eq i64 %1287, 0
+  br i1 %1288, label %1907, label %1368
+1289:
+  %1290 = icmp eq i64 %1399, 0
+  br i1 %1290, label %1354, label %1291
+1291:
+  %1292 = phi i64 [ %1330, %1299 ], [ %1369, %1289 ]
+  %1293 = phi i64 [ %1301, %1299 ], [ %1399, %1289 ]
+  %1294 = tail call i64 @llvm.cttz.i64(i64 %1293, i1 true)
+  %1295 = add nsw i64 %1294, %1371
+  %1296 = shl nsw i64 %1295, 5
+  %1297 = add nsw i64 %1296, %37
+  %1298 = add i64 %1297, 8
+  br label %1332
+1299:
+  %1300 = add nsw i64 %1293, -1
+  %1301 = and i64 %1300, %1293
+  %1302 = lshr i64 %1352, 32
+  %1303 = xor i64 %1302, %1352
+  %1304 = mul i64 %1303, -2960836687051489901
+  %1305 = lshr i64 %1304, 32
+  %1306 = xor i64 %1305, %1304
+  %1307 = mul i64 %1306, -2960836687051489901
+  %1308 = lshr i64 %1307, 32
+  %1309 = xor i64 %1308, %1307
+  %1310 = or i64 %1309, 4294967296
+  %1311 = shl i64 %1292, 3
+  %1312 = add i64 %1311, %706
+  %1313 = inttoptr i64 %1312 to ptr
+  store i64 %1310, ptr %1313, align 8
+  %1314 = lshr i64 %1310, %1206
+  %1315 = shl nsw i64 %1314, 6
+  %1316 = add nsw i64 %1315, %1199
+  %1317 = inttoptr i64 %1316 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1317, i32 0, i32 3, i32 1)
+  %1318 = shl nsw i64 %1292, 5
+  %1319 = add nsw i64 %1318, %37
   %1320 = inttoptr i64 %1319 to ptr
-  %1321 = load i32, ptr %1320, align 4
-  %1322 = shl i64 %1287, 2
-  %1323 = add i64 %1322, %40
-  %1324 = inttoptr i64 %1323 to ptr
-  store i32 %1321, ptr %1324, align 4
-  %1325 = add nsw i64 %1287, 1
-  %1326 = icmp eq i64 %1296, 0
-  br i1 %1326, label %1349, label %1286
-1327:
-  %1328 = phi i64 [ -7046029254386353131, %1286 ], [ %1347, %1327 ]
-  %1329 = phi i64 [ 2, %1286 ], [ %1331, %1327 ]
-  %1330 = phi i64 [ 0, %1286 ], [ %1332, %1327 ]
-  %1331 = add nsw i64 %1329, -1
-  %1332 = add nuw nsw i64 %1330, 2
-  %1333 = shl i64 %1330, 3
-  %1334 = add i64 %1333, %1292
-  %1335 = inttoptr i64 %1334 to ptr
-  %1336 = load i64, ptr %1335, align 8
-  %1337 = xor i64 %1336, -2960836687051489901
-  %1338 = add i64 %1293, %1333
-  %1339 = inttoptr i64 %1338 to ptr
-  %1340 = load i64, ptr %1339, align 8
-  %1341 = xor i64 %1340, %1328
-  %1342 = zext i64 %1337 to i128
-  %1343 = zext i64 %1341 to i128
-  %1344 = mul nuw i128 %1343, %1342
-  %1345 = lshr i128 %1344, 64
-  %1346 = xor i128 %1345, %1344
-  %1347 = trunc i128 %1346 to i64
-  %1348 = icmp samesign ugt i64 %1329, 1
-  br i1 %1348, label %1327, label %1294
-1349:
-  %1350 = phi i64 [ %1364, %1284 ], [ %1364, %1363 ], [ %1325, %1294 ]
-  %1351 = icmp sgt i64 %1365, 1
-  br i1 %1351, label %1363, label %1902
-1352:
-  %1353 = phi i64 [ %1205, %1204 ], [ %1202, %1200 ]
-  %1354 = phi i64 [ %1206, %1204 ], [ %699, %1200 ]
-  %1355 = shl nsw i64 %1354, 5
-  %1356 = add nsw i64 %1355, %1193
-  %1357 = add i64 %1356, 8
-  br label %1216
-1358:
-  %1359 = phi i64 [ %1243, %1242 ], [ 0, %1240 ]
+  %1321 = inttoptr i64 %1297 to ptr
+  %1322 = load <4 x i64>, ptr %1321, align 8
+  store <4 x i64> %1322, ptr %1320, align 8
+  %1323 = shl i64 %1295, 2
+  %1324 = add i64 %1323, %40
+  %1325 = inttoptr i64 %1324 to ptr
+  %1326 = load i32, ptr %1325, align 4
+  %1327 = shl i64 %1292, 2
+  %1328 = add i64 %1327, %40
+  %1329 = inttoptr i64 %1328 to ptr
+  store i32 %1326, ptr %1329, align 4
+  %1330 = add nsw i64 %1292, 1
+  %1331 = icmp eq i64 %1301, 0
+  br i1 %1331, label %1354, label %1291
+1332:
+  %1333 = phi i64 [ -7046029254386353131, %1291 ], [ %1352, %1332 ]
+  %1334 = phi i64 [ 2, %1291 ], [ %1336, %1332 ]
+  %1335 = phi i64 [ 0, %1291 ], [ %1337, %1332 ]
+  %1336 = add nsw i64 %1334, -1
+  %1337 = add nuw nsw i64 %1335, 2
+  %1338 = shl i64 %1335, 3
+  %1339 = add i64 %1338, %1297
+  %1340 = inttoptr i64 %1339 to ptr
+  %1341 = load i64, ptr %1340, align 8
+  %1342 = xor i64 %1341, -2960836687051489901
+  %1343 = add i64 %1298, %1338
+  %1344 = inttoptr i64 %1343 to ptr
+  %1345 = load i64, ptr %1344, align 8
+  %1346 = xor i64 %1345, %1333
+  %1347 = zext i64 %1342 to i128
+  %1348 = zext i64 %1346 to i128
+  %1349 = mul nuw i128 %1348, %1347
+  %1350 = lshr i128 %1349, 64
+  %1351 = xor i128 %1350, %1349
+  %1352 = trunc i128 %1351 to i64
+  %1353 = icmp samesign ugt i64 %1334, 1
+  br i1 %1353, label %1332, label %1299
+1354:
+  %1355 = phi i64 [ %1369, %1289 ], [ %1369, %1368 ], [ %1330, %1299 ]
+  %1356 = icmp sgt i64 %1370, 1
+  br i1 %1356, label %1368, label %1907
+1357:
+  %1358 = phi i64 [ %1210, %1209 ], [ %1207, %1205 ]
+  %1359 = phi i64 [ %1211, %1209 ], [ %704, %1205 ]
   %1360 = shl nsw i64 %1359, 5
-  %1361 = add nsw i64 %1360, %37
+  %1361 = add nsw i64 %1360, %1198
   %1362 = add i64 %1361, 8
-  br label %1253
+  br label %1221
 1363:
-  %1364 = phi i64 [ %1350, %1349 ], [ 0, %1277 ]
-  %1365 = phi i64 [ %1367, %1349 ], [ %1282, %1277 ]
-  %1366 = phi i64 [ %1368, %1349 ], [ 0, %1277 ]
-  %1367 = add nsw i64 %1365, -1
-  %1368 = add i64 %1366, 60
-  %1369 = tail call i64 @llvm.smin.i64(i64 %1368, i64 %454)
-  %1370 = sub i64 %1369, %1366
-  %1371 = icmp slt i64 %1370, 1
-  br i1 %1371, label %1349, label %1372
-1372:
-  %1373 = phi i64 [ %1394, %1372 ], [ 0, %1363 ]
-  %1374 = phi i64 [ %1376, %1372 ], [ %1370, %1363 ]
-  %1375 = phi i64 [ %1377, %1372 ], [ %1366, %1363 ]
-  %1376 = add nsw i64 %1374, -1
-  %1377 = add i64 %1375, 1
-  %1378 = shl i64 %1375, 3
-  %1379 = add i64 %1378, %702
-  %1380 = inttoptr i64 %1379 to ptr
-  %1381 = load i64, ptr %1380, align 8
-  %1382 = shl nsw i64 %1375, 5
-  %1383 = add nsw i64 %1382, %37
-  %1384 = inttoptr i64 %1383 to ptr
-  %1385 = load <4 x i64>, ptr %1384, align 8
-  %1386 = inttoptr i64 %1381 to ptr
-  %1387 = load <4 x i64>, ptr %1386, align 8
-  %1388 = icmp ne <4 x i64> %1385, %1387
-  %1389 = bitcast <4 x i1> %1388 to i4
-  %1390 = icmp ne i4 %1389, 0
-  %1391 = zext i1 %1390 to i64
-  store <4 x i64> %1385, ptr %1386, align 8
-  %1392 = sub nsw i64 %1375, %1366
-  %1393 = shl nuw i64 %1391, %1392
-  %1394 = or i64 %1393, %1373
-  %1395 = icmp samesign ugt i64 %1374, 1
-  br i1 %1395, label %1372, label %1284
-1396:
-  %1397 = shl i64 %700, 3
-  %1398 = load i64, ptr %53, align 8
-  %1399 = load i64, ptr %74, align 8
-  %1400 = load i64, ptr %13, align 8
-  %1401 = icmp eq i64 %1400, 1
-  br i1 %1401, label %1402, label %1405
-1402:
-  %1403 = load i64, ptr %75, align 8
-  %1404 = sub nsw i64 64, %1403
-  br label %1405
-1405:
-  %1406 = phi i64 [ %1404, %1402 ], [ 63, %1396 ]
-  %1407 = sub i64 %456, %699
-  %1408 = icmp slt i64 %1407, 1
-  br i1 %1408, label %1467, label %1409
-1409:
-  %1410 = and i64 %700, 1
-  %1411 = icmp eq i64 %1410, 0
-  %1412 = add nsw i64 %1397, -8
-  %1413 = icmp slt i64 %700, 2
-  %1414 = add nsw i64 %700, -1
-  %1415 = and i64 %1414, -9223372036854775807
-  %1416 = icmp eq i64 %1415, 1
-  %1417 = lshr i64 %1414, 1
-  %1418 = zext i1 %1416 to i64
-  %1419 = add nuw nsw i64 %1417, %1418
-  %1420 = icmp sgt i64 %700, 3
-  %1421 = and i64 %700, 2
-  %1422 = icmp eq i64 %1421, 0
-  br label %1776
-1423:
-  %1424 = add i64 %1412, %1782
-  %1425 = inttoptr i64 %1424 to ptr
-  %1426 = load i64, ptr %1425, align 8
-  br label %1427
-1427:
-  %1428 = phi i64 [ %1426, %1423 ], [ -7046029254386353131, %1776 ]
-  br i1 %1413, label %1429, label %1441
-1429:
-  %1430 = mul i64 %1428, -2960836687051489901
-  %1431 = lshr i64 %1430, 49
-  %1432 = and i64 %1431, %704
-  %1433 = mul i64 %1432, %1397
-  %1434 = add nsw i64 %1433, %703
-  br label %1794
-1435:
-  %1436 = mul i64 %1465, -2960836687051489901
-  %1437 = lshr i64 %1436, 49
-  %1438 = and i64 %1437, %704
-  %1439 = mul i64 %1438, %1397
-  %1440 = add nsw i64 %1439, %703
-  br i1 %1420, label %1783, label %1794
-1441:
-  %1442 = add i64 %1782, 8
-  br label %1443
-1443:
-  %1444 = phi i64 [ %1428, %1441 ], [ %1465, %1443 ]
-  %1445 = phi i64 [ %1419, %1441 ], [ %1447, %1443 ]
-  %1446 = phi i64 [ 0, %1441 ], [ %1448, %1443 ]
-  %1447 = add nsw i64 %1445, -1
-  %1448 = add nuw i64 %1446, 2
-  %1449 = shl i64 %1446, 3
-  %1450 = add i64 %1449, %1782
-  %1451 = inttoptr i64 %1450 to ptr
-  %1452 = load i64, ptr %1451, align 8
-  %1453 = xor i64 %1452, -2960836687051489901
-  %1454 = add i64 %1442, %1449
-  %1455 = inttoptr i64 %1454 to ptr
-  %1456 = load i64, ptr %1455, align 8
-  %1457 = add i64 %1446, -7046029254386353131
-  %1458 = xor i64 %1456, %1457
-  %1459 = zext i64 %1453 to i128
-  %1460 = zext i64 %1458 to i128
-  %1461 = mul nuw i128 %1460, %1459
-  %1462 = lshr i128 %1461, 64
-  %1463 = xor i128 %1462, %1461
-  %1464 = trunc i128 %1463 to i64
-  %1465 = xor i64 %1444, %1464
-  %1466 = icmp sgt i64 %1445, 1
-  br i1 %1466, label %1443, label %1435
-1467:
-  %1468 = icmp sgt i64 %454, 0
-  br i1 %1468, label %1469, label %1902
-1469:
-  %1470 = and i64 %700, 1
-  %1471 = icmp eq i64 %1470, 0
-  %1472 = add nsw i64 %1397, -8
-  %1473 = icmp slt i64 %700, 2
-  %1474 = add nsw i64 %700, -1
-  %1475 = and i64 %1474, -9223372036854775807
-  %1476 = icmp eq i64 %1475, 1
-  %1477 = lshr i64 %1474, 1
-  %1478 = zext i1 %1476 to i64
-  %1479 = add nuw nsw i64 %1477, %1478
-  %1480 = icmp eq i64 %1479, 0
-  %1481 = select i1 %1473, i1 true, i1 %1480
-  br label %1816
-1482:
-  %1483 = add i64 %1820, %1472
-  %1484 = inttoptr i64 %1483 to ptr
-  %1485 = load i64, ptr %1484, align 8
-  br label %1486
-1486:
-  %1487 = phi i64 [ %1485, %1482 ], [ -7046029254386353131, %1816 ]
-  br i1 %1481, label %1488, label %1499
-1488:
-  %1489 = phi i64 [ %1487, %1486 ], [ %1523, %1501 ]
-  %1490 = mul i64 %1489, -2960836687051489901
-  %1491 = lshr i64 %1490, 49
-  %1492 = and i64 %1491, %704
-  %1493 = mul i64 %1492, %1397
-  %1494 = add nsw i64 %1493, %703
-  %1495 = shl i64 %1817, 3
-  %1496 = add i64 %1495, %702
-  %1497 = inttoptr i64 %1496 to ptr
-  store i64 %1494, ptr %1497, align 8
-  %1498 = icmp eq i64 %1818, %454
-  br i1 %1498, label %1525, label %1816
-1499:
-  %1500 = add i64 %1820, 8
-  br label %1501
-1501:
-  %1502 = phi i64 [ %1487, %1499 ], [ %1523, %1501 ]
-  %1503 = phi i64 [ %1479, %1499 ], [ %1505, %1501 ]
-  %1504 = phi i64 [ 0, %1499 ], [ %1506, %1501 ]
-  %1505 = add nsw i64 %1503, -1
-  %1506 = add nuw i64 %1504, 2
-  %1507 = shl i64 %1504, 3
-  %1508 = add i64 %1507, %1820
-  %1509 = inttoptr i64 %1508 to ptr
-  %1510 = load i64, ptr %1509, align 8
-  %1511 = xor i64 %1510, -2960836687051489901
-  %1512 = add i64 %1500, %1507
-  %1513 = inttoptr i64 %1512 to ptr
-  %1514 = load i64, ptr %1513, align 8
-  %1515 = add i64 %1504, -7046029254386353131
-  %1516 = xor i64 %1514, %1515
-  %1517 = zext i64 %1511 to i128
-  %1518 = zext i64 %1516 to i128
-  %1519 = mul nuw i128 %1518, %1517
-  %1520 = lshr i128 %1519, 64
-  %1521 = xor i128 %1520, %1519
-  %1522 = trunc i128 %1521 to i64
-  %1523 = xor i64 %1502, %1522
-  %1524 = icmp sgt i64 %1503, 1
-  br i1 %1524, label %1501, label %1488
-1525:
-  %1526 = urem i64 %454, 60
-  %1527 = icmp ne i64 %1526, 0
-  %1528 = udiv i64 %454, 60
-  %1529 = zext i1 %1527 to i64
-  %1530 = add nuw nsw i64 %1528, %1529
-  %1531 = icmp eq i64 %1530, 0
-  br i1 %1531, label %1902, label %1821
-1532:
-  %1533 = phi i64 [ 0, %1821 ], [ %1774, %1773 ]
-  %1534 = phi i64 [ %1530, %1821 ], [ %1536, %1773 ]
-  %1535 = phi i64 [ 0, %1821 ], [ %1537, %1773 ]
-  %1536 = add nsw i64 %1534, -1
-  %1537 = add i64 %1535, 60
-  %1538 = tail call i64 @llvm.smin.i64(i64 %1537, i64 %454)
-  %1539 = sub i64 %1538, %1535
-  %1540 = icmp slt i64 %1539, 1
-  br i1 %1540, label %1773, label %1838
-1541:
-  br i1 %1826, label %1597, label %1542
-1542:
-  %1543 = phi i64 [ %1573, %1542 ], [ 0, %1541 ]
-  %1544 = phi i64 [ %1572, %1542 ], [ 0, %1541 ]
-  %1545 = shl nsw i64 %1543, 3
-  %1546 = add nsw i64 %1545, %1849
-  %1547 = add nsw i64 %1545, %1847
-  %1548 = inttoptr i64 %1546 to ptr
-  %1549 = load <4 x i64>, ptr %1548, align 8
-  %1550 = add i64 %1546, 32
-  %1551 = inttoptr i64 %1550 to ptr
-  %1552 = load <4 x i64>, ptr %1551, align 8
-  %1553 = add i64 %1546, 64
-  %1554 = inttoptr i64 %1553 to ptr
-  %1555 = load <4 x i64>, ptr %1554, align 8
-  %1556 = inttoptr i64 %1547 to ptr
+  %1364 = phi i64 [ %1248, %1247 ], [ 0, %1245 ]
+  %1365 = shl nsw i64 %1364, 5
+  %1366 = add nsw i64 %1365, %37
+  %1367 = add i64 %1366, 8
+  br label %1258
+1368:
+  %1369 = phi i64 [ %1355, %1354 ], [ 0, %1282 ]
+  %1370 = phi i64 [ %1372, %1354 ], [ %1287, %1282 ]
+  %1371 = phi i64 [ %1373, %1354 ], [ 0, %1282 ]
+  %1372 = add nsw i64 %1370, -1
+  %1373 = add i64 %1371, 60
+  %1374 = tail call i64 @llvm.smin.i64(i64 %1373, i64 %459)
+  %1375 = sub i64 %1374, %1371
+  %1376 = icmp slt i64 %1375, 1
+  br i1 %1376, label %1354, label %1377
+1377:
+  %1378 = phi i64 [ %1399, %1377 ], [ 0, %1368 ]
+  %1379 = phi i64 [ %1381, %1377 ], [ %1375, %1368 ]
+  %1380 = phi i64 [ %1382, %1377 ], [ %1371, %1368 ]
+  %1381 = add nsw i64 %1379, -1
+  %1382 = add i64 %1380, 1
+  %1383 = shl i64 %1380, 3
+  %1384 = add i64 %1383, %707
+  %1385 = inttoptr i64 %1384 to ptr
+  %1386 = load i64, ptr %1385, align 8
+  %1387 = shl nsw i64 %1380, 5
+  %1388 = add nsw i64 %1387, %37
+  %1389 = inttoptr i64 %1388 to ptr
+  %1390 = load <4 x i64>, ptr %1389, align 8
+  %1391 = inttoptr i64 %1386 to ptr
+  %1392 = load <4 x i64>, ptr %1391, align 8
+  %1393 = icmp ne <4 x i64> %1390, %1392
+  %1394 = bitcast <4 x i1> %1393 to i4
+  %1395 = icmp ne i4 %1394, 0
+  %1396 = zext i1 %1395 to i64
+  store <4 x i64> %1390, ptr %1391, align 8
+  %1397 = sub nsw i64 %1380, %1371
+  %1398 = shl nuw i64 %1396, %1397
+  %1399 = or i64 %1398, %1378
+  %1400 = icmp samesign ugt i64 %1379, 1
+  br i1 %1400, label %1377, label %1289
+1401:
+  %1402 = shl i64 %705, 3
+  %1403 = load i64, ptr %53, align 8
+  %1404 = load i64, ptr %74, align 8
+  %1405 = load i64, ptr %13, align 8
+  %1406 = icmp eq i64 %1405, 1
+  br i1 %1406, label %1407, label %1410
+1407:
+  %1408 = load i64, ptr %75, align 8
+  %1409 = sub nsw i64 64, %1408
+  br label %1410
+1410:
+  %1411 = phi i64 [ %1409, %1407 ], [ 63, %1401 ]
+  %1412 = sub i64 %461, %704
+  %1413 = icmp slt i64 %1412, 1
+  br i1 %1413, label %1472, label %1414
+1414:
+  %1415 = and i64 %705, 1
+  %1416 = icmp eq i64 %1415, 0
+  %1417 = add nsw i64 %1402, -8
+  %1418 = icmp slt i64 %705, 2
+  %1419 = add nsw i64 %705, -1
+  %1420 = and i64 %1419, -9223372036854775807
+  %1421 = icmp eq i64 %1420, 1
+  %1422 = lshr i64 %1419, 1
+  %1423 = zext i1 %1421 to i64
+  %1424 = add nuw nsw i64 %1422, %1423
+  %1425 = icmp sgt i64 %705, 3
+  %1426 = and i64 %705, 2
+  %1427 = icmp eq i64 %1426, 0
+  br label %1781
+1428:
+  %1429 = add i64 %1417, %1787
+  %1430 = inttoptr i64 %1429 to ptr
+  %1431 = load i64, ptr %1430, align 8
+  br label %1432
+1432:
+  %1433 = phi i64 [ %1431, %1428 ], [ -7046029254386353131, %1781 ]
+  br i1 %1418, label %1434, label %1446
+1434:
+  %1435 = mul i64 %1433, -2960836687051489901
+  %1436 = lshr i64 %1435, 49
+  %1437 = and i64 %1436, %709
+  %1438 = mul i64 %1437, %1402
+  %1439 = add nsw i64 %1438, %708
+  br label %1799
+1440:
+  %1441 = mul i64 %1470, -2960836687051489901
+  %1442 = lshr i64 %1441, 49
+  %1443 = and i64 %1442, %709
+  %1444 = mul i64 %1443, %1402
+  %1445 = add nsw i64 %1444, %708
+  br i1 %1425, label %1788, label %1799
+1446:
+  %1447 = add i64 %1787, 8
+  br label %1448
+1448:
+  %1449 = phi i64 [ %1433, %1446 ], [ %1470, %1448 ]
+  %1450 = phi i64 [ %1424, %1446 ], [ %1452, %1448 ]
+  %1451 = phi i64 [ 0, %1446 ], [ %1453, %1448 ]
+  %1452 = add nsw i64 %1450, -1
+  %1453 = add nuw i64 %1451, 2
+  %1454 = shl i64 %1451, 3
+  %1455 = add i64 %1454, %1787
+  %1456 = inttoptr i64 %1455 to ptr
+  %1457 = load i64, ptr %1456, align 8
+  %1458 = xor i64 %1457, -2960836687051489901
+  %1459 = add i64 %1447, %1454
+  %1460 = inttoptr i64 %1459 to ptr
+  %1461 = load i64, ptr %1460, align 8
+  %1462 = add i64 %1451, -7046029254386353131
+  %1463 = xor i64 %1461, %1462
+  %1464 = zext i64 %1458 to i128
+  %1465 = zext i64 %1463 to i128
+  %1466 = mul nuw i128 %1465, %1464
+  %1467 = lshr i128 %1466, 64
+  %1468 = xor i128 %1467, %1466
+  %1469 = trunc i128 %1468 to i64
+  %1470 = xor i64 %1449, %1469
+  %1471 = icmp sgt i64 %1450, 1
+  br i1 %1471, label %1448, label %1440
+1472:
+  %1473 = icmp sgt i64 %459, 0
+  br i1 %1473, label %1474, label %1907
+1474:
+  %1475 = and i64 %705, 1
+  %1476 = icmp eq i64 %1475, 0
+  %1477 = add nsw i64 %1402, -8
+  %1478 = icmp slt i64 %705, 2
+  %1479 = add nsw i64 %705, -1
+  %1480 = and i64 %1479, -9223372036854775807
+  %1481 = icmp eq i64 %1480, 1
+  %1482 = lshr i64 %1479, 1
+  %1483 = zext i1 %1481 to i64
+  %1484 = add nuw nsw i64 %1482, %1483
+  %1485 = icmp eq i64 %1484, 0
+  %1486 = select i1 %1478, i1 true, i1 %1485
+  br label %1821
+1487:
+  %1488 = add i64 %1825, %1477
+  %1489 = inttoptr i64 %1488 to ptr
+  %1490 = load i64, ptr %1489, align 8
+  br label %1491
+1491:
+  %1492 = phi i64 [ %1490, %1487 ], [ -7046029254386353131, %1821 ]
+  br i1 %1486, label %1493, label %1504
+1493:
+  %1494 = phi i64 [ %1492, %1491 ], [ %1528, %1506 ]
+  %1495 = mul i64 %1494, -2960836687051489901
+  %1496 = lshr i64 %1495, 49
+  %1497 = and i64 %1496, %709
+  %1498 = mul i64 %1497, %1402
+  %1499 = add nsw i64 %1498, %708
+  %1500 = shl i64 %1822, 3
+  %1501 = add i64 %1500, %707
+  %1502 = inttoptr i64 %1501 to ptr
+  store i64 %1499, ptr %1502, align 8
+  %1503 = icmp eq i64 %1823, %459
+  br i1 %1503, label %1530, label %1821
+1504:
+  %1505 = add i64 %1825, 8
+  br label %1506
+1506:
+  %1507 = phi i64 [ %1492, %1504 ], [ %1528, %1506 ]
+  %1508 = phi i64 [ %1484, %1504 ], [ %1510, %1506 ]
+  %1509 = phi i64 [ 0, %1504 ], [ %1511, %1506 ]
+  %1510 = add nsw i64 %1508, -1
+  %1511 = add nuw i64 %1509, 2
+  %1512 = shl i64 %1509, 3
+  %1513 = add i64 %1512, %1825
+  %1514 = inttoptr i64 %1513 to ptr
+  %1515 = load i64, ptr %1514, align 8
+  %1516 = xor i64 %1515, -2960836687051489901
+  %1517 = add i64 %1505, %1512
+  %1518 = inttoptr i64 %1517 to ptr
+  %1519 = load i64, ptr %1518, align 8
+  %1520 = add i64 %1509, -7046029254386353131
+  %1521 = xor i64 %1519, %1520
+  %1522 = zext i64 %1516 to i128
+  %1523 = zext i64 %1521 to i128
+  %1524 = mul nuw i128 %1523, %1522
+  %1525 = lshr i128 %1524, 64
+  %1526 = xor i128 %1525, %1524
+  %1527 = trunc i128 %1526 to i64
+  %1528 = xor i64 %1507, %1527
+  %1529 = icmp sgt i64 %1508, 1
+  br i1 %1529, label %1506, label %1493
+1530:
+  %1531 = urem i64 %459, 60
+  %1532 = icmp ne i64 %1531, 0
+  %1533 = udiv i64 %459, 60
+  %1534 = zext i1 %1532 to i64
+  %1535 = add nuw nsw i64 %1533, %1534
+  %1536 = icmp eq i64 %1535, 0
+  br i1 %1536, label %1907, label %1826
+1537:
+  %1538 = phi i64 [ 0, %1826 ], [ %1779, %1778 ]
+  %1539 = phi i64 [ %1535, %1826 ], [ %1541, %1778 ]
+  %1540 = phi i64 [ 0, %1826 ], [ %1542, %1778 ]
+  %1541 = add nsw i64 %1539, -1
+  %1542 = add i64 %1540, 60
+  %1543 = tail call i64 @llvm.smin.i64(i64 %1542, i64 %459)
+  %1544 = sub i64 %1543, %1540
+  %1545 = icmp slt i64 %1544, 1
+  br i1 %1545, label %1778, label %1843
+1546:
+  br i1 %1831, label %1602, label %1547
+1547:
+  %1548 = phi i64 [ %1578, %1547 ], [ 0, %1546 ]
+  %1549 = phi i64 [ %1577, %1547 ], [ 0, %1546 ]
+  %1550 = shl nsw i64 %1548, 3
+  %1551 = add nsw i64 %1550, %1854
+  %1552 = add nsw i64 %1550, %1852
+  %1553 = inttoptr i64 %1551 to ptr
+  %1554 = load <4 x i64>, ptr %1553, align 8
+  %1555 = add i64 %1551, 32
+  %1556 = inttoptr i64 %1555 to ptr
   %1557 = load <4 x i64>, ptr %1556, align 8
-  %1558 = add i64 %1547, 32
+  %1558 = add i64 %1551, 64
   %1559 = inttoptr i64 %1558 to ptr
   %1560 = load <4 x i64>, ptr %1559, align 8
-  %1561 = add i64 %1547, 64
-  %1562 = inttoptr i64 %1561 to ptr
-  %1563 = load <4 x i64>, ptr %1562, align 8
-  %1564 = icmp ne <4 x i64> %1549, %1557
-  %1565 = icmp ne <4 x i64> %1552, %1560
-  %1566 = or <4 x i1> %1564, %1565
-  %1567 = icmp ne <4 x i64> %1555, %1563
-  %1568 = or <4 x i1> %1566, %1567
-  %1569 = bitcast <4 x i1> %1568 to i4
-  %1570 = icmp ne i4 %1569, 0
-  %1571 = zext i1 %1570 to i64
-  %1572 = or i64 %1544, %1571
-  %1573 = add nuw nsw i64 %1543, 12
-  %1574 = icmp slt i64 %1573, %1825
-  br i1 %1574, label %1542, label %1597
-1575:
-  br i1 %1824, label %1584, label %1576
-1576:
-  %1577 = inttoptr i64 %1849 to ptr
-  %1578 = load <2 x i64>, ptr %1577, align 8
-  %1579 = inttoptr i64 %1847 to ptr
-  %1580 = load <2 x i64>, ptr %1579, align 8
-  %1581 = icmp ne <2 x i64> %1578, %1580
-  %1582 = bitcast <2 x i1> %1581 to i2
-  %1583 = zext i2 %1582 to i64
-  br label %1584
-1584:
-  %1585 = phi i64 [ 16, %1576 ], [ 0, %1575 ]
-  %1586 = phi i64 [ %1583, %1576 ], [ 0, %1575 ]
-  br i1 %1471, label %1638, label %1587
-1587:
-  %1588 = add i64 %1585, %1849
-  %1589 = inttoptr i64 %1588 to ptr
-  %1590 = load i64, ptr %1589, align 8
-  %1591 = add i64 %1585, %1847
-  %1592 = inttoptr i64 %1591 to ptr
-  %1593 = load i64, ptr %1592, align 8
-  %1594 = icmp ne i64 %1590, %1593
-  %1595 = zext i1 %1594 to i64
-  %1596 = or i64 %1586, %1595
-  br label %1638
-1597:
-  %1598 = phi i64 [ 0, %1541 ], [ %1572, %1542 ]
-  %1599 = add nsw i64 %1849, %1827
-  %1600 = add nsw i64 %1847, %1827
-  %1601 = inttoptr i64 %1599 to ptr
-  %1602 = load <4 x i64>, ptr %1601, align 8
-  %1603 = add i64 %1599, %1831
-  %1604 = inttoptr i64 %1603 to ptr
-  %1605 = load <4 x i64>, ptr %1604, align 8
-  %1606 = add i64 %1599, %1832
-  %1607 = inttoptr i64 %1606 to ptr
-  %1608 = load <4 x i64>, ptr %1607, align 8
-  %1609 = inttoptr i64 %1600 to ptr
+  %1561 = inttoptr i64 %1552 to ptr
+  %1562 = load <4 x i64>, ptr %1561, align 8
+  %1563 = add i64 %1552, 32
+  %1564 = inttoptr i64 %1563 to ptr
+  %1565 = load <4 x i64>, ptr %1564, align 8
+  %1566 = add i64 %1552, 64
+  %1567 = inttoptr i64 %1566 to ptr
+  %1568 = load <4 x i64>, ptr %1567, align 8
+  %1569 = icmp ne <4 x i64> %1554, %1562
+  %1570 = icmp ne <4 x i64> %1557, %1565
+  %1571 = or <4 x i1> %1569, %1570
+  %1572 = icmp ne <4 x i64> %1560, %1568
+  %1573 = or <4 x i1> %1571, %1572
+  %1574 = bitcast <4 x i1> %1573 to i4
+  %1575 = icmp ne i4 %1574, 0
+  %1576 = zext i1 %1575 to i64
+  %1577 = or i64 %1549, %1576
+  %1578 = add nuw nsw i64 %1548, 12
+  %1579 = icmp slt i64 %1578, %1830
+  br i1 %1579, label %1547, label %1602
+1580:
+  br i1 %1829, label %1589, label %1581
+1581:
+  %1582 = inttoptr i64 %1854 to ptr
+  %1583 = load <2 x i64>, ptr %1582, align 8
+  %1584 = inttoptr i64 %1852 to ptr
+  %1585 = load <2 x i64>, ptr %1584, align 8
+  %1586 = icmp ne <2 x i64> %1583, %1585
+  %1587 = bitcast <2 x i1> %1586 to i2
+  %1588 = zext i2 %1587 to i64
+  br label %1589
+1589:
+  %1590 = phi i64 [ 16, %1581 ], [ 0, %1580 ]
+  %1591 = phi i64 [ %1588, %1581 ], [ 0, %1580 ]
+  br i1 %1476, label %1643, label %1592
+1592:
+  %1593 = add i64 %1590, %1854
+  %1594 = inttoptr i64 %1593 to ptr
+  %1595 = load i64, ptr %1594, align 8
+  %1596 = add i64 %1590, %1852
+  %1597 = inttoptr i64 %1596 to ptr
+  %1598 = load i64, ptr %1597, align 8
+  %1599 = icmp ne i64 %1595, %1598
+  %1600 = zext i1 %1599 to i64
+  %1601 = or i64 %1591, %1600
+  br label %1643
+1602:
+  %1603 = phi i64 [ 0, %1546 ], [ %1577, %1547 ]
+  %1604 = add nsw i64 %1854, %1832
+  %1605 = add nsw i64 %1852, %1832
+  %1606 = inttoptr i64 %1604 to ptr
+  %1607 = load <4 x i64>, ptr %1606, align 8
+  %1608 = add i64 %1604, %1836
+  %1609 = inttoptr i64 %1608 to ptr
   %1610 = load <4 x i64>, ptr %1609, align 8
-  %1611 = add i64 %1600, %1831
+  %1611 = add i64 %1604, %1837
   %1612 = inttoptr i64 %1611 to ptr
   %1613 = load <4 x i64>, ptr %1612, align 8
-  %1614 = add i64 %1600, %1832
-  %1615 = inttoptr i64 %1614 to ptr
-  %1616 = load <4 x i64>, ptr %1615, align 8
-  br label %1617
-1617:
-  %1618 = phi i64 [ 0, %1597 ], [ %1625, %1617 ]
-  %1619 = shl nsw i64 %1618, 3
-  %1620 = add nsw i64 %1619, %1849
-  %1621 = add nsw i64 %1619, %1847
-  %1622 = inttoptr i64 %1621 to ptr
-  %1623 = inttoptr i64 %1620 to ptr
-  %1624 = load <4 x i64>, ptr %1623, align 8
-  store <4 x i64> %1624, ptr %1622, align 8
-  %1625 = add nuw nsw i64 %1618, 4
-  %1626 = add nuw nsw i64 %1618, 8
-  %1627 = icmp sgt i64 %1626, %700
-  br i1 %1627, label %1628, label %1617
-1628:
-  %1629 = icmp ne <4 x i64> %1602, %1610
-  %1630 = icmp ne <4 x i64> %1605, %1613
-  %1631 = or <4 x i1> %1629, %1630
-  %1632 = icmp ne <4 x i64> %1608, %1616
-  %1633 = or <4 x i1> %1631, %1632
-  %1634 = bitcast <4 x i1> %1633 to i4
-  %1635 = icmp ne i4 %1634, 0
-  %1636 = zext i1 %1635 to i64
-  %1637 = or i64 %1598, %1636
-  br label %1638
-1638:
-  %1639 = phi i64 [ %1596, %1587 ], [ %1586, %1584 ], [ %1637, %1628 ]
-  %1640 = phi i64 [ 0, %1587 ], [ 0, %1584 ], [ %1625, %1628 ]
-  %1641 = icmp ne i64 %1639, 0
-  %1642 = zext i1 %1641 to i64
-  br i1 %1824, label %1651, label %1643
+  %1614 = inttoptr i64 %1605 to ptr
+  %1615 = load <4 x i64>, ptr %1614, align 8
+  %1616 = add i64 %1605, %1836
+  %1617 = inttoptr i64 %1616 to ptr
+  %1618 = load <4 x i64>, ptr %1617, align 8
+  %1619 = add i64 %1605, %1837
+  %1620 = inttoptr i64 %1619 to ptr
+  %1621 = load <4 x i64>, ptr %1620, align 8
+  br label %1622
+1622:
+  %1623 = phi i64 [ 0, %1602 ], [ %1630, %1622 ]
+  %1624 = shl nsw i64 %1623, 3
+  %1625 = add nsw i64 %1624, %1854
+  %1626 = add nsw i64 %1624, %1852
+  %1627 = inttoptr i64 %1626 to ptr
+  %1628 = inttoptr i64 %1625 to ptr
+  %1629 = load <4 x i64>, ptr %1628, align 8
+  store <4 x i64> %1629, ptr %1627, align 8
+  %1630 = add nuw nsw i64 %1623, 4
+  %1631 = add nuw nsw i64 %1623, 8
+  %1632 = icmp sgt i64 %1631, %705
+  br i1 %1632, label %1633, label %1622
+1633:
+  %1634 = icmp ne <4 x i64> %1607, %1615
+  %1635 = icmp ne <4 x i64> %1610, %1618
+  %1636 = or <4 x i1> %1634, %1635
+  %1637 = icmp ne <4 x i64> %1613, %1621
+  %1638 = or <4 x i1> %1636, %1637
+  %1639 = bitcast <4 x i1> %1638 to i4
+  %1640 = icmp ne i4 %1639, 0
+  %1641 = zext i1 %1640 to i64
+  %1642 = or i64 %1603, %1641
+  br label %1643
 1643:
-  %1644 = shl nsw i64 %1640, 3
-  %1645 = add nsw i64 %1644, %1849
-  %1646 = add nsw i64 %1644, %1847
-  %1647 = inttoptr i64 %1646 to ptr
-  %1648 = inttoptr i64 %1645 to ptr
-  %1649 = load <2 x i64>, ptr %1648, align 8
-  store <2 x i64> %1649, ptr %1647, align 8
-  %1650 = add nsw i64 %1640, 2
-  br label %1651
-1651:
-  %1652 = phi i64 [ %1650, %1643 ], [ %1640, %1638 ]
-  br i1 %1471, label %1660, label %1653
-1653:
-  %1654 = shl i64 %1652, 3
-  %1655 = add i64 %1654, %1849
-  %1656 = inttoptr i64 %1655 to ptr
-  %1657 = load i64, ptr %1656, align 8
-  %1658 = add i64 %1654, %1847
-  %1659 = inttoptr i64 %1658 to ptr
-  store i64 %1657, ptr %1659, align 8
-  br label %1660
-1660:
-  %1661 = sub nsw i64 %1841, %1535
-  %1662 = shl nuw i64 %1642, %1661
-  %1663 = or i64 %1662, %1839
-  %1664 = icmp samesign ugt i64 %1840, 1
-  br i1 %1664, label %1838, label %1665
+  %1644 = phi i64 [ %1601, %1592 ], [ %1591, %1589 ], [ %1642, %1633 ]
+  %1645 = phi i64 [ 0, %1592 ], [ 0, %1589 ], [ %1630, %1633 ]
+  %1646 = icmp ne i64 %1644, 0
+  %1647 = zext i1 %1646 to i64
+  br i1 %1829, label %1656, label %1648
+1648:
+  %1649 = shl nsw i64 %1645, 3
+  %1650 = add nsw i64 %1649, %1854
+  %1651 = add nsw i64 %1649, %1852
+  %1652 = inttoptr i64 %1651 to ptr
+  %1653 = inttoptr i64 %1650 to ptr
+  %1654 = load <2 x i64>, ptr %1653, align 8
+  store <2 x i64> %1654, ptr %1652, align 8
+  %1655 = add nsw i64 %1645, 2
+  br label %1656
+1656:
+  %1657 = phi i64 [ %1655, %1648 ], [ %1645, %1643 ]
+  br i1 %1476, label %1665, label %1658
+1658:
+  %1659 = shl i64 %1657, 3
+  %1660 = add i64 %1659, %1854
+  %1661 = inttoptr i64 %1660 to ptr
+  %1662 = load i64, ptr %1661, align 8
+  %1663 = add i64 %1659, %1852
+  %1664 = inttoptr i64 %1663 to ptr
+  store i64 %1662, ptr %1664, align 8
+  br label %1665
 1665:
-  %1666 = icmp eq i64 %1663, 0
-  br i1 %1666, label %1773, label %1667
-1667:
-  %1668 = phi i64 [ %1900, %1892 ], [ %1533, %1665 ]
-  %1669 = phi i64 [ %1673, %1892 ], [ %1663, %1665 ]
-  %1670 = tail call i64 @llvm.cttz.i64(i64 %1669, i1 true)
-  %1671 = add nsw i64 %1670, %1535
-  %1672 = add nsw i64 %1669, -1
-  %1673 = and i64 %1672, %1669
-  %1674 = mul nsw i64 %1671, %1397
-  %1675 = add nsw i64 %1674, %37
-  br i1 %1833, label %1677, label %1676
-1676:
-  br i1 %1471, label %1763, label %1758
-1677:
-  br i1 %1826, label %1720, label %1678
-1678:
-  %1679 = phi i64 [ %1718, %1678 ], [ 0, %1677 ]
-  %1680 = phi i64 [ %1717, %1678 ], [ -7046029254386353131, %1677 ]
-  %1681 = shl nsw i64 %1679, 3
-  %1682 = add nsw i64 %1681, %1675
-  %1683 = inttoptr i64 %1682 to ptr
-  %1684 = load <8 x i32>, ptr %1683, align 8
-  %1685 = add i64 %1682, 32
-  %1686 = inttoptr i64 %1685 to ptr
-  %1687 = load <8 x i32>, ptr %1686, align 8
-  %1688 = add i64 %1682, 64
-  %1689 = inttoptr i64 %1688 to ptr
-  %1690 = load <8 x i32>, ptr %1689, align 8
-  %1691 = add <8 x i32> %1684, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %1692 = bitcast <8 x i32> %1691 to <4 x i64>
-  %1693 = bitcast <8 x i32> %1691 to <4 x i64>
-  %1694 = and <4 x i64> %1693, splat (i64 4294967295)
-  %1695 = lshr <4 x i64> %1692, splat (i64 32)
-  %1696 = mul nuw <4 x i64> %1694, %1695
-  %1697 = add <8 x i32> %1687, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %1698 = bitcast <8 x i32> %1697 to <4 x i64>
-  %1699 = bitcast <8 x i32> %1697 to <4 x i64>
-  %1700 = and <4 x i64> %1699, splat (i64 4294967295)
-  %1701 = lshr <4 x i64> %1698, splat (i64 32)
-  %1702 = mul nuw <4 x i64> %1700, %1701
-  %1703 = add <8 x i32> %1690, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %1704 = bitcast <8 x i32> %1703 to <4 x i64>
-  %1705 = bitcast <8 x i32> %1703 to <4 x i64>
-  %1706 = and <4 x i64> %1705, splat (i64 4294967295)
-  %1707 = lshr <4 x i64> %1704, splat (i64 32)
-  %1708 = mul nuw <4 x i64> %1706, %1707
-  %1709 = add <4 x i64> %1702, %1696
-  %1710 = add <4 x i64> %1709, %1708
-  %1711 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %1710)
-  %1712 = xor i64 %1711, %1680
-  %1713 = zext i64 %1712 to i128
-  %1714 = mul nuw i128 %1713, 15485907386658061715
-  %1715 = lshr i128 %1714, 64
-  %1716 = xor i128 %1715, %1714
-  %1717 = trunc i128 %1716 to i64
-  %1718 = add nuw nsw i64 %1679, 12
-  %1719 = icmp slt i64 %1718, %1825
-  br i1 %1719, label %1678, label %1720
-1720:
-  %1721 = phi i64 [ -7046029254386353131, %1677 ], [ %1717, %1678 ]
-  %1722 = add nsw i64 %1675, %1827
-  %1723 = inttoptr i64 %1722 to ptr
-  %1724 = load <8 x i32>, ptr %1723, align 8
-  %1725 = add i64 %1836, %1722
-  %1726 = inttoptr i64 %1725 to ptr
-  %1727 = load <8 x i32>, ptr %1726, align 8
-  %1728 = add i64 %1837, %1675
-  %1729 = inttoptr i64 %1728 to ptr
-  %1730 = load <8 x i32>, ptr %1729, align 8
-  %1731 = add <8 x i32> %1724, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %1732 = bitcast <8 x i32> %1731 to <4 x i64>
-  %1733 = bitcast <8 x i32> %1731 to <4 x i64>
-  %1734 = and <4 x i64> %1733, splat (i64 4294967295)
-  %1735 = lshr <4 x i64> %1732, splat (i64 32)
-  %1736 = mul nuw <4 x i64> %1734, %1735
-  %1737 = add <8 x i32> %1727, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %1738 = bitcast <8 x i32> %1737 to <4 x i64>
-  %1739 = bitcast <8 x i32> %1737 to <4 x i64>
-  %1740 = and <4 x i64> %1739, splat (i64 4294967295)
-  %1741 = lshr <4 x i64> %1738, splat (i64 32)
-  %1742 = mul nuw <4 x i64> %1740, %1741
-  %1743 = add <8 x i32> %1730, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %1744 = bitcast <8 x i32> %1743 to <4 x i64>
-  %1745 = bitcast <8 x i32> %1743 to <4 x i64>
-  %1746 = and <4 x i64> %1745, splat (i64 4294967295)
-  %1747 = lshr <4 x i64> %1744, splat (i64 32)
-  %1748 = mul nuw <4 x i64> %1746, %1747
-  %1749 = add <4 x i64> %1742, %1736
-  %1750 = add <4 x i64> %1749, %1748
-  %1751 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %1750)
-  %1752 = xor i64 %1751, %1721
-  %1753 = zext i64 %1752 to i128
-  %1754 = mul nuw i128 %1753, 15485907386658061715
-  %1755 = lshr i128 %1754, 64
-  %1756 = xor i128 %1755, %1754
-  %1757 = trunc i128 %1756 to i64
-  br label %1850
-1758:
-  %1759 = add i64 %1675, %1472
-  %1760 = inttoptr i64 %1759 to ptr
-  %1761 = load i64, ptr %1760, align 8
-  %1762 = xor i64 %1761, -7046029254386353131
-  br label %1763
+  %1666 = sub nsw i64 %1846, %1540
+  %1667 = shl nuw i64 %1647, %1666
+  %1668 = or i64 %1667, %1844
+  %1669 = icmp samesign ugt i64 %1845, 1
+  br i1 %1669, label %1843, label %1670
+1670:
+  %1671 = icmp eq i64 %1668, 0
+  br i1 %1671, label %1778, label %1672
+1672:
+  %1673 = phi i64 [ %1905, %1897 ], [ %1538, %1670 ]
+  %1674 = phi i64 [ %1678, %1897 ], [ %1668, %1670 ]
+  %1675 = tail call i64 @llvm.cttz.i64(i64 %1674, i1 true)
+  %1676 = add nsw i64 %1675, %1540
+  %1677 = add nsw i64 %1674, -1
+  %1678 = and i64 %1677, %1674
+  %1679 = mul nsw i64 %1676, %1402
+  %1680 = add nsw i64 %1679, %37
+  br i1 %1838, label %1682, label %1681
+1681:
+  br i1 %1476, label %1768, label %1763
+1682:
+  br i1 %1831, label %1725, label %1683
+1683:
+  %1684 = phi i64 [ %1723, %1683 ], [ 0, %1682 ]
+  %1685 = phi i64 [ %1722, %1683 ], [ -7046029254386353131, %1682 ]
+  %1686 = shl nsw i64 %1684, 3
+  %1687 = add nsw i64 %1686, %1680
+  %1688 = inttoptr i64 %1687 to ptr
+  %1689 = load <8 x i32>, ptr %1688, align 8
+  %1690 = add i64 %1687, 32
+  %1691 = inttoptr i64 %1690 to ptr
+  %1692 = load <8 x i32>, ptr %1691, align 8
+  %1693 = add i64 %1687, 64
+  %1694 = inttoptr i64 %1693 to ptr
+  %1695 = load <8 x i32>, ptr %1694, align 8
+  %1696 = add <8 x i32> %1689, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %1697 = bitcast <8 x i32> %1696 to <4 x i64>
+  %1698 = bitcast <8 x i32> %1696 to <4 x i64>
+  %1699 = and <4 x i64> %1698, splat (i64 4294967295)
+  %1700 = lshr <4 x i64> %1697, splat (i64 32)
+  %1701 = mul nuw <4 x i64> %1699, %1700
+  %1702 = add <8 x i32> %1692, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %1703 = bitcast <8 x i32> %1702 to <4 x i64>
+  %1704 = bitcast <8 x i32> %1702 to <4 x i64>
+  %1705 = and <4 x i64> %1704, splat (i64 4294967295)
+  %1706 = lshr <4 x i64> %1703, splat (i64 32)
+  %1707 = mul nuw <4 x i64> %1705, %1706
+  %1708 = add <8 x i32> %1695, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %1709 = bitcast <8 x i32> %1708 to <4 x i64>
+  %1710 = bitcast <8 x i32> %1708 to <4 x i64>
+  %1711 = and <4 x i64> %1710, splat (i64 4294967295)
+  %1712 = lshr <4 x i64> %1709, splat (i64 32)
+  %1713 = mul nuw <4 x i64> %1711, %1712
+  %1714 = add <4 x i64> %1707, %1701
+  %1715 = add <4 x i64> %1714, %1713
+  %1716 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %1715)
+  %1717 = xor i64 %1716, %1685
+  %1718 = zext i64 %1717 to i128
+  %1719 = mul nuw i128 %1718, 15485907386658061715
+  %1720 = lshr i128 %1719, 64
+  %1721 = xor i128 %1720, %1719
+  %1722 = trunc i128 %1721 to i64
+  %1723 = add nuw nsw i64 %1684, 12
+  %1724 = icmp slt i64 %1723, %1830
+  br i1 %1724, label %1683, label %1725
+1725:
+  %1726 = phi i64 [ -7046029254386353131, %1682 ], [ %1722, %1683 ]
+  %1727 = add nsw i64 %1680, %1832
+  %1728 = inttoptr i64 %1727 to ptr
+  %1729 = load <8 x i32>, ptr %1728, align 8
+  %1730 = add i64 %1841, %1727
+  %1731 = inttoptr i64 %1730 to ptr
+  %1732 = load <8 x i32>, ptr %1731, align 8
+  %1733 = add i64 %1842, %1680
+  %1734 = inttoptr i64 %1733 to ptr
+  %1735 = load <8 x i32>, ptr %1734, align 8
+  %1736 = add <8 x i32> %1729, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %1737 = bitcast <8 x i32> %1736 to <4 x i64>
+  %1738 = bitcast <8 x i32> %1736 to <4 x i64>
+  %1739 = and <4 x i64> %1738, splat (i64 4294967295)
+  %1740 = lshr <4 x i64> %1737, splat (i64 32)
+  %1741 = mul nuw <4 x i64> %1739, %1740
+  %1742 = add <8 x i32> %1732, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %1743 = bitcast <8 x i32> %1742 to <4 x i64>
+  %1744 = bitcast <8 x i32> %1742 to <4 x i64>
+  %1745 = and <4 x i64> %1744, splat (i64 4294967295)
+  %1746 = lshr <4 x i64> %1743, splat (i64 32)
+  %1747 = mul nuw <4 x i64> %1745, %1746
+  %1748 = add <8 x i32> %1735, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %1749 = bitcast <8 x i32> %1748 to <4 x i64>
+  %1750 = bitcast <8 x i32> %1748 to <4 x i64>
+  %1751 = and <4 x i64> %1750, splat (i64 4294967295)
+  %1752 = lshr <4 x i64> %1749, splat (i64 32)
+  %1753 = mul nuw <4 x i64> %1751, %1752
+  %1754 = add <4 x i64> %1747, %1741
+  %1755 = add <4 x i64> %1754, %1753
+  %1756 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %1755)
+  %1757 = xor i64 %1756, %1726
+  %1758 = zext i64 %1757 to i128
+  %1759 = mul nuw i128 %1758, 15485907386658061715
+  %1760 = lshr i128 %1759, 64
+  %1761 = xor i128 %1760, %1759
+  %1762 = trunc i128 %1761 to i64
+  br label %1855
 1763:
-  %1764 = phi i64 [ %1762, %1758 ], [ -7046029254386353131, %1676 ]
-  %1765 = lshr i64 %1764, 32
-  %1766 = xor i64 %1765, %1764
-  %1767 = mul i64 %1766, -2960836687051489901
-  %1768 = lshr i64 %1767, 32
-  %1769 = xor i64 %1768, %1767
-  %1770 = mul i64 %1769, -2960836687051489901
-  %1771 = lshr i64 %1770, 32
-  %1772 = xor i64 %1771, %1770
-  br label %1850
-1773:
-  %1774 = phi i64 [ %1533, %1665 ], [ %1533, %1532 ], [ %1900, %1892 ]
-  %1775 = icmp sgt i64 %1534, 1
-  br i1 %1775, label %1532, label %1902
-1776:
-  %1777 = phi i64 [ %1407, %1409 ], [ %1779, %1814 ]
-  %1778 = phi i64 [ %699, %1409 ], [ %1780, %1814 ]
-  %1779 = add nsw i64 %1777, -1
-  %1780 = add i64 %1778, 1
-  %1781 = mul nsw i64 %1778, %1397
-  %1782 = add nsw i64 %1781, %1398
-  br i1 %1411, label %1427, label %1423
-1783:
-  %1784 = phi i64 [ %1791, %1783 ], [ 0, %1435 ]
-  %1785 = shl nsw i64 %1784, 3
-  %1786 = add nsw i64 %1785, %1782
-  %1787 = add nsw i64 %1785, %1440
-  %1788 = inttoptr i64 %1787 to ptr
-  %1789 = inttoptr i64 %1786 to ptr
-  %1790 = load <4 x i64>, ptr %1789, align 8
-  store <4 x i64> %1790, ptr %1788, align 8
-  %1791 = add nuw nsw i64 %1784, 4
-  %1792 = add nuw nsw i64 %1784, 8
-  %1793 = icmp sgt i64 %1792, %700
-  br i1 %1793, label %1794, label %1783
-1794:
-  %1795 = phi i64 [ %1440, %1435 ], [ %1434, %1429 ], [ %1440, %1783 ]
-  %1796 = phi i64 [ 0, %1435 ], [ 0, %1429 ], [ %1791, %1783 ]
-  br i1 %1422, label %1805, label %1797
-1797:
-  %1798 = shl nsw i64 %1796, 3
-  %1799 = add nsw i64 %1798, %1782
-  %1800 = add nsw i64 %1798, %1795
-  %1801 = inttoptr i64 %1800 to ptr
-  %1802 = inttoptr i64 %1799 to ptr
-  %1803 = load <2 x i64>, ptr %1802, align 8
-  store <2 x i64> %1803, ptr %1801, align 8
-  %1804 = add nsw i64 %1796, 2
-  br label %1805
-1805:
-  %1806 = phi i64 [ %1804, %1797 ], [ %1796, %1794 ]
-  br i1 %1411, label %1814, label %1807
-1807:
-  %1808 = shl i64 %1806, 3
-  %1809 = add i64 %1808, %1782
-  %1810 = inttoptr i64 %1809 to ptr
-  %1811 = load i64, ptr %1810, align 8
-  %1812 = add i64 %1808, %1795
-  %1813 = inttoptr i64 %1812 to ptr
-  store i64 %1811, ptr %1813, align 8
-  br label %1814
-1814:
-  %1815 = icmp samesign ugt i64 %1777, 1
-  br i1 %1815, label %1776, label %1467
-1816:
-  %1817 = phi i64 [ 0, %1469 ], [ %1818, %1488 ]
-  %1818 = add nuw nsw i64 %1817, 1
-  %1819 = mul nsw i64 %1817, %1397
-  %1820 = add nsw i64 %1819, %37
-  br i1 %1471, label %1486, label %1482
+  %1764 = add i64 %1680, %1477
+  %1765 = inttoptr i64 %1764 to ptr
+  %1766 = load i64, ptr %1765, align 8
+  %1767 = xor i64 %1766, -7046029254386353131
+  br label %1768
+1768:
+  %1769 = phi i64 [ %1767, %1763 ], [ -7046029254386353131, %1681 ]
+  %1770 = lshr i64 %1769, 32
+  %1771 = xor i64 %1770, %1769
+  %1772 = mul i64 %1771, -2960836687051489901
+  %1773 = lshr i64 %1772, 32
+  %1774 = xor i64 %1773, %1772
+  %1775 = mul i64 %1774, -2960836687051489901
+  %1776 = lshr i64 %1775, 32
+  %1777 = xor i64 %1776, %1775
+  br label %1855
+1778:
+  %1779 = phi i64 [ %1538, %1670 ], [ %1538, %1537 ], [ %1905, %1897 ]
+  %1780 = icmp sgt i64 %1539, 1
+  br i1 %1780, label %1537, label %1907
+1781:
+  %1782 = phi i64 [ %1412, %1414 ], [ %1784, %1819 ]
+  %1783 = phi i64 [ %704, %1414 ], [ %1785, %1819 ]
+  %1784 = add nsw i64 %1782, -1
+  %1785 = add i64 %1783, 1
+  %1786 = mul nsw i64 %1783, %1402
+  %1787 = add nsw i64 %1786, %1403
+  br i1 %1416, label %1432, label %1428
+1788:
+  %1789 = phi i64 [ %1796, %1788 ], [ 0, %1440 ]
+  %1790 = shl nsw i64 %1789, 3
+  %1791 = add nsw i64 %1790, %1787
+  %1792 = add nsw i64 %1790, %1445
+  %1793 = inttoptr i64 %1792 to ptr
+  %1794 = inttoptr i64 %1791 to ptr
+  %1795 = load <4 x i64>, ptr %1794, align 8
+  store <4 x i64> %1795, ptr %1793, align 8
+  %1796 = add nuw nsw i64 %1789, 4
+  %1797 = add nuw nsw i64 %1789, 8
+  %1798 = icmp sgt i64 %1797, %705
+  br i1 %1798, label %1799, label %1788
+1799:
+  %1800 = phi i64 [ %1445, %1440 ], [ %1439, %1434 ], [ %1445, %1788 ]
+  %1801 = phi i64 [ 0, %1440 ], [ 0, %1434 ], [ %1796, %1788 ]
+  br i1 %1427, label %1810, label %1802
+1802:
+  %1803 = shl nsw i64 %1801, 3
+  %1804 = add nsw i64 %1803, %1787
+  %1805 = add nsw i64 %1803, %1800
+  %1806 = inttoptr i64 %1805 to ptr
+  %1807 = inttoptr i64 %1804 to ptr
+  %1808 = load <2 x i64>, ptr %1807, align 8
+  store <2 x i64> %1808, ptr %1806, align 8
+  %1809 = add nsw i64 %1801, 2
+  br label %1810
+1810:
+  %1811 = phi i64 [ %1809, %1802 ], [ %1801, %1799 ]
+  br i1 %1416, label %1819, label %1812
+1812:
+  %1813 = shl i64 %1811, 3
+  %1814 = add i64 %1813, %1787
+  %1815 = inttoptr i64 %1814 to ptr
+  %1816 = load i64, ptr %1815, align 8
+  %1817 = add i64 %1813, %1800
+  %1818 = inttoptr i64 %1817 to ptr
+  store i64 %1816, ptr %1818, align 8
+  br label %1819
+1819:
+  %1820 = icmp samesign ugt i64 %1782, 1
+  br i1 %1820, label %1781, label %1472
 1821:
-  %1822 = icmp sgt i64 %700, 3
-  %1823 = and i64 %700, 2
-  %1824 = icmp eq i64 %1823, 0
-  %1825 = tail call i64 @llvm.usub.sat.i64(i64 %700, i64 12)
-  %1826 = icmp ult i64 %700, 13
-  %1827 = shl nsw i64 %1825, 3
-  %1828 = sub nsw i64 %700, %1825
-  %1829 = add nsw i64 %1828, -4
-  %1830 = shl i64 %1829, 2
-  %1831 = and i64 %1830, -8
-  %1832 = shl i64 %1829, 3
-  %1833 = icmp sgt i64 %700, 4
-  %1834 = shl i64 %1828, 2
-  %1835 = and i64 %1834, -8
-  %1836 = add i64 %1835, -16
-  %1837 = add i64 %1397, -32
-  br label %1532
-1838:
-  %1839 = phi i64 [ %1663, %1660 ], [ 0, %1532 ]
-  %1840 = phi i64 [ %1842, %1660 ], [ %1539, %1532 ]
-  %1841 = phi i64 [ %1843, %1660 ], [ %1535, %1532 ]
-  %1842 = add nsw i64 %1840, -1
-  %1843 = add i64 %1841, 1
-  %1844 = shl i64 %1841, 3
-  %1845 = add i64 %1844, %702
-  %1846 = inttoptr i64 %1845 to ptr
-  %1847 = load i64, ptr %1846, align 8
-  %1848 = mul nsw i64 %1841, %1397
-  %1849 = add nsw i64 %1848, %37
-  br i1 %1822, label %1541, label %1575
-1850:
-  %1851 = phi i64 [ %1757, %1720 ], [ %1772, %1763 ]
-  %1852 = or i64 %1851, 4294967296
-  %1853 = shl i64 %1668, 3
-  %1854 = add i64 %1853, %701
-  %1855 = inttoptr i64 %1854 to ptr
-  store i64 %1852, ptr %1855, align 8
-  %1856 = lshr i64 %1852, %1406
-  %1857 = shl nsw i64 %1856, 6
-  %1858 = add nsw i64 %1857, %1399
-  %1859 = inttoptr i64 %1858 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1859, i32 0, i32 3, i32 1)
-  %1860 = mul nsw i64 %1668, %1397
-  %1861 = add nsw i64 %1860, %37
-  br i1 %1822, label %1862, label %1873
-1862:
-  %1863 = phi i64 [ %1870, %1862 ], [ 0, %1850 ]
-  %1864 = shl nsw i64 %1863, 3
-  %1865 = add nsw i64 %1864, %1675
-  %1866 = add nsw i64 %1864, %1861
-  %1867 = inttoptr i64 %1866 to ptr
-  %1868 = inttoptr i64 %1865 to ptr
-  %1869 = load <4 x i64>, ptr %1868, align 8
-  store <4 x i64> %1869, ptr %1867, align 8
-  %1870 = add nuw nsw i64 %1863, 4
-  %1871 = add nuw nsw i64 %1863, 8
-  %1872 = icmp sgt i64 %1871, %700
-  br i1 %1872, label %1873, label %1862
-1873:
-  %1874 = phi i64 [ 0, %1850 ], [ %1870, %1862 ]
-  br i1 %1824, label %1883, label %1875
-1875:
-  %1876 = shl nsw i64 %1874, 3
-  %1877 = add nsw i64 %1876, %1675
-  %1878 = add nsw i64 %1876, %1861
-  %1879 = inttoptr i64 %1878 to ptr
-  %1880 = inttoptr i64 %1877 to ptr
-  %1881 = load <2 x i64>, ptr %1880, align 8
-  store <2 x i64> %1881, ptr %1879, align 8
-  %1882 = add nsw i64 %1874, 2
-  br label %1883
-1883:
-  %1884 = phi i64 [ %1882, %1875 ], [ %1874, %1873 ]
-  br i1 %1471, label %1892, label %1885
-1885:
-  %1886 = shl i64 %1884, 3
-  %1887 = add i64 %1886, %1675
-  %1888 = inttoptr i64 %1887 to ptr
-  %1889 = load i64, ptr %1888, align 8
-  %1890 = add i64 %1886, %1861
-  %1891 = inttoptr i64 %1890 to ptr
-  store i64 %1889, ptr %1891, align 8
-  br label %1892
-1892:
-  %1893 = shl i64 %1671, 2
-  %1894 = add i64 %1893, %40
-  %1895 = inttoptr i64 %1894 to ptr
-  %1896 = load i32, ptr %1895, align 4
-  %1897 = shl i64 %1668, 2
-  %1898 = add i64 %1897, %40
-  %1899 = inttoptr i64 %1898 to ptr
-  store i32 %1896, ptr %1899, align 4
-  %1900 = add nsw i64 %1668, 1
-  %1901 = icmp eq i64 %1673, 0
-  br i1 %1901, label %1773, label %1667
-1902:
-  %1903 = phi i64 [ 0, %1467 ], [ %1074, %1073 ], [ %454, %467 ], [ %900, %899 ], [ %454, %679 ], [ 0, %795 ], [ 0, %717 ], [ 0, %959 ], [ 0, %844 ], [ 0, %1142 ], [ 0, %1011 ], [ 0, %1277 ], [ 0, %1240 ], [ %454, %473 ], [ 0, %1525 ], [ %1774, %1773 ], [ %762, %761 ], [ %1350, %1349 ]
-  br i1 %50, label %1904, label %2006
-1904:
-  %1905 = load i64, ptr %0, align 8
-  %1906 = load i64, ptr %71, align 8
-  %1907 = load i64, ptr %32, align 8
-  %1908 = load i64, ptr %13, align 8
-  %1909 = load i64, ptr %11, align 8
-  %1910 = mul nsw i64 %1909, 24
-  %1911 = add nsw i64 %1910, %1907
-  %1912 = inttoptr i64 %1911 to ptr
-  %1913 = load i64, ptr %1912, align 8
-  %1914 = add i64 %1911, 8
-  %1915 = inttoptr i64 %1914 to ptr
-  %1916 = load i64, ptr %1915, align 8
-  %1917 = icmp slt i64 %1903, 1
-  %1918 = add i64 %1911, 16
-  %1919 = inttoptr i64 %1918 to ptr
-  br i1 %1917, label %2004, label %1920
-1920:
-  %1921 = shl nsw i64 %1905, 3
-  %1922 = icmp sgt i64 %1905, 3
-  %1923 = and i64 %1905, 2
-  %1924 = icmp eq i64 %1923, 0
-  %1925 = and i64 %1905, 1
-  %1926 = icmp eq i64 %1925, 0
-  br label %1927
-1927:
-  %1928 = phi i64 [ 0, %1920 ], [ %1929, %1991 ]
-  %1929 = add nuw nsw i64 %1928, 1
-  %1930 = shl i64 %1928, 3
-  %1931 = add i64 %1930, %1906
-  %1932 = inttoptr i64 %1931 to ptr
-  %1933 = load i64, ptr %1932, align 8
-  %1934 = and i64 %1933, 4294967295
-  %1935 = mul i64 %1934, %1908
-  %1936 = lshr i64 %1935, 32
-  %1937 = mul nuw nsw i64 %1936, 24
-  %1938 = add nsw i64 %1937, %1907
-  %1939 = add i64 %1938, 16
-  %1940 = inttoptr i64 %1939 to ptr
-  %1941 = load i64, ptr %1940, align 8
-  %1942 = load i64, ptr %1919, align 8
-  %1943 = shl i64 %1942, 3
-  %1944 = add i64 %1943, %1906
+  %1822 = phi i64 [ 0, %1474 ], [ %1823, %1493 ]
+  %1823 = add nuw nsw i64 %1822, 1
+  %1824 = mul nsw i64 %1822, %1402
+  %1825 = add nsw i64 %1824, %37
+  br i1 %1476, label %1491, label %1487
+1826:
+  %1827 = icmp sgt i64 %705, 3
+  %1828 = and i64 %705, 2
+  %1829 = icmp eq i64 %1828, 0
+  %1830 = tail call i64 @llvm.usub.sat.i64(i64 %705, i64 12)
+  %1831 = icmp ult i64 %705, 13
+  %1832 = shl nsw i64 %1830, 3
+  %1833 = sub nsw i64 %705, %1830
+  %1834 = add nsw i64 %1833, -4
+  %1835 = shl i64 %1834, 2
+  %1836 = and i64 %1835, -8
+  %1837 = shl i64 %1834, 3
+  %1838 = icmp sgt i64 %705, 4
+  %1839 = shl i64 %1833, 2
+  %1840 = and i64 %1839, -8
+  %1841 = add i64 %1840, -16
+  %1842 = add i64 %1402, -32
+  br label %1537
+1843:
+  %1844 = phi i64 [ %1668, %1665 ], [ 0, %1537 ]
+  %1845 = phi i64 [ %1847, %1665 ], [ %1544, %1537 ]
+  %1846 = phi i64 [ %1848, %1665 ], [ %1540, %1537 ]
+  %1847 = add nsw i64 %1845, -1
+  %1848 = add i64 %1846, 1
+  %1849 = shl i64 %1846, 3
+  %1850 = add i64 %1849, %707
+  %1851 = inttoptr i64 %1850 to ptr
+  %1852 = load i64, ptr %1851, align 8
+  %1853 = mul nsw i64 %1846, %1402
+  %1854 = add nsw i64 %1853, %37
+  br i1 %1827, label %1546, label %1580
+1855:
+  %1856 = phi i64 [ %1762, %1725 ], [ %1777, %1768 ]
+  %1857 = or i64 %1856, 4294967296
+  %1858 = shl i64 %1673, 3
+  %1859 = add i64 %1858, %706
+  %1860 = inttoptr i64 %1859 to ptr
+  store i64 %1857, ptr %1860, align 8
+  %1861 = lshr i64 %1857, %1411
+  %1862 = shl nsw i64 %1861, 6
+  %1863 = add nsw i64 %1862, %1404
+  %1864 = inttoptr i64 %1863 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1864, i32 0, i32 3, i32 1)
+  %1865 = mul nsw i64 %1673, %1402
+  %1866 = add nsw i64 %1865, %37
+  br i1 %1827, label %1867, label %1878
+1867:
+  %1868 = phi i64 [ %1875, %1867 ], [ 0, %1855 ]
+  %1869 = shl nsw i64 %1868, 3
+  %1870 = add nsw i64 %1869, %1680
+  %1871 = add nsw i64 %1869, %1866
+  %1872 = inttoptr i64 %1871 to ptr
+  %1873 = inttoptr i64 %1870 to ptr
+  %1874 = load <4 x i64>, ptr %1873, align 8
+  store <4 x i64> %1874, ptr %1872, align 8
+  %1875 = add nuw nsw i64 %1868, 4
+  %1876 = add nuw nsw i64 %1868, 8
+  %1877 = icmp sgt i64 %1876, %705
+  br i1 %1877, label %1878, label %1867
+1878:
+  %1879 = phi i64 [ 0, %1855 ], [ %1875, %1867 ]
+  br i1 %1829, label %1888, label %1880
+1880:
+  %1881 = shl nsw i64 %1879, 3
+  %1882 = add nsw i64 %1881, %1680
+  %1883 = add nsw i64 %1881, %1866
+  %1884 = inttoptr i64 %1883 to ptr
+  %1885 = inttoptr i64 %1882 to ptr
+  %1886 = load <2 x i64>, ptr %1885, align 8
+  store <2 x i64> %1886, ptr %1884, align 8
+  %1887 = add nsw i64 %1879, 2
+  br label %1888
+1888:
+  %1889 = phi i64 [ %1887, %1880 ], [ %1879, %1878 ]
+  br i1 %1476, label %1897, label %1890
+1890:
+  %1891 = shl i64 %1889, 3
+  %1892 = add i64 %1891, %1680
+  %1893 = inttoptr i64 %1892 to ptr
+  %1894 = load i64, ptr %1893, align 8
+  %1895 = add i64 %1891, %1866
+  %1896 = inttoptr i64 %1895 to ptr
+  store i64 %1894, ptr %1896, align 8
+  br label %1897
+1897:
+  %1898 = shl i64 %1676, 2
+  %1899 = add i64 %1898, %40
+  %1900 = inttoptr i64 %1899 to ptr
+  %1901 = load i32, ptr %1900, align 4
+  %1902 = shl i64 %1673, 2
+  %1903 = add i64 %1902, %40
+  %1904 = inttoptr i64 %1903 to ptr
+  store i32 %1901, ptr %1904, align 4
+  %1905 = add nsw i64 %1673, 1
+  %1906 = icmp eq i64 %1678, 0
+  br i1 %1906, label %1778, label %1672
+1907:
+  %1908 = phi i64 [ 0, %1472 ], [ %1079, %1078 ], [ %459, %472 ], [ %905, %904 ], [ %459, %684 ], [ 0, %800 ], [ 0, %722 ], [ 0, %964 ], [ 0, %849 ], [ 0, %1147 ], [ 0, %1016 ], [ 0, %1282 ], [ 0, %1245 ], [ %459, %478 ], [ 0, %1530 ], [ %1779, %1778 ], [ %767, %766 ], [ %1355, %1354 ]
+  br i1 %50, label %1909, label %2011
+1909:
+  %1910 = load i64, ptr %0, align 8
+  %1911 = load i64, ptr %71, align 8
+  %1912 = load i64, ptr %32, align 8
+  %1913 = load i64, ptr %13, align 8
+  %1914 = load i64, ptr %11, align 8
+  %1915 = mul nsw i64 %1914, 24
+  %1916 = add nsw i64 %1915, %1912
+  %1917 = inttoptr i64 %1916 to ptr
+  %1918 = load i64, ptr %1917, align 8
+  %1919 = add i64 %1916, 8
+  %1920 = inttoptr i64 %1919 to ptr
+  %1921 = load i64, ptr %1920, align 8
+  %1922 = icmp slt i64 %1908, 1
+  %1923 = add i64 %1916, 16
+  %1924 = inttoptr i64 %1923 to ptr
+  br i1 %1922, label %2009, label %1925
+1925:
+  %1926 = shl nsw i64 %1910, 3
+  %1927 = icmp sgt i64 %1910, 3
+  %1928 = and i64 %1910, 2
+  %1929 = icmp eq i64 %1928, 0
+  %1930 = and i64 %1910, 1
+  %1931 = icmp eq i64 %1930, 0
+  br label %1932
+1932:
+  %1933 = phi i64 [ 0, %1925 ], [ %1934, %1996 ]
+  %1934 = add nuw nsw i64 %1933, 1
+  %1935 = shl i64 %1933, 3
+  %1936 = add i64 %1935, %1911
+  %1937 = inttoptr i64 %1936 to ptr
+  %1938 = load i64, ptr %1937, align 8
+  %1939 = and i64 %1938, 4294967295
+  %1940 = mul i64 %1939, %1913
+  %1941 = lshr i64 %1940, 32
+  %1942 = mul nuw nsw i64 %1941, 24
+  %1943 = add nsw i64 %1942, %1912
+  %1944 = add i64 %1943, 16
   %1945 = inttoptr i64 %1944 to ptr
-  store i64 %1933, ptr %1945, align 8
-  %1946 = load i64, ptr %75, align 8
-  %1947 = sub nsw i64 64, %1946
-  %1948 = lshr i64 %1933, %1947
-  %1949 = shl nsw i64 %1948, 6
-  %1950 = load i64, ptr %74, align 8
-  %1951 = icmp eq i64 %1936, %1909
-  %1952 = select i1 %1951, i64 %1949, i64 0
-  %1953 = add nsw i64 %1952, %1950
-  %1954 = inttoptr i64 %1953 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1954, i32 0, i32 3, i32 1)
-  %1955 = mul nsw i64 %1930, %1905
-  %1956 = add nsw i64 %1955, %1913
-  %1957 = inttoptr i64 %1938 to ptr
-  %1958 = load i64, ptr %1957, align 8
-  %1959 = mul nsw i64 %1921, %1941
-  %1960 = add nsw i64 %1958, %1959
-  br i1 %1922, label %1961, label %1972
-1961:
-  %1962 = phi i64 [ %1969, %1961 ], [ 0, %1927 ]
-  %1963 = shl nsw i64 %1962, 3
-  %1964 = add nsw i64 %1963, %1956
-  %1965 = add nsw i64 %1963, %1960
-  %1966 = inttoptr i64 %1965 to ptr
-  %1967 = inttoptr i64 %1964 to ptr
-  %1968 = load <4 x i64>, ptr %1967, align 8
-  store <4 x i64> %1968, ptr %1966, align 8
-  %1969 = add nuw nsw i64 %1962, 4
-  %1970 = add nuw nsw i64 %1962, 8
-  %1971 = icmp sgt i64 %1970, %1905
-  br i1 %1971, label %1972, label %1961
-1972:
-  %1973 = phi i64 [ 0, %1927 ], [ %1969, %1961 ]
-  br i1 %1924, label %1982, label %1974
-1974:
-  %1975 = shl nsw i64 %1973, 3
-  %1976 = add nsw i64 %1975, %1956
-  %1977 = add nsw i64 %1975, %1960
-  %1978 = inttoptr i64 %1977 to ptr
-  %1979 = inttoptr i64 %1976 to ptr
-  %1980 = load <2 x i64>, ptr %1979, align 8
-  store <2 x i64> %1980, ptr %1978, align 8
-  %1981 = add nsw i64 %1973, 2
-  br label %1982
-1982:
-  %1983 = phi i64 [ %1981, %1974 ], [ %1973, %1972 ]
-  br i1 %1926, label %1991, label %1984
-1984:
-  %1985 = shl i64 %1983, 3
-  %1986 = add i64 %1985, %1956
-  %1987 = inttoptr i64 %1986 to ptr
-  %1988 = load i64, ptr %1987, align 8
-  %1989 = add i64 %1985, %1960
-  %1990 = inttoptr i64 %1989 to ptr
-  store i64 %1988, ptr %1990, align 8
-  br label %1991
-1991:
-  %1992 = add i64 %1938, 8
-  %1993 = inttoptr i64 %1992 to ptr
-  %1994 = load i64, ptr %1993, align 8
-  %1995 = shl i64 %1928, 2
-  %1996 = add i64 %1995, %1916
-  %1997 = inttoptr i64 %1996 to ptr
-  %1998 = load i32, ptr %1997, align 4
-  %1999 = shl i64 %1941, 2
-  %2000 = add i64 %1994, %1999
-  %2001 = inttoptr i64 %2000 to ptr
-  store i32 %1998, ptr %2001, align 4
-  %2002 = add nsw i64 %1941, 1
-  store i64 %2002, ptr %1940, align 8
-  %2003 = icmp eq i64 %1929, %1903
-  br i1 %2003, label %2004, label %1927
-2004:
-  %2005 = load i64, ptr %1919, align 8
-  store i64 0, ptr %1919, align 8
-  br label %2006
-2006:
-  %2007 = phi i64 [ %2005, %2004 ], [ %1903, %1902 ]
+  %1946 = load i64, ptr %1945, align 8
+  %1947 = load i64, ptr %1924, align 8
+  %1948 = shl i64 %1947, 3
+  %1949 = add i64 %1948, %1911
+  %1950 = inttoptr i64 %1949 to ptr
+  store i64 %1938, ptr %1950, align 8
+  %1951 = load i64, ptr %75, align 8
+  %1952 = sub nsw i64 64, %1951
+  %1953 = lshr i64 %1938, %1952
+  %1954 = shl nsw i64 %1953, 6
+  %1955 = load i64, ptr %74, align 8
+  %1956 = icmp eq i64 %1941, %1914
+  %1957 = select i1 %1956, i64 %1954, i64 0
+  %1958 = add nsw i64 %1957, %1955
+  %1959 = inttoptr i64 %1958 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1959, i32 0, i32 3, i32 1)
+  %1960 = mul nsw i64 %1935, %1910
+  %1961 = add nsw i64 %1960, %1918
+  %1962 = inttoptr i64 %1943 to ptr
+  %1963 = load i64, ptr %1962, align 8
+  %1964 = mul nsw i64 %1926, %1946
+  %1965 = add nsw i64 %1963, %1964
+  br i1 %1927, label %1966, label %1977
+1966:
+  %1967 = phi i64 [ %1974, %1966 ], [ 0, %1932 ]
+  %1968 = shl nsw i64 %1967, 3
+  %1969 = add nsw i64 %1968, %1961
+  %1970 = add nsw i64 %1968, %1965
+  %1971 = inttoptr i64 %1970 to ptr
+  %1972 = inttoptr i64 %1969 to ptr
+  %1973 = load <4 x i64>, ptr %1972, align 8
+  store <4 x i64> %1973, ptr %1971, align 8
+  %1974 = add nuw nsw i64 %1967, 4
+  %1975 = add nuw nsw i64 %1967, 8
+  %1976 = icmp sgt i64 %1975, %1910
+  br i1 %1976, label %1977, label %1966
+1977:
+  %1978 = phi i64 [ 0, %1932 ], [ %1974, %1966 ]
+  br i1 %1929, label %1987, label %1979
+1979:
+  %1980 = shl nsw i64 %1978, 3
+  %1981 = add nsw i64 %1980, %1961
+  %1982 = add nsw i64 %1980, %1965
+  %1983 = inttoptr i64 %1982 to ptr
+  %1984 = inttoptr i64 %1981 to ptr
+  %1985 = load <2 x i64>, ptr %1984, align 8
+  store <2 x i64> %1985, ptr %1983, align 8
+  %1986 = add nsw i64 %1978, 2
+  br label %1987
+1987:
+  %1988 = phi i64 [ %1986, %1979 ], [ %1978, %1977 ]
+  br i1 %1931, label %1996, label %1989
+1989:
+  %1990 = shl i64 %1988, 3
+  %1991 = add i64 %1990, %1961
+  %1992 = inttoptr i64 %1991 to ptr
+  %1993 = load i64, ptr %1992, align 8
+  %1994 = add i64 %1990, %1965
+  %1995 = inttoptr i64 %1994 to ptr
+  store i64 %1993, ptr %1995, align 8
+  br label %1996
+1996:
+  %1997 = add i64 %1943, 8
+  %1998 = inttoptr i64 %1997 to ptr
+  %1999 = load i64, ptr %1998, align 8
+  %2000 = shl i64 %1933, 2
+  %2001 = add i64 %2000, %1921
+  %2002 = inttoptr i64 %2001 to ptr
+  %2003 = load i32, ptr %2002, align 4
+  %2004 = shl i64 %1946, 2
+  %2005 = add i64 %1999, %2004
+  %2006 = inttoptr i64 %2005 to ptr
+  store i32 %2003, ptr %2006, align 4
+  %2007 = add nsw i64 %1946, 1
+  store i64 %2007, ptr %1945, align 8
+  %2008 = icmp eq i64 %1934, %1908
+  br i1 %2008, label %2009, label %1932
+2009:
+  %2010 = load i64, ptr %1924, align 8
+  store i64 0, ptr %1924, align 8
+  br label %2011
+2011:
+  %2012 = phi i64 [ %2010, %2009 ], [ %1908, %1907 ]
   store ptr null, ptr %4, align 8
-  call fastcc void @0(ptr %4, ptr %0, i64 %37, i64 %40, i64 %2007)
-  %2008 = sub nsw i64 %86, %452
-  %2009 = load i64, ptr %76, align 8
-  %2010 = add nsw i64 %2009, %453
-  store i64 %2010, ptr %76, align 8
-  %2011 = load i64, ptr %77, align 8
-  %2012 = icmp eq i64 %2011, 0
-  %2013 = select i1 %2012, i64 %455, i64 6
-  %2014 = icmp eq i64 %2013, 0
-  br i1 %2014, label %84, label %2062
-2015:
-  %2016 = phi i64 [ %2023, %2015 ], [ 0, %371 ]
-  %2017 = shl nsw i64 %2016, 3
-  %2018 = add nsw i64 %2017, %191
-  %2019 = add nsw i64 %2017, %378
-  %2020 = inttoptr i64 %2019 to ptr
-  %2021 = inttoptr i64 %2018 to ptr
-  %2022 = load <4 x i64>, ptr %2021, align 8
-  store <4 x i64> %2022, ptr %2020, align 8
-  %2023 = add nuw nsw i64 %2016, 4
-  %2024 = add nuw nsw i64 %2016, 8
-  %2025 = icmp sgt i64 %2024, %359
-  br i1 %2025, label %2026, label %2015
-2026:
-  %2027 = phi i64 [ 0, %371 ], [ %2023, %2015 ]
-  %2028 = and i64 %359, 2
-  %2029 = icmp eq i64 %2028, 0
-  br i1 %2029, label %2038, label %2030
-2030:
-  %2031 = shl nsw i64 %2027, 3
-  %2032 = add nsw i64 %2031, %191
-  %2033 = add nsw i64 %2031, %378
-  %2034 = inttoptr i64 %2033 to ptr
-  %2035 = inttoptr i64 %2032 to ptr
-  %2036 = load <2 x i64>, ptr %2035, align 8
-  store <2 x i64> %2036, ptr %2034, align 8
-  %2037 = add nsw i64 %2027, 2
-  br label %2038
-2038:
-  %2039 = phi i64 [ %2037, %2030 ], [ %2027, %2026 ]
-  br i1 %361, label %2047, label %2040
-2040:
-  %2041 = shl i64 %2039, 3
-  %2042 = add i64 %2041, %191
-  %2043 = inttoptr i64 %2042 to ptr
-  %2044 = load i64, ptr %2043, align 8
-  %2045 = add i64 %2041, %378
-  %2046 = inttoptr i64 %2045 to ptr
-  store i64 %2044, ptr %2046, align 8
-  br label %2047
-2047:
+  call fastcc void @0(ptr %4, ptr %0, i64 %37, i64 %40, i64 %2012)
+  %2013 = sub nsw i64 %86, %457
+  %2014 = load i64, ptr %76, align 8
+  %2015 = add nsw i64 %2014, %458
+  store i64 %2015, ptr %76, align 8
+  %2016 = load i64, ptr %77, align 8
+  %2017 = icmp eq i64 %2016, 0
+  %2018 = select i1 %2017, i64 %460, i64 6
+  %2019 = icmp eq i64 %2018, 0
+  br i1 %2019, label %84, label %2067
+2020:
+  %2021 = phi i64 [ %2028, %2020 ], [ 0, %376 ]
+  %2022 = shl nsw i64 %2021, 3
+  %2023 = add nsw i64 %2022, %196
+  %2024 = add nsw i64 %2022, %383
+  %2025 = inttoptr i64 %2024 to ptr
+  %2026 = inttoptr i64 %2023 to ptr
+  %2027 = load <4 x i64>, ptr %2026, align 8
+  store <4 x i64> %2027, ptr %2025, align 8
+  %2028 = add nuw nsw i64 %2021, 4
+  %2029 = add nuw nsw i64 %2021, 8
+  %2030 = icmp sgt i64 %2029, %364
+  br i1 %2030, label %2031, label %2020
+2031:
+  %2032 = phi i64 [ 0, %376 ], [ %2028, %2020 ]
+  %2033 = and i64 %364, 2
+  %2034 = icmp eq i64 %2033, 0
+  br i1 %2034, label %2043, label %2035
+2035:
+  %2036 = shl nsw i64 %2032, 3
+  %2037 = add nsw i64 %2036, %196
+  %2038 = add nsw i64 %2036, %383
+  %2039 = inttoptr i64 %2038 to ptr
+  %2040 = inttoptr i64 %2037 to ptr
+  %2041 = load <2 x i64>, ptr %2040, align 8
+  store <2 x i64> %2041, ptr %2039, align 8
+  %2042 = add nsw i64 %2032, 2
+  br label %2043
+2043:
+  %2044 = phi i64 [ %2042, %2035 ], [ %2032, %2031 ]
+  br i1 %366, label %2052, label %2045
+2045:
+  %2046 = shl i64 %2044, 3
+  %2047 = add i64 %2046, %196
+  %2048 = inttoptr i64 %2047 to ptr
+  %2049 = load i64, ptr %2048, align 8
+  %2050 = add i64 %2046, %383
+  %2051 = inttoptr i64 %2050 to ptr
+  store i64 %2049, ptr %2051, align 8
+  br label %2052
+2052:
   store i64 0, ptr %3, align 8
-  call fastcc void @1(ptr %3, ptr nonnull %0, i64 %193, i64 %195)
-  %2048 = load i64, ptr %3, align 8
-  br label %414
-2049:
-  %2050 = add nsw i64 %415, %186
-  %2051 = add nsw i64 %185, 1
-  %2052 = load i64, ptr %46, align 8
-  %2053 = inttoptr i64 %2052 to ptr
-  %2054 = load i64, ptr %2053, align 8
-  %2055 = icmp eq i64 %2054, 0
-  %2056 = icmp slt i64 %2051, %88
-  %2057 = select i1 %2055, i1 %2056, i1 false
-  %2058 = icmp slt i64 %2050, %22
-  %2059 = select i1 %2057, i1 %2058, i1 false
-  %2060 = icmp slt i64 %209, 4096
-  %2061 = select i1 %2059, i1 %2060, i1 false
-  br i1 %2061, label %184, label %443
-2062:
-  %2063 = phi i64 [ %85, %90 ], [ %85, %103 ], [ %85, %99 ], [ %85, %96 ], [ %85, %93 ], [ %456, %2006 ], [ %85, %443 ], [ %85, %141 ], [ %85, %148 ], [ %85, %143 ], [ %85, %173 ]
-  %2064 = phi i64 [ %86, %90 ], [ %86, %103 ], [ %86, %99 ], [ %86, %96 ], [ %86, %93 ], [ %2008, %2006 ], [ %86, %443 ], [ %86, %141 ], [ %86, %148 ], [ %86, %143 ], [ %86, %173 ]
-  %2065 = phi i64 [ 2, %90 ], [ 2, %103 ], [ 2, %99 ], [ 2, %96 ], [ 2, %93 ], [ %2013, %2006 ], [ 1, %443 ], [ 1, %141 ], [ 3, %148 ], [ 1, %143 ], [ 5, %173 ]
-  store i64 %2063, ptr %41, align 8
-  store i64 %2064, ptr %43, align 8
-  ret i64 %2065
+  call fastcc void @1(ptr %3, ptr nonnull %0, i64 %198, i64 %200)
+  %2053 = load i64, ptr %3, align 8
+  br label %419
+2054:
+  %2055 = add nsw i64 %420, %191
+  %2056 = add nsw i64 %190, 1
+  %2057 = load i64, ptr %46, align 8
+  %2058 = inttoptr i64 %2057 to ptr
+  %2059 = load i64, ptr %2058, align 8
+  %2060 = icmp eq i64 %2059, 0
+  %2061 = icmp slt i64 %2056, %88
+  %2062 = select i1 %2060, i1 %2061, i1 false
+  %2063 = icmp slt i64 %2055, %22
+  %2064 = select i1 %2062, i1 %2063, i1 false
+  %2065 = icmp slt i64 %214, 4096
+  %2066 = select i1 %2064, i1 %2065, i1 false
+  br i1 %2066, label %189, label %448
+2067:
+  %2068 = phi i64 [ %85, %90 ], [ %85, %106 ], [ %85, %103 ], [ %85, %99 ], [ %85, %96 ], [ %85, %93 ], [ %461, %2011 ], [ %85, %448 ], [ %85, %146 ], [ %85, %153 ], [ %85, %148 ], [ %85, %178 ]
+  %2069 = phi i64 [ %86, %90 ], [ %86, %106 ], [ %86, %103 ], [ %86, %99 ], [ %86, %96 ], [ %86, %93 ], [ %2013, %2011 ], [ %86, %448 ], [ %86, %146 ], [ %86, %153 ], [ %86, %148 ], [ %86, %178 ]
+  %2070 = phi i64 [ 2, %90 ], [ 2, %106 ], [ 2, %103 ], [ 2, %99 ], [ 2, %96 ], [ 2, %93 ], [ %2018, %2011 ], [ 1, %448 ], [ 1, %146 ], [ 3, %153 ], [ 1, %148 ], [ 5, %178 ]
+  store i64 %2068, ptr %41, align 8
+  store i64 %2069, ptr %43, align 8
+  ret i64 %2070
 }
 define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
