@@ -143,7 +143,7 @@ def run_tests(
     on_case: Callable[[Case], None] = lambda case: None,
 ) -> Tests:
     """Runs `test` with validated arguments, and calls `on_case` as each instance finishes."""
-    selection = spec_files.specs_to_test(specs)
+    selection = spec_files.specs_to_test(list(specs))
     cases = []
     for case in _run_all(selection.specs, slow, threads, limits, ray, progress):
         cases.append(case)

@@ -155,7 +155,7 @@ def _explain(case: Case, report: UntypedReport) -> None:
         case.file, _, line = report.result.place.rpartition(":")
         case.line = int(line)
     here = [action for action in report.model.actions if action.location.source.name == case.file]
-    lines = {action.term: action.location.span.line for action in here}
+    lines: dict[object, int] = {action.term: action.location.span.line for action in here}
     if report.shown:
         steps = zip(report.shown.labels, report.shown.behaviour.steps, strict=True)
-        case.steps = [(label, step.term and lines.get(step.term)) for label, step in steps]
+        case.steps = [(label, lines.get(step.term)) for label, step in steps]

@@ -198,11 +198,15 @@ class Inspector:
         return self._check("action_property", self.model.action_properties, before, after)
 
     def _check(
-        self, kind: FailureKind, formulas: Iterable[Formula], *states: State
+        self,
+        kind: FailureKind,
+        formulas: Iterable[Formula],
+        state: State,
+        after: State | None = None,
     ) -> Failure | None:
         for formula in formulas:
             try:
-                if not self.evaluator.holds(formula.term, *states):
+                if not self.evaluator.holds(formula.term, state, after):
                     return Failure(kind, formula=formula)
             except EvaluationError as error:
                 return Failure("error", formula=formula, error=error)

@@ -114,8 +114,8 @@ class UntypedReport(CommandResult):
             return None
         if failure.kind == "action_property":
             self.evaluator.level -= 1
-            return explainer.explain(failure.formula, Scope(*states[-2:]))
-        return explainer.explain(failure.formula, Scope(*states[-1:]))
+            return explainer.explain(failure.formula, Scope(states[-2], states[-1]))
+        return explainer.explain(failure.formula, Scope(states[-1] if states else None))
 
     # ── text ──
 

@@ -44,7 +44,8 @@ class UntypedDisplay:
 
     def name_arguments(self, step: Step) -> dict[str, Value]:
         """The arguments that have a value."""
-        pairs = zip(self._parameters.get(step.term, ()), step.arguments, strict=False)
+        names = self._parameters.get(step.term, ()) if step.term else ()
+        pairs = zip(names, step.arguments, strict=False)
         return {name: value for name, value in pairs if value is not None}
 
     def arguments(self, values: Iterable[Value]) -> str:
@@ -73,7 +74,7 @@ class UntypedDisplay:
 
     def changes(self, old: Values, new: Values) -> list[StateChange]:
         """The innermost locations that differ. With an ALIAS, the names may differ, too."""
-        changes = []
+        changes: list[StateChange] = []
         for name in dict.fromkeys([*old, *new]):
             changes += self._entry_changes(name, name, old, new)
         return changes

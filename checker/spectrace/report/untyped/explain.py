@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import accumulate, islice
 
-from spectrace.core.untyped import operators
+from spectrace.core.untyped import sets
 from spectrace.core.untyped.errors import EvaluationError
 from spectrace.core.untyped.evaluator import Evaluator
 from spectrace.core.untyped.model import Action, Formula, Model
@@ -212,7 +212,7 @@ class UntypedExplainer:
                 part = container.operands[container.data.index(key)]
             else:
                 continue
-            if not operators.member(item, self._evaluate(part, scope)):
+            if not sets.member(item, self._evaluate(part, scope)):
                 yield key, item, part
 
     # ── actions ──
@@ -274,6 +274,7 @@ class UntypedExplainer:
             yield from self._list_instances(binders[1:], inner)
 
     def _is_enabled(self, formula: Term, scope: Scope) -> bool:
+        assert scope.state is not None
         return self.evaluator.enabled(formula, scope.state, scope.bound)
 
     def _find_guard(self, formula: Term, scope: Scope, written: Location | None = None) -> Reason:

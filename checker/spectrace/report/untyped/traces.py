@@ -51,7 +51,7 @@ class ShownBehaviour:
 
     @cached_property
     def _calls(self) -> list[Call]:
-        calls = []
+        calls: list[Call] = []
         for step, before in zip(self.behaviour.steps, self.behaviour.states, strict=False):
             self.evaluator.level = len(calls) + 1
             calls.append(name_step(self.display, self.evaluator, before, step))

@@ -137,27 +137,26 @@ class TlaExplorer(Explorer):
     def properties(self) -> list[PropertyValue]:
         model = self._model
         states = self._behaviour.states
-        rows = [self._judge("invariant", x, states[-1:], len(states)) for x in model.invariants]
+        here = Scope(states[-1])
+        rows = [self._judge("invariant", x, here, len(states)) for x in model.invariants]
         if self._steps:
-            formulas = model.action_properties
-            rows += [self._judge("step", x, states[-2:], len(states) - 1) for x in formulas]
+            step = Scope(states[-2], states[-1])
+            rows += [self._judge("step", x, step, len(self)) for x in model.action_properties]
         else:
-            rows += [self._judge("initial", x, states, 1) for x in model.initial_properties]
+            rows += [self._judge("initial", x, here, 1) for x in model.initial_properties]
         if model.check_deadlock and self.complete and not self.moves:
             rows.append(PropertyValue("deadlock", "deadlock", False, ("no action is enabled",)))
         return rows
 
-    def _judge(
-        self, kind: str, formula: Formula, states: list[values.State], level: int
-    ) -> PropertyValue:
+    def _judge(self, kind: str, formula: Formula, scope: Scope, level: int) -> PropertyValue:
         self._evaluator.level = level
         with stop_at_limits():
             try:
-                if self._evaluator.holds(formula.term, *states):
+                if self._evaluator.holds(formula.term, scope.state, scope.next_state):
                     return PropertyValue(kind, formula.name, True)
             except EvaluationError as error:
                 return PropertyValue(kind, formula.name, None, (error.text,))
-            reason = self._explainer.explain(formula, Scope(*states))
+            reason = self._explainer.explain(formula, scope)
             why = tuple(line.plain for line in format_reason(reason))
             return PropertyValue(kind, formula.name, False, why)
         return PropertyValue(kind, formula.name, None, ("evaluation takes too long",))

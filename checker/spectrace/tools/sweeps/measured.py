@@ -226,6 +226,7 @@ MESSAGE_FIGURES = ("messages", "most_messages", "delays")
 def _measure_simulate(model: Model, run: SweepRun) -> Row:
     from spectrace.checking.simulation import simulate
     from spectrace.checking.weights import parse_weights
+    from spectrace.report.check import CheckReport
 
     settings = {
         **run.settings,
@@ -240,6 +241,7 @@ def _measure_simulate(model: Model, run: SweepRun) -> Row:
         max_memory=run.max_memory,
         **settings,
     )
+    assert isinstance(outcome.report, CheckReport)
     result = outcome.result
     return {
         "verdict": outcome.verdict,
