@@ -96,7 +96,11 @@ def test_a_second_check_makes_no_program(monkeypatch: pytest.MonkeyPatch, name: 
     def again(*_: Any, **__: Any) -> Any:
         raise AssertionError("made again")
 
-    for where, what in ((run, "lower"), (compile, "generate_ir"), (run.vacuous, "find_antecedents")):
+    for where, what in (
+        (run, "lower"),
+        (compile, "generate_ir"),
+        (run.vacuous, "find_antecedents"),
+    ):
         monkeypatch.setattr(where, what, again)
     second = spectrace.check(name)
     assert all(

@@ -32,17 +32,17 @@ def find_anomaly(
     """Why the history does not have the level; None if it has. Raises TooManyOrders, UsageError."""
     try:
         keys = find_versions(transactions, initial)
-    except Anomaly as anomaly:
-        return anomaly
-    found = []
+    except Anomaly as direct:
+        return direct
+    mildest: list[tuple[_History, Anomaly]] = []
     for readers in _choose_sources(keys, len(transactions)):
         history = _History(transactions, keys, readers, deadline)
         anomaly = history.check(level)
         if anomaly is None:
             return None
-        found.append((history, anomaly))
-        found = [max(found, key=lambda pair: LEVELS.index(pair[1].level))]
-    history, anomaly = found[0]
+        mildest.append((history, anomaly))
+        mildest = [max(mildest, key=lambda pair: LEVELS.index(pair[1].level))]
+    history, anomaly = mildest[0]
     if any(len(read.sources) > 1 for key in keys for read in key.reads):
         return anomaly
     # An anomaly that a weaker level forbids as well says more.
@@ -94,8 +94,8 @@ class _History:
                 runs = self._add_key(graph, key, readers)
                 if len(runs) > 1:
                     groups.append(runs)
-        except Anomaly as anomaly:
-            return anomaly
+        except Anomaly as direct:
+            return direct
         if anomaly := graph.find_anomaly():
             return anomaly
         if not solve or level == READ_COMMITTED:  # any topological order of the writes will do

@@ -178,8 +178,8 @@ def _list_versions(accesses: _KeyAccesses) -> KeyVersions:
     longest_reader, longest, _ = max(reads, key=lambda read: len(read[1]))
     writers = _check_items(accesses, appenders, longest_reader, longest)
     versions.observed = [writer for writer, _ in groupby(writers)]
-    for writer, items in groupby(writers):
-        is_cut_short = len(list(items)) < len(accesses.writes[writer])
+    for writer, run in groupby(writers):
+        is_cut_short = len(list(run)) < len(accesses.writes[writer])
         if is_cut_short and writer is not versions.observed[-1]:
             versions.observed.append(writer)  # its other items come later, which closes a cycle
     for reader, items, own_writes in reads:

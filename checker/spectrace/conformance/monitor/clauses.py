@@ -140,7 +140,6 @@ class PropertyClause:
     # the rows by a binder and its value
     rows_by_binder: dict[tuple[str, Value], list[dict[str, Value]]] = field(default_factory=dict)
 
-    @property
     def is_keyed(self) -> bool:
         """Has it too many rows to list them?"""
         return _has_many_cases(self.binders)
@@ -191,7 +190,7 @@ class PropertyClause:
 
 def is_cheap(clause: PropertyClause) -> bool:
     """Does a clause only quantify over small types, so that it stays cheap in long runs?"""
-    if clause.is_keyed:
+    if clause.is_keyed():
         return False
     return not any(map(_is_expensive, filter(None, (clause.body, clause.guard))))
 
@@ -223,7 +222,7 @@ def split_into_clauses(instance: Instance, prop: Property) -> Iterator[PropertyC
         names = [n for n, _ in binders]
         exprs = filter(None, (body, guard, scan.over if scan else None))
         clause.cells = find_cells(instance, exprs, frozenset(names))
-        if clause.is_keyed:
+        if clause.is_keyed():
             yield clause
             continue
         clause.rows = [

@@ -57,7 +57,7 @@ class PropertyChecker:
         ]
         # the variables whose changes select the rows to check
         self.variables = sorted({var for c in self.clauses if c.rows for var in c.cells})
-        self.keyed = {id(c): KeyedClause(c, values) for c in self.clauses if c.is_keyed}
+        self.keyed = {id(c): KeyedClause(c, values) for c in self.clauses if c.is_keyed()}
         self.last: State | None = None  # the last state that was checked and found correct
         self.plans: dict[Changed | None, Plan] = {}
         # clause of a step property → rows to check again, even if unchanged
@@ -211,8 +211,9 @@ def _changes(variables: list[str], before: State, after: State) -> Changed:
     """
     changes: list[tuple[str, tuple[Value, ...] | None]] = []
     for name in variables:
+        old: Any = before.get(name)
         new = after.get(name)
-        if new is not (old := before.get(name)):
+        if new is not old:
             if not isinstance(new, Map):
                 changes.append((name, None))
             elif keys := [k for k, y in new.new(old) if type(y) is tuple or y != old[k]]:

@@ -289,7 +289,8 @@ class MemorySearch(StateStore):
             return self._halt_reason() or "memory"
         saved_rows, _ = checkpoint.read(0, saved.ends[0])
         words = self.kernel.compared or self.kernel.words
-        if not np.array_equal(*(np.unique(each[:, :words], axis=0) for each in (rows, saved_rows))):
+        initial = np.unique(rows[:, :words], axis=0)
+        if not np.array_equal(initial, np.unique(saved_rows[:, :words], axis=0)):
             raise CheckpointError(
                 f"{checkpoint.folder.path} was saved by a version that stores states in another way"
             )
