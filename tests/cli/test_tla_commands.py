@@ -210,6 +210,11 @@ def test_output_is_printed_once(cli: Command, engine: str, monkeypatch: pytest.M
     assert outcome.json["printed"] == outcome.err.split() == list(map(str, range(20)))
 
 
+def test_a_filtered_set_is_printed_with_its_elements() -> None:
+    module = write_counter("ASSUME PrintT({s \\in SUBSET (1..8) : s \\subseteq {3}})", "")
+    assert spectrace.check(module).printed == ["{{}, {3}}"]
+
+
 def test_a_small_model_is_not_compiled(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("spectrace.checking.tla.search.TRIAL_SECONDS", 1000)
     assert spectrace.check("Lock.tla").engine == "python"

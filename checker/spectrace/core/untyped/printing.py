@@ -44,7 +44,8 @@ def _show(value: Value, order: Order) -> str:
             return _show(value.expand(), order)
         return f"[x \\in {_show(value.domain, order)} |-> ...]"
     if isinstance(value, LazySet):
-        if value.is_finite() and value.max_size() <= _LARGEST_LISTED:
+        must_list = value.has_condition and not isinstance(order, _Alphabetical)  # not in messages
+        if value.is_finite() and (must_list or value.max_size() <= _LARGEST_LISTED):
             return _show(value.expand(), order)
         return value.describe(lambda part: _show(part, order))
     return repr(value)

@@ -460,6 +460,8 @@ class Union(LazySet):
 class Filter(OrderedSet):
     """The elements of a lazy set that pass a test."""
 
+    has_condition = True
+
     def __init__(self, base: Value, test: Callable[[Value], bool]) -> None:
         self.base = base
         self.test = test

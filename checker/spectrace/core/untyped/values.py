@@ -116,6 +116,8 @@ class LazySet:
 
     has_unique_form: ClassVar[bool] = False
     """Are two sets of this class different if their parts are?"""
+    has_condition = False
+    """Does its form leave out a condition, so that only its elements describe it?"""
     _expanded: frozenset[Value] | None = None
 
     def contains(self, value: Value) -> bool:

@@ -19,7 +19,7 @@ from spectrace.core.untyped.errors import EvaluationError
 from spectrace.core.untyped.evaluator import Evaluator
 from spectrace.core.untyped.model import Formula, Model
 from spectrace.core.untyped.terms import Term
-from spectrace.core.untyped.values import Value
+from spectrace.core.untyped.values import LazySet, Value
 from spectrace.engines.results import Limits, Result, Trace, Verdict
 from spectrace.engines.untyped_replay import Failure
 from spectrace.report import check as shared
@@ -93,7 +93,9 @@ class UntypedReport(CommandResult):
         for constant in self.model.constants:
             if not constant.term.has_effects:
                 with suppress(EvaluationError, WorkLimitExceeded), Meter(CONSTANT_UNITS).running():
-                    values[constant.name] = self.evaluator.evaluate(constant.term)
+                    value = self.evaluator.evaluate(constant.term)
+                    if not isinstance(value, LazySet) or not value.has_condition:
+                        values[constant.name] = value
         return values
 
     @cached_property
