@@ -14,7 +14,6 @@ from spectrace.core.typed.model import Model
 from spectrace.engines.results import Limits, Result
 from spectrace.loading.api import bind_within
 from spectrace.loading.instances import with_faults
-from spectrace.report.check import CheckReport
 from spectrace.report.trace import JsonEncoder
 from spectrace.tools.sweeps.costs import measure_costs, measure_walk_costs
 from spectrace.tools.sweeps.kind import (
@@ -244,7 +243,6 @@ def _measure_simulate(model: Model, run: SweepRun) -> Row:
     )
     assert isinstance(outcome.report, CheckReport)
     result = outcome.result
-    assert isinstance(outcome.report, CheckReport)  # the model is typed
     return {
         "verdict": outcome.verdict,
         "property": result.property,
