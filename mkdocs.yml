@@ -91,6 +91,7 @@ nav:
       - reference/protocols.md
       - reference/comparison.md
       - Benchmarks: benchmarks/README.md
+      - Examples: examples/README.md
       - Experiments: experiments/README.md
       - Changelog: CHANGELOG.md
   - Internals:

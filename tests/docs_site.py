@@ -19,6 +19,7 @@ OUTSIDE_DOCS = [
     "CHANGELOG.md",
     "CONTRIBUTING.md",
     "benchmarks/README.md",
+    "examples/README.md",
     "experiments/README.md",
     "experiments/*.svg",
     "impl/README.md",
