@@ -8,6 +8,7 @@ import resource
 import subprocess
 import sys
 import time
+from concurrent.futures import wait
 from pathlib import Path
 
 import pytest
@@ -159,9 +160,17 @@ def test_damaged_folders(tmp_path: Path) -> None:
 @pytest.mark.usefixtures("eager")
 @pytest.mark.parametrize("most", [100, 700, 3000])
 def test_a_full_disk_keeps_what_was_saved(
-    tmp_path: Path, most: int, whole: spectrace.Result
+    tmp_path: Path, most: int, whole: spectrace.Result, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A limit of `most` bytes on the size of files simulates the full disk."""
+
+    def wait_for_the_disk(self: checkpoint.Checkpoint) -> bool:
+        """Otherwise the search can end before a slow disk has reported the error."""
+        wait(self._pending)
+        self._raise_errors()
+        return True
+
+    monkeypatch.setattr(checkpoint.Checkpoint, "due", wait_for_the_disk)
     before = resource.getrlimit(resource.RLIMIT_FSIZE)
     resource.setrlimit(resource.RLIMIT_FSIZE, (most, before[1]))
     try:
