@@ -1,4 +1,4 @@
-"""Rotation: each run of CI takes a different share of the tests that are too long to run always.
+"""Rotation: CI takes a changing share of the tests that are too long to run always.
 
 Such tests are marked `slow` and `rotating`, and are deselected unless one of these is set:
 
