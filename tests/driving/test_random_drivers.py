@@ -12,6 +12,7 @@ from reference_code import Reference, freeze, make_driver
 from rotation import chunks
 
 import spectrace
+from spectrace.core.semantics.initial import NoInitialValue
 from spectrace.core.semantics.interpreter import EvaluationError
 from spectrace.sizing.transitions import TransitionSystem
 
@@ -67,10 +68,10 @@ def plant_bug(rng, reference, transitions):
 
 def check_instance(path, instance, rng):
     """Returns whether the instance was small enough, and free of evaluation errors."""
-    reference = Reference(instance)
     try:
+        reference = Reference(instance)
         transitions = reference.transitions(MAX_TRANSITIONS)
-    except EvaluationError:
+    except (EvaluationError, NoInitialValue):
         return False
     if not transitions:
         return False
