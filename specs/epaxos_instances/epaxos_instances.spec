@@ -292,17 +292,17 @@ instance blind: n = 2, rows = 1, Command = 2, merges = false
 instance three: rows = 1, rounds = 1, Command = 1
     bound in_flight <= 3 and forall r: Replica. known[r][2] == 0 and ballots[r][0] in {0, 5} and ballots[r][1] == 0 and forall s: Replica. group[r][s] == 0 and reach[r][s] == {t: 0 for t in Replica}
     expect holds
-    states 3761 by "no second tool yet"
+    states 3761 by "TLC"
 
 # Only with five replicas does a quorum take more than one answer. To save states there is one
 # command, which replica 1 may recover; replica 4 is silent, and nothing is executed.
 instance five: n = 5, rows = 1, rounds = 1, Command = 1
     bound in_flight <= 4 and votes[4][0] == none and ballots[4][0] == 0 and forall r: Replica. ballots[r][0] in {0, 6} and sum(known[r][s] for s in Replica) == known[r][0] and group[r][0] == 0
     expect holds
-    states 1680 by "no second tool yet"
+    states 1680 by "TLC"
 
 # A recovery is itself recovered. To save states there is one command, and nothing is executed.
 instance recovers_twice: rows = 1, rounds = 2, Command = 1
     bound in_flight <= 3 and forall r: Replica. ballots[r][0] in {0, 4, 5, 7} and known[r][1] + known[r][2] == 0 and group[r][0] == 0
     expect holds
-    states 1112 by "no second tool yet"
+    states 1112 by "TLC"

@@ -176,4 +176,4 @@ instance never_shrinks: Replica = 2, max_epoch = 1, max_log = 1, fair on LeaderA
 instance four_epochs: Replica = 2, max_epoch = 4, max_log = 2
     bound in_flight <= 4 and (committed == [] or Controller.epoch == 1)
     expect holds
-    orbits 11419 by "no second tool yet"
+    orbits 11419 by "TLC with SYMMETRY"

@@ -223,4 +223,4 @@ instance atomic: Shard = 1, Replica = 2, fair Shard, unfair Refuse, fair Backup,
 instance three_ballots: Shard = 1, Replica = 3, backups = 2
     bound (sent Read(2) implies sent Write(1, _)) and forall b: Ballot. len({r for r in Replica if sent Found(r, b, _)}) <= 2 and len({r for r in Replica if sent Written(r, b)}) <= min(b + 1, 2)
     expect holds
-    orbits 26016 by "no second tool yet"
+    orbits 26016 by "TLC with SYMMETRY"

@@ -464,4 +464,4 @@ instance reconnects: Server = 3, Value = 1, max_elections = 3, max_epoch = 1
 instance rejoins_twice: Server = 3, Value = 1, max_elections = 3, connections = 0
     bound sum(elections[s] for s in Server) <= 5 and len({leader[s] for s in Server} - {none}) <= 1 and forall s: Server. leader[s] == s implies elections[s] == 1
     expect violates TotalOrder
-    length 25 by "no second tool yet"
+    length 25 by "TLC with SYMMETRY"
