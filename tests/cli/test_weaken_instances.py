@@ -94,6 +94,27 @@ def test_the_command_names_the_instances_that_it_skips(tmp_path, capsys):
     assert run(["weaken", str(file), "--all-instances", "-i", "one"]) == 1
 
 
+@pytest.mark.slow
+def test_a_scenario_may_need_more_states_than_its_instance_declares():
+    text = """protocol dials
+sort Dial
+var position: map Dial -> 0..9 = {_d: 0 for _d in Dial}
+action Turn(d: Dial)
+    position[d] := (position[d] + 1) % 10
+action Reset(d: Dial)
+    require position[d] > 0
+    position[d] := 0
+instance four: Dial = 4
+    expect holds
+    orbits 715
+scenario resets
+    ...
+    Reset(Dial1)
+"""
+    (never_resets,) = outcomes(text, kinds=["reversal"]).values()
+    assert (never_resets.verdict, never_resets.by) == ("noticed", ["resets"])
+
+
 def fails_test(model, mutant):
     """Does `spectrace test` fail on the changed spec? None if a limit leaves that open."""
     statuses = set()

@@ -26,7 +26,7 @@ from spectrace.core.instantiate.sizes import check_assumptions
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Expect, Model
 from spectrace.engines.native.schemata import OVERFLOW, Effect, Observation, Schema, has_other_rows
-from spectrace.engines.results import Limits, Verdict
+from spectrace.engines.results import Limits, Result, Verdict
 from spectrace.report.expectations import find_mismatches
 from spectrace.sizing.exploring import explore_with
 
@@ -305,17 +305,13 @@ class InstanceJudge:
         for symmetry in symmetry_settings(self.expect, instance):
             counted = "orbits" if symmetry else "states"
             declared = self.counts.get(counted)
-            result = explore(
-                instance,
-                self._limits(self._max_changed_states(declared)),
-                symmetry=symmetry,
-                deadlock=self.options.deadlock,
-                audit=False,
-            )
-            raise_if_stopped(result.stopped_by)
-            if result.verdict is Verdict.UNKNOWN:
-                if declared is not None and result.distinct_states > declared:
+            result = self._explore(instance, symmetry, declared)
+            if result.verdict is Verdict.UNKNOWN and declared is not None:
+                if result.distinct_states > declared:
                     return "noticed", counted
+                if result.stopped_by == "states":  # a scenario may need more than the instance has
+                    result = self._explore(instance, symmetry, None)
+            if result.verdict is Verdict.UNKNOWN:
                 return "undecided", ""
             if find_mismatches(replace(self.expect, counts={}), result):
                 holds = result.verdict is Verdict.HOLDS
@@ -324,6 +320,17 @@ class InstanceJudge:
                 if find_mismatches(replace(self.expect, counts={name: count}), result):
                     return "noticed", name
         return "unnoticed", ""
+
+    def _explore(self, instance: Instance, symmetry: bool, declared: int | None) -> Result:
+        result = explore(
+            instance,
+            self._limits(self._max_changed_states(declared)),
+            symmetry=symmetry,
+            deadlock=self.options.deadlock,
+            audit=False,
+        )
+        raise_if_stopped(result.stopped_by)
+        return result
 
 
 __all__ = ["POSTPONED", "InstanceJudge", "JudgeOptions", "TooManyStates"]
