@@ -245,6 +245,7 @@ process Replica
         done[r] += 1
 
 def final(r: Replica, i: Instance) = votes[r][i] != none and the(votes[r][i]).status == committed
+def next_order(r: Replica, s: Replica) = the(votes[r][s + n * done[r][s]]).attrs.order
 def begins_with(l: seq[Command, n * rows], first: seq[Command, n * rows]) =
     len(first) <= len(l) and l[0:len(first)] == first
 
@@ -265,6 +266,10 @@ invariant Related:
         implies number(i) < the(votes[r][j]).attrs.deps[owner(i)]
         or number(j) < the(votes[r][i]).attrs.deps[owner(j)]
 invariant SameOrder: forall r, s: Replica. begins_with(log[r], log[s]) or begins_with(log[s], log[r])
+# Commands that depend on each other are executed in the order of their sequence numbers.
+step InSequence:
+    forall r, s, q: Replica.
+        done'[r][s] > done[r][s] and done[r][q] < group[r][q] implies next_order(r, s) <= next_order(r, q)
 reachable AllExecuted: n > 2 or exists r: Replica. len(log[r]) == n * rows
 terminal: true
 
@@ -306,3 +311,82 @@ instance recovers_twice: rows = 1, rounds = 2, Command = 1
     bound in_flight <= 3 and forall r: Replica. ballots[r][0] in {0, 4, 5, 7} and known[r][1] + known[r][2] == 0 and group[r][0] == 0
     expect holds
     states 1112 by "TLC"
+
+def executes(r: Replica) = exists s: Replica. group[r][s] > 0 or reach[r][s] != {t: 0 for t in Replica}
+
+# Two commands may depend on each other with different sequence numbers. Only replica 0 executes.
+instance cycle: rows = 1, Command = 1
+    bound forall r in {1, 2}. not executes(r) and known[r][2] == 0 and not final(r, 0)
+    expect holds
+    states 439 by "TLC"
+
+# Replicas 1 and 2 know a second command, so the answers to replica 0 differ.
+instance five_differ: n = 5, rows = 1, Command = 1
+    bound five_differ_bound()
+    expect holds
+    states 772 by "TLC"
+
+def five_differ_bound() =
+    not sent PreAccept to 4
+    and forall r: Replica.
+        known[r][2] + known[r][3] + known[r][4] == 0
+        and not executes(r)
+        and (r in {1, 2} or votes[r][1] == none)
+        and (r == 0 or not final(r, 0))
+
+# With two replicas silent there is no fast quorum, but a majority for a recovery.
+instance five_recover: n = 5, rows = 1, rounds = 1, Command = 1
+    bound five_recover_bound()
+    expect holds
+    states 129 by "TLC"
+
+def five_recover_bound() =
+    not sent PreAccept(_, 0, _) to 4
+    and forall r: Replica.
+        ballots[r][0] in {0, 5}
+        and sum(known[r][s] for s in Replica) == known[r][0]
+        and not executes(r)
+        and (r < 3 or ballots[r][0] == 0 and votes[r][0] == none)
+
+# Replicas 0 and 2 recover an instance with different dependencies, and a third recovery finds both votes.
+instance two_accepted: rows = 1, rounds = 2, Command = 1
+    bound two_accepted_bound()
+    expect holds
+    states 1532 by "TLC"
+
+def two_accepted_bound() =
+    in_flight <= 7
+    and known[0][0] <= known[2][2]
+    and not sent PreAccept(2, _, _) to 0
+    and forall r: Replica.
+        ballots[r][0] in {0, 3, 5, 8}
+        and ballots[r][2] == 0
+        and known[r][1] == 0
+        and not executes(r)
+        and not final(r, 0)
+        and (r == 2 or votes[r][2] == none)
+
+# Replica 0 knows the second instance of replica 1 only as a dependency, and recovers it.
+instance no_op: rows = 2, rounds = 1, Command = 1
+    bound no_op_bound()
+    expect holds
+    states 27 by "TLC"
+
+def no_op_bound() =
+    in_flight <= 5
+    and not sent PreAccept(_, 0, _) to 0
+    and votes[2][4] == none
+    and (known[0][0] == 0 or known[1][1] == 2)
+    and forall r: Replica.
+        (ballots[r][4] == 0 or ballots[r][4] == 3 and final(0, 0))
+        and ballots[r][0] + ballots[r][1] == 0
+        and known[r][0] <= 1
+        and known[r][2] == 0
+        and not executes(r)
+        and (r == 1 or votes[r][1] == none)
+        and (r == 0 or not final(r, 0))
+
+# The no-op depends only on the earlier instance of its owner.
+scenario commits_no_op in no_op
+    ...
+    expect sent Commit(4, Attributes(none, 0, {r: 1 if r == 1 else 0 for r in Replica}))

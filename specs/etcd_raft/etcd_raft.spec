@@ -606,6 +606,11 @@ invariant CommittedStays:
         implies len(decided) <= len(log[l]) and log[l][0:len(decided)] == decided
 invariant CommitInLog: forall a: Server. commit[a] <= len(log[a])
 invariant OneVote: forall a: Server. role[a] in {candidate, leader} implies vote[a] == a
+invariant HintsBack: forall a: Server. forall o in elems(outbox[a]). o.msg.hint <= o.msg.index
+step JointIfSeveral:
+    forall a: Server.
+        forall e in elems(proposal'[a]).
+            e.change == none or the(e.change).joint or len(affected(the(e.change))) <= 1
 step CommitBacked:
     forall a: Server.
         role'[a] == leader and commit'[a] > commit[a]
@@ -628,6 +633,7 @@ def agree(s: seq[Entry, max_index], t: seq[Entry, max_index], n: Index) =
     s[0:n] == t[0:n] if term_at(s, n) == term_at(t, n)
     else forall i in range(1, n + 1). s[i - 1].term == t[i - 1].term implies s[0:i] == t[0:i]
 def stored(d: Disk, s: seq[Entry, max_index], n: Index) = len(d.log) >= n and d.log[0:n] == s[0:n]
+def affected(c: Change) = c.add | c.learn | c.drop
 def adds_one(c: Change?) = c == none or len(the(c).add) == 1 and the(c).drop | the(c).learn == {}
 def starts_alone(p: Server, n: Index, s: seq[Entry, max_index]) =
     n == 0 or n == 1 and (len(s) == 0 or p in the(s[0].change).add)
@@ -681,3 +687,138 @@ instance elections: Server = 2, max_term = 2, max_index = 1, pre_vote = true
     bound in_flight <= 2 and forall a: Server. len(outbox[a]) <= 2 and proposal[a] == []
     expect holds
     states 16033 by "TLC"
+
+# ── narrow instances: each bound leads the search to rules that only long behaviours reach ──
+
+def is_busy(a: Server) =
+    doing[a] not in {off, idle}
+    or outbox[a] != []
+    or doing[a] == idle and disk[a] != Disk(term[a], vote[a], commit[a], log[a])
+# One server at a time works, up to its Ready. It proposes one entry at a time, and asks for its own vote first.
+def in_turns() =
+    len({a for a in Server if is_busy(a)}) <= 1
+    and forall a: Server. len(proposal[a]) <= 1 and (a in asking[a] implies outbox[a] == [])
+# The number of exchanges under way. If it may grow only from 0, each ends before the next begins; if also
+# from 1, one message may be delayed.
+def traffic() = in_flight + sum(max(len(outbox[a]) + len(asking[a]), 1 if is_busy(a) else 0) for a in Server)
+def sends_no(kinds: set[Kind]) = forall a: Server. forall o in elems(outbox[a]). o.msg.kind not in kinds
+def fixed_members() = forall a: Server. forall e in elems(proposal[a]). e.change == none
+
+instance reelected: Server = 2, max_term = 2, max_index = 2, partial = true
+    bound in_turns() and fixed_members() and (traffic() == 0 or traffic()' <= traffic())
+    expect holds
+    orbits 4637 by "TLC with SYMMETRY"
+
+instance overtaken: Server = 2, max_term = 1, max_index = 2, reports = true
+    bound overtaken_bound() and (traffic() <= 1 or traffic()' <= traffic())
+    expect holds
+    orbits 5085 by "TLC with SYMMETRY"
+
+def overtaken_bound() = in_turns() and fixed_members() and sends_no({MsgHeartbeat})
+
+instance lease: Server = 2, max_term = 2, max_index = 1, check_quorum = true, pre_vote = true
+    bound lease_bound() and (traffic() <= 1 or traffic()' <= traffic())
+    expect holds
+    orbits 28761 by "TLC with SYMMETRY"
+
+def lease_bound() = in_turns() and fixed_members() and sends_no({MsgApp, MsgSnap})
+
+instance loser: Server = 3, max_term = 1, max_index = 1
+    bound loser_bound() and (traffic() <= 1 or traffic()' <= traffic())
+    expect holds
+    orbits 17500 by "TLC with SYMMETRY"
+
+# After the election, only a request for a vote is delayed.
+def loser_bound() =
+    overtaken_bound()
+    and (
+        traffic() <= 1 or sent Raft(MsgVote, _, _, _, _, _, _, _, _, _) or forall a: Server. role[a] != leader
+    )
+
+instance conflicts: Server = 3, max_term = 3, max_index = 3
+    bound conflicts_bound() and (traffic() == 0 or traffic()' <= traffic())
+    expect holds
+    orbits 9231 by "TLC with SYMMETRY"
+
+# Two servers lead a term each, and share at most the first entry; the third only votes. One of the two wins
+# term 3, and probes the other's log.
+def conflicts_bound() =
+    in_turns()
+    and fixed_members()
+    and sends_no({MsgSnap, MsgHeartbeat})
+    and elected[1] & elected[2] == {}
+    and (exists a: Server. log[a] == [] and vote[a] != a and lead[a] == none)
+    and forall a: Server.
+        commit[a] <= 1
+        and (term[a] <= 1 or elected[term[a] - 1] != {})
+        and (term[a] == 1 and vote[a] == a implies role[a] != follower)
+        and (
+            term[a] == 3 and vote[a] == a
+            implies role[a] == leader or role[a] == candidate and len(log[a]) == 2
+        )
+        and (role[a] == leader or term_at(log[a], len(log[a])) < 3)
+        and forall o in elems(outbox[a]).
+            o.msg.kind == MsgApp
+            implies term[a] == 3 and log[o.to] != [] or term[a] == 1 and len(log[a]) == 1 and commit[a] == 0
+
+instance bootstrapped: Server = 2, max_term = 2, max_index = 2, starts = true, fault crash(Server) <= 1
+    bound bootstrapped_bound() and (traffic() == 0 or traffic()' <= traffic())
+    expect holds
+    orbits 600 by "TLC with SYMMETRY"
+
+# One server is told both peers. The other starts later, with an empty log.
+def bootstrapped_bound() =
+    in_turns()
+    and (forall a: Server. peers[a] != 1 or term[a] <= 1)
+    and exists a: Server. peers[a] == 0 and (not started[a] or exists b: Server. disk[b].commit == 2)
+
+instance leaves: Server = 1, max_term = 2, max_index = 5, explicit = true
+    bound leaves_bound() and (traffic() <= 1 or traffic()' <= traffic())
+    expect holds
+    states 15624 by "TLC"
+
+def leaves_bound() =
+    in_turns()
+    and forall a: Server. forall e in elems(proposal[a]). e.change in {none, Change({a}, {}, {}, true)}
+
+instance joint_election: Server = 2, max_term = 2, max_index = 3, explicit = true
+    bound joint_election_bound() and (traffic() <= 1 or traffic()' <= traffic())
+    expect holds
+    orbits 16676 by "TLC with SYMMETRY"
+
+# The second entry removes the follower. Messages are delayed only in elections.
+def joint_election_bound() =
+    in_turns()
+    and sends_no({MsgHeartbeat, MsgSnap})
+    and forall a: Server.
+        (traffic() <= 1 or role[a] != leader)
+        and forall e in elems(proposal[a]).
+            e.change == (Change({}, {}, Server - {a}, true) if len(log[a]) == 1 else none)
+
+instance learner: Server = 2, max_term = 1, max_index = 3, explicit = true
+    bound learner_bound() and (traffic() == 0 or traffic()' <= traffic())
+    expect holds
+    orbits 1197 by "TLC with SYMMETRY"
+
+# The second entry demotes or removes the follower. The third is a joint change, which only a snapshot carries.
+def learner_bound() =
+    in_turns()
+    and sends_no({MsgHeartbeat})
+    and forall a: Server.
+        (vote[a] == a) == (role[a] != follower)
+        and (role[a] == leader or applied[a] in {0, commit[a]})
+        and (forall o in elems(outbox[a]). o.msg.kind != MsgApp or len(log[a]) == 2 and commit[a] == 0)
+        and forall e in elems(proposal[a]).
+            e.change in (
+                {none} if log[a] == []
+                else {Change({}, Server - {a}, {}, false), Change({}, {}, Server - {a}, false)} if len(
+                    log[a]
+                ) == 1
+                else {Change({b}, {}, {}, true) for b in Server}
+            )
+def configuration(a: Server) = (conf[a], outgoing[a], learners[a])
+
+# Installing a snapshot gives the same configuration as applying its changes one by one.
+impossible scenario configurations_differ in learner
+    ...
+    expect applied[Server1] == applied[Server2] and configuration(Server1) != configuration(Server2)

@@ -422,7 +422,24 @@ invariant CommittedStays:
         role[l] == leading and term[l] >= last(decided).term
         implies len(decided) <= len(log[l]) and log[l][0:len(decided)] == decided
 invariant KnowsItself: forall a: Server. role[a] == leading implies leader[a] == a
-reachable Committed: exists a: Server. commit[a] > 2
+step LeaderKeepsTerm: forall a: Server. role[a] == leading and term'[a] > term[a] implies role'[a] == follower
+step LaterTermFreesVote:
+    forall a: Server. term'[a] > term[a] and leader'[a] not in {none, a} implies vote'[a] == none
+step StartsAsFollower:
+    forall a: Server. life[a] != up and life'[a] != life[a] implies life'[a] == up and role'[a] == follower
+step StoppedIsIdle:
+    forall a: Server.
+        life[a] != up and life'[a] != up
+        implies election_state(a)' == election_state(a)
+        and log_state(a)' == log_state(a)
+        and client_state(a)' == client_state(a)
+        and calls[a] subset calls'[a]
+
+def election_state(a: Server) = (term[a], vote[a], role[a], leader[a], votes[a])
+def log_state(a: Server) = (log[a], commit[a], first[a], applied[a], next_index[a], pieces[a])
+def client_state(a: Server) = (queue[a], requests[a], places[a])
+
+reachable Committed: exists a: Server. commit[a] >= min(3, max_index)
 terminal: exists a: Server. life[a] == down
 
 instance election: Server = 2, Command = 1, max_term = 1, max_index = 3
@@ -509,3 +526,168 @@ instance lost_entries: Server = 1, Command = 1, max_term = 2, max_index = 4, com
     fault crash(Server) <= 1
     expect violates CommittedStays
     length 7 by "TLC"
+
+scenario takes_commands in single
+    Server1: Start
+    Server1: Elect
+    Server1: Take([Entry(3, 1, Command1), Entry(4, 1, Command2)])
+    expect len(log[Server1]) == 4
+
+# ── narrow instances: each bound leads the search to rules that only long behaviours reach ──
+
+def keeps_role(a: Server) = (vote[a] == a) == (role[a] != follower)     # until it learns of a later term
+
+instance four: Server = 4, Command = 1, max_term = 1, max_index = 2
+    bound in_flight == 0 or in_flight' <= in_flight
+    expect holds
+    orbits 2299 by "TLC with SYMMETRY"
+
+instance late_votes: Server = 3, Command = 1, max_term = 2, max_index = 2, max_pieces = 1
+    bound late_votes_bound()
+    expect holds
+    orbits 11417 by "TLC with SYMMETRY"
+
+def late_votes_bound() =
+    in_flight <= (1 if sent AppendEntries else 3 if sent Piece or sent NextIndex else 4)
+    and forall a: Server. role[a] == leading implies term[a] == 2
+
+instance only_pieces: Server = 2, Command = 1, max_term = 1, max_index = 3, max_pieces = 3, tears = true
+    bound in_flight <= 1 and not sent AppendEntries
+    expect holds
+    orbits 742 by "TLC with SYMMETRY"
+
+impossible scenario acknowledges_incomplete_entry in only_pieces
+    ...
+    Server1 receives Piece(portion = ends, whole = false)
+    expect sent NextIndex
+
+impossible scenario skips_piece in only_pieces
+    ...
+    expect pieces[Server1] == 1
+    Server1 receives Piece(portion = ends, number = 3)
+    expect sent NextIndex
+
+# A server stops only while the network is empty, so a message that it sent afterwards would change the count.
+instance refused: Server = 2, Command = 2, max_term = 1, max_index = 3, starts = true, clients = true
+    broken = true, refuses = true, tears = true, max_call = 1, max_queue = 1
+    bound refused_bound() and (life' == life or in_flight == 0)
+    expect holds
+    orbits 4582 by "TLC with SYMMETRY"
+
+def refused_bound() =
+    in_flight <= 1
+    and forall a: Server.
+        keeps_role(a)
+        and (calls[a] == {} or in_flight == 0 and term[a] == 0)
+        and (len(log[a]) == 1 or role[a] == leading or requests[a] == 0 and life[a] == up)
+
+scenario answers_call in refused
+    Server1: Start
+    Server1: TakeCall(1)
+    Server1: Answer(1)
+    expect calls[Server1] == {}
+
+scenario serves_queue in refused
+    ...
+    Server1: Serve
+
+impossible scenario confuses_senders in refused
+    ...
+    Server1: Append(_, Server1)
+
+impossible scenario confuses_commands in refused
+    ...
+    expect queue[Server1] == [Handed(Command1, Server2, 1)]
+    Server1: Append(Command2, Server2)
+
+instance lagging: Server = 3, Command = 1, max_term = 1, max_index = 3, starts = true, compacts = true
+    parts = true, broken = true, max_pieces = 1
+    bound lagging_bound() and (life' == life or in_flight == 0)
+    expect holds
+    orbits 4838 by "TLC with SYMMETRY"
+
+# One candidate. Only the leader compacts, and one server may stop.
+def lagging_bound() =
+    in_flight <= (2 if (forall a: Server. leader[a] == none) else 1)
+    and len({a for a in Server if vote[a] == a}) <= 1
+    and len({a for a in Server if life[a] == down}) <= 1
+    and forall a: Server.
+        keeps_role(a)
+        and not loaded[a]
+        and pieces[a] == 0
+        and (role[a] == leading or applied[a] == 1 or first[a] > 1)
+
+scenario completes_snapshot in lagging
+    ...
+    Server1: Part, choosing whole = true
+
+impossible scenario sends_compacted_entry in lagging
+    ...
+    expect first[Server1] == 2
+    Server1: UtterPiece(_, 2)
+
+instance reloaded: Server = 2, Command = 1, max_term = 1, max_index = 4, compacts = true
+    fault crash(Server) <= 1
+    bound reloaded_bound()
+    expect holds
+    orbits 4129 by "TLC with SYMMETRY"
+
+# Only the follower compacts, and only a heartbeat is delayed.
+def reloaded_bound() =
+    in_flight <= (2 if sent AppendEntries(1, 1, [], 2, 1) else 1)
+    and forall a: Server.
+        keeps_role(a)
+        and (role[a] == follower or first[a] == 1 and not loaded[a])
+        and (len(log[a]) < 4 or in_flight <= 1)
+
+instance stale_reset: Server = 2, Command = 1, max_term = 1, max_index = 4, compacts = true, max_pieces = 2
+    fault loss(AppendEntries) <= 1
+    bound stale_reset_bound()
+    expect holds
+    orbits 1598 by "TLC with SYMMETRY"
+
+# Only the leader compacts, before the last entry, and only a rejection is delayed.
+def stale_reset_bound() =
+    in_flight <= (2 if sent NextIndex(2, true, false) else 1)
+    and forall a: Server.
+        keeps_role(a)
+        and not loaded[a]
+        and (role[a] == leading or first[a] == 1 and applied[a] == 1)
+        and (len(log[a]) < 4 or exists b: Server. first[b] == 2)
+        and (sent Piece from a implies len(log[a]) == 4)
+
+instance stale_leader: Server = 3, Command = 1, max_term = 2, max_index = 3, compacts = true, max_pieces = 1
+    fault loss(RequestVote) <= 2
+    bound stale_leader_bound() and (in_flight == 0 or in_flight' <= in_flight)
+    expect holds
+    orbits 2103 by "TLC with SYMMETRY"
+
+# After a commit, a server without entries starts term 2, which the others do not learn.
+def stale_leader_bound() =
+    (in_flight <= 1 or sent RequestVote)
+    and forall a: Server.
+        (term[a] == 2 or keeps_role(a))
+        and not loaded[a]
+        and (role[a] == leading or applied[a] == 1)
+        and (term[a] < 2 or vote[a] == a and len(log[a]) == 1 and exists b: Server. commit[b] == 3)
+        and (sent Piece to a implies term[a] == 2)
+
+instance deposed: Server = 3, Command = 1, max_term = 2, max_index = 3, compacts = true, max_pieces = 2
+    fault loss(RequestVote) <= 2
+    bound deposed_bound() and (in_flight == 0 or in_flight' <= in_flight)
+    expect holds
+    orbits 10828 by "TLC with SYMMETRY"
+
+# The leader of term 1 replicates nothing. It keeps its no-op until it installs a snapshot.
+def deposed_bound() =
+    (in_flight <= 1 or sent RequestVote and not sent ResponseVote)
+    and not sent AppendEntries(1, _, _, _, _)
+    and not sent Piece(1, _, _, _, _, _, _, _)
+    and forall a: Server.
+        keeps_role(a)
+        and not unmatched[a]
+        and not loaded[a]
+        and (term[a] < 2 or exists b: Server. last(log[b]).term == 1 or role[b] == follower and first[b] > 1)
+        and (last(log[a]).term == 1 implies len(log[a]) == 2 and vote[a] in {a, none})
+        and (role[a] == leading or applied[a] == 1 or first[a] > 1)
+        and (sent Piece to a implies last(log[a]).term == 1)

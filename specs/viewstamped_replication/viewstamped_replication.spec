@@ -347,3 +347,10 @@ instance recovers_twice: replicas = 3, Op = 1, max_view = 0, max_ops = 1, recove
     bound nonce[0] + nonce[2] == 0
     expect holds
     states 4244 by "TLC"
+
+# Replica 0 misses a view change and asks for the state, while it or the new primary crashes.
+instance transfer: replicas = 3, Op = 1, max_view = 1, max_ops = 1, recovers = true, recoveries = 1
+    fault crash(Replica) <= 1, volatile status, volatile lastNormal, volatile log
+    bound status[0] != view_change and not sent Recovery and nonce[2] == 0 and nonce[0] + nonce[1] <= lastNormal[2]
+    expect holds
+    states 3682 by "TLC"

@@ -510,6 +510,8 @@ action Send(l: Server, f: Server, kind: Kind)       # the sender's thread
     choose i in range(c.commits if c.floating and kind == PROPOSAL else c.proposals, c.proposals + 1)
     require (kind == DIFF or kind == TRUNC) implies c.mode == kind
     require kind == PROPOSAL implies i < len(history[l])
+    # Forwarding starts before the snapshot is taken, so there is no gap between them.
+    require kind == PROPOSAL and c.floating and c.live and mode[f] == SNAP implies i <= len(history[f])
     require kind == COMMIT implies not c.floating and c.commits < c.proposals
     require kind == COMMIT implies c.commits < decided[l]
     require kind == NEWLEADER implies c.stage == syncing
@@ -555,6 +557,8 @@ action Receive(f: Server)
             snapped[f] := min(snapped[f], n)
     elif p.kind == SNAP                             # of the leader's database as it is by now
         choose n in range(position(history[l], p.zxid), applied[l] + 1)
+        let forwarded = {position(history[l], q.zxid) for q in elems(down[f]) if q.kind == PROPOSAL}
+        require forwarded == {} or min(forwarded) <= n + 1  # no gap, as in Send
         choose base in {p.zxid, label[l]}
         mode[f] := SNAP
         saved[f] := history[f][0:written[f]]
@@ -685,6 +689,40 @@ invariant PrimaryIntegrity:
 invariant Stored: len(agreed) > 0 implies majority({s for s in Server if has(s, len(agreed) - 1)})
 invariant InOrder: forall s: Server. len(history[s]) < 2 or history[s][len(history[s]) - 2] < end(history[s])
 invariant Epochs: forall s: Server. current[s] <= accepted[s]
+invariant KnowsItself: forall s: Server. (role[s] == leading) == (leader[s] == s)
+
+# A server that is still looking counts only in the round in which the election ends.
+step ElectedByQuorum:
+    forall s: Server.
+        not oracle and leader[s] == none and leader'[s] != none
+        implies majority(
+            {
+                m.src
+                for m in heard[s]
+                if m.vote.leader == leader'[s]
+                and (m.state != looking or m.round == round[s] and m.round == round'[s])
+            }
+        )
+# checkLeader: a server joins a quorum only if its leader says that it leads.
+step LeaderConfirms:
+    forall s: Server.
+        not oracle and leader[s] == none and leader'[s] != none and not majority(backers(s))
+        implies (
+            round'[s] == round[s] if leader'[s] == s
+            else exists m in heard[s]. m.src == leader'[s] and m.state == leading
+        )
+step AcksAreLogged:
+    forall l: Server.
+        role[l] == leading
+        implies forall f: Server.
+            conn'[l][f].acks > conn[l][f].acks and conn'[l][f].stage >= ready
+            implies logged'[f] >= min(conn'[l][f].acks, written[f])
+step TruncatesAll:
+    forall s: Server.
+        truncates and mode[s] != TRUNC and mode'[s] == TRUNC
+        implies snapped'[s] <= len(history'[s]) and kept_from'[s] <= min(kept_from[s], len(history'[s]))
+step SnapshotIsAtomic:
+    forall s: Server. saved[s] != none and role'[s] != following implies history'[s][0:logged'[s]] == saved[s]
 
 reachable Established: exists s: Server. primary(s) or not oracle and role[s] == leading
 terminal: exists s: Server. round[s] == max_round
@@ -696,7 +734,6 @@ instance once: servers = 2, oracle = true, max_epoch = 1, max_log = 1
 instance pair: servers = 2, oracle = true, max_round = 2
     expect holds
     states 49507 by "TLC"
-    slow
 
 instance crash: servers = 2, oracle = true, max_round = 2, max_crashes = 1, logs_first = true
     bound round[1] + round[2] <= 3 and leader[1] != 1
@@ -708,17 +745,14 @@ instance zk4646: servers = 2, oracle = true, max_round = 2, max_epoch = 2, max_l
     bound leader[1] != 1 and leader[2] != 1 and len(down[1]) <= 1
     expect violates Stored
     length 46 by "TLC"
-    slow
 
 instance zk4712: servers = 2, oracle = true, max_round = 2, disk_stops = false
     expect violates Stored
     length 29 by "TLC"
-    slow
 
 instance alone: servers = 3, oracle = true, max_epoch = 1, max_log = 1, quorums = anybody
     expect violates Stored
     length 16 by "TLC"
-    slow
 
 # Server 2 follows 1, and then 3.
 instance forgets: servers = 3, oracle = true, max_epoch = 1, max_log = 1, max_crashes = 1
@@ -726,20 +760,17 @@ instance forgets: servers = 3, oracle = true, max_epoch = 1, max_log = 1, max_cr
     bound (leader[1] == none or leader[1] == 1) and leader[2] != 2 and (leader[3] == none or leader[3] == 3) and (role[1] != off or role[3] == off)
     expect violates OneLeader
     length 39 by "TLC"
-    slow
 
 instance shorter_log: servers = 3, oracle = true, max_round = 2, most_recent = false
     bound (leader[1] == none or leader[1] == 1) and leader[2] != 2 and (leader[3] == none or leader[3] == 3) and round[1] <= 1 and round[3] <= 1 and len(down[2]) <= 1
     expect violates Stored
     length 41 by "TLC"
-    slow
 
 # In the steps that a log tells of: a leader that has committed, but not yet applied, sends TRUNC to whoever has more.
 instance steps: servers = 2, oracle = true, max_round = 2, max_epoch = 1, max_log = 1
     one_by_one = true
     expect violates Stored
     length 36 by "TLC"
-    slow
 
 # With notifications instead of the oracle; server 1 comes when the others have elected 3.
 instance election: servers = 3, max_epoch = 1, max_log = 1
@@ -760,3 +791,250 @@ instance reelected: servers = 2, max_epoch = 1, max_log = 1, max_round = 2, one_
     bound len(said) <= 6 and forall s: Server. phase[s] == election and len(heard[s]) <= 2
     expect holds
     states 25808 by "TLC"
+
+# ── narrow instances: each bound leads the search to rules that only long behaviours reach ──
+
+def quits(s: Server) = round[s] - (1 if voting[s] or leader[s] != none else 0)   # since its last start
+def led_by(s: Server, l: Server) = leader[s] == none or leader[s] == l
+def steps_to_discovery(s: Server) =
+    0 if role[s] == off or phase[s] != election or round[s] == 0 and crashes > 0
+    else 1 if leader[s] != none
+    else 2 if voting[s]
+    else 4 if role[s] == following
+    else 3 if round[s] < max_round
+    else 0
+# The number of steps that need not wait for another server. Taking them first removes most interleavings.
+def backlog() = sum(len(down[s]) + steps_to_discovery(s) for s in Server)
+
+instance election_crash: servers = 2, max_epoch = 1, max_log = 1, one_by_one = true, max_crashes = 1
+    bound len(said) <= 4 and forall s: Server. phase[s] == election
+    expect holds
+    states 4883 by "TLC"
+
+instance rounds: servers = 2, max_epoch = 1, max_log = 1, max_round = 2
+    bound len(said) <= 8 and len(heard[1]) + len(heard[2]) <= 2 and forall s: Server. phase[s] == election
+    expect holds
+    states 32363 by "TLC"
+
+instance answered: servers = 2, max_epoch = 1, max_log = 1, one_by_one = true
+    bound len(said) <= 6 and len(heard[1]) + len(heard[2]) <= 2 and phase[1] == election and quits(2) == 0
+    expect holds
+    states 6031 by "TLC"
+
+instance restarted: servers = 2, max_epoch = 1, max_log = 1, max_round = 2, max_crashes = 1
+    bound restarted_bound()
+    expect holds
+    states 14521 by "TLC"
+
+def replies() = {m for m in said if m.state != looking}
+def quits_at_once(s: Server) = role[s] != following or leader[s] != none
+# A server crashes after round 2, and hears replies of that round while it is in round 1.
+def restarted_bound() =
+    len(replies()) <= 2
+    and (forall m in replies(). m.round == 2)
+    and len(heard[1]) + len(heard[2]) <= 2
+    and (crashes == 0 or round[1] + round[2] <= 3 and exists s: Server. round[s] == 2 and leader[s] == 2)
+    and forall s: Server.
+        quits(s) <= 1 and phase[s] == election and quits_at_once(s) and (voting[s] or heard[s] == {})
+
+instance two_leaders: servers = 3, max_epoch = 1, max_log = 1
+    bound two_leaders_bound()
+    expect holds
+    states 5105 by "TLC"
+
+# Server 2 hears no vote for 3, so the votes of server 1 may elect both.
+def two_leaders_bound() =
+    len(replies()) <= 2
+    and (forall m in heard[2]. m.vote.leader == 2)
+    and (exists s in {2, 3}. heard[s] == {} and owes[s] == none)
+    and forall s: Server.
+        phase[s] == election
+        and quits(s) == 0
+        and (said == {} or round[s] == 1)
+        and len(heard[s]) <= (4 if role[2] == leading and role[3] == leading else 2)
+        and (leader[s] == none or owes[s] == none or voting[the(owes[s])])
+
+instance newcomer: servers = 3, max_epoch = 1, max_log = 1, max_round = 2
+    bound others_elect_twice() and first_listens_last()
+    expect holds
+    states 20419 by "TLC"
+
+# Servers 2 and 3 elect a leader, begin an epoch, and elect again. They reply to server 1 meanwhile.
+def others_elect_twice() =
+    len(replies()) <= 3
+    and (forall m in replies(). m.to == 1)
+    and (role[3] == off if role[2] == off else said != {})
+    and (heard[2] == {} or heard[3] == {})
+    and (owes[2] == none or owes[3] == none)
+    and conn[3][2].stage <= led
+    and len(down[2]) <= 1
+    and quits(3) <= quits(2)
+    and (quits(2) == 0 or current[2] == 1)
+    and (round[2] <= 1 or quits(3) == 1)
+    and forall s in {2, 3}.
+        quits(s) <= 1
+        and quits_at_once(s)
+        and (leader[s] == none or owes[s] in {none, 1})
+        and (voting[s] or heard[s] == {})
+        and (round[s] == 1 or phase[s] == election)
+        and forall m in heard[s]. m.src != 1 and m.round == round[s] and m.vote >= vote[s]
+# Only then does server 1 hear two or three of all these notifications.
+def first_listens_last() =
+    phase[1] == election
+    and (round[1] == 0 or quits(1) < round[1])
+    and (voting[1] or owes[1] == none)
+    and (forall m in said. m.src != 1 or m.round == 2 or m.vote.leader == 1)
+    and len(heard[1]) <= (
+        3 if round[1] == 2 and (forall m in heard[1]. m.src != 1 and (m.state != looking or m.round == 2))
+        else 2
+    )
+    and (
+        heard[1] == {} and leader[1] == none
+        or forall s in {2, 3}. round[s] == 2 and leader[s] != none and owes[s] == none
+    )
+
+instance offered: servers = 3, oracle = true, max_epoch = 1, max_log = 1, one_by_one = true, max_crashes = 1
+    bound offered_bound() and (backlog() == 0 or backlog()' < backlog())
+    expect holds
+    states 1336 by "TLC"
+
+# Server 3 reads LEADERINFO only after its leader is gone. Synchronisation needs a run without faults.
+def offered_bound() =
+    conn[2][3].stage <= joined
+    and (crashes == 0 or accepted[2] > 0 and exists s: Server. role[s] == off)
+    and forall s: Server.
+        led_by(s, 2) and (not finished[2] or role[3] == off and quits(s) + crashes == 0 and history[s] == [])
+
+instance rivals: servers = 3, oracle = true, max_round = 3, max_log = 1
+    bound rivals_bound() and (backlog() == 0 or backlog()' < backlog())
+    expect holds
+    states 3776 by "TLC"
+
+# Server 2 follows 1, 3, and 1 again. Packets are sent only if 3 stays off.
+def rivals_bound() =
+    quits(1) == 0
+    and led_by(1, 1)
+    and led_by(2, 3 if round[2] == 2 else 1)
+    and led_by(3, 1 if round[3] == 3 else 3)
+    and forall s: Server.
+        quits(s) <= 2
+        and history[s] == []
+        and (role[3] == off or current[2] == 0 and forall f: Server. not conn[s][f].opened)
+
+instance four: servers = 4, oracle = true, max_round = 2, max_log = 1
+    bound four_bound() and (backlog() == 0 or backlog()' < backlog())
+    expect holds
+    states 382 by "TLC"
+
+# Servers 2 and 3 follow 1 and then 4. Only server 2 accepts the first epoch.
+def four_bound() =
+    not finished[1]
+    and quits(1) + quits(4) == 0
+    and accepted[3] != 1
+    and forall s: Server.
+        led_by(s, 4 if s == 4 or round[s] == 2 else 1) and quits(s) <= accepted[1] and history[s] == []
+
+instance diverged: servers = 3, oracle = true, max_round = 2, max_txns = 2
+    bound diverged_bound() and (backlog() == 0 or backlog()' < backlog())
+    expect holds
+    states 20639 by "TLC"
+
+# Server 1 leads first, and nobody gets its second transaction. It returns when 3 is established.
+def diverged_bound() =
+    (role[3] == off or agreed != [])
+    and quits(2) <= quits(3)
+    and quits(3) <= quits(1)
+    and (quits(1) == 0 or current[2] > 0 and current[3] > 0)
+    and Zxid(1, 2) not in elems(history[2]) | elems(history[3])
+    and (conn[3][1].stage == absent or primary(3))
+    and forall s: Server. led_by(s, 1 if round[s] == 1 else 3) and quits(s) <= 1
+
+instance truncated: servers = 2, oracle = true, max_round = 3, max_txns = 2, max_crashes = 1
+    committed_log = 0, most_recent = false, logs_first = true
+    bound truncated_bound() and end(history[2]).epoch < 2 and (backlog() == 0 or backlog()' < backlog())
+    expect holds
+    states 19426 by "TLC"
+
+instance not_truncated: servers = 2, oracle = true, max_round = 3, most_recent = false, truncates = false
+    bound truncated_bound() and (backlog() == 0 or backlog()' < backlog())
+    expect violates Agreement
+    length 45 by "TLC"
+
+# Server 1 leads. It then crashes or tries to lead again, which takes a snapshot, and at last follows 2.
+def truncated_bound() =
+    led_by(1, 2 if round[1] == 3 or crashes == 1 else 1)
+    and led_by(2, 1 if round[2] == 1 else 2)
+    and quits(2) <= 1
+    and quits(1) <= 2 - 2 * crashes
+    and (crashes == 0 or round[2] == 2)
+    and (quits(1) == 0 or quits(2) == 1)
+
+instance catches_up: servers = 2, oracle = true, max_round = 2, max_txns = 2, max_crashes = 2
+    committed_log = 1, logs_first = true
+    bound catches_up_bound() and (backlog() == 0 or backlog()' < backlog())
+    expect holds
+    states 1201 by "TLC"
+
+# The leader crashes with two uncommitted transactions, and leads again. Then its follower may crash.
+def catches_up_bound() =
+    led_by(1, 1)
+    and led_by(2, 1)
+    and quits(1) == 0
+    and quits(2) <= accepted[2]
+    and agreed == []
+    and (quits(2) == 0 if crashes == 0 else len(history[1]) == 2 and logged[1] == 2)
+    and (round[2] == 0 implies crashes == 0 or role[2] == off and accepted[2] == 2)
+    and (crashes == 2 implies role[2] == off)
+
+instance slow_disk: servers = 2, oracle = true, max_round = 2, max_epoch = 1, max_log = 1, max_crashes = 1
+    disk_stops = false
+    bound slow_disk_bound() and (backlog() == 0 or backlog()' < backlog())
+    expect holds
+    states 6119 by "TLC"
+
+# Nothing is committed, so `Stored` holds. Faults come after NEWLEADER.
+def slow_disk_bound() =
+    agreed == []
+    and conn[1][2].mode != TRUNC
+    and forall s: Server.
+        led_by(s, 1)
+        and quits(s) <= 1
+        and (quits(s) + crashes == 0 or current[2] == 1)
+        and (crashes == 0 or round[s] <= 1)
+
+instance rejoined: servers = 2, oracle = true, max_round = 2, max_txns = 2, one_by_one = true
+    bound rejoined_bound() and (backlog() == 0 or backlog()' < backlog())
+    expect holds
+    states 2535 by "TLC"
+
+# The follower misses two proposals, gets them before NEWLEADER, and writes one.
+def rejoined_bound() =
+    logged[2] <= 1
+    and quits(1) == 0
+    and quits(2) <= (1 if len(history[1]) == 2 else 0)
+    and (round[2] == 2 or history[2] == [] and not conn[1][2].planned and conn[1][2].thanks == 0)
+    and forall s: Server. led_by(s, 1) and vote[s].epoch == max(round[s] - 1, 0)
+
+instance late: servers = 3, oracle = true, max_epoch = 1, max_txns = 2, committed_log = 1, one_by_one = true
+    bound late_bound()
+    expect holds
+    states 5620 by "TLC"
+
+# Server 3 starts when two transactions are committed. The leader may still be applying them.
+def late_bound() =
+    (role[3] == off or len(agreed) == 2 and phase[2] == broadcast)
+    and quits(1) + quits(2) == 0
+    and (quits(3) == 0 or role[3] == following and conn[1][3].stage <= syncing)
+    and conn[1][2].commits == 0
+    and delivered[1] <= applied[1] + 1
+    and len(down[2]) <= 2
+    and len(down[3]) <= 3
+    and forall s: Server.
+        led_by(s, 1) and vote[s].epoch == 0 and conn[1][s].thanks == 0 and not conn[1][s].planned
+
+# An empty snapshot is enough if both transactions follow it, even after the first has left committedLog.
+scenario forwards_all in late
+    ...
+    expect kept_from[1] == 1
+    expect down[3] == [Packet(SNAP, Zxid(1, 0)), Packet(PROPOSAL, Zxid(1, 1)), Packet(PROPOSAL, Zxid(1, 2))]
+    Receive(3), choosing n = 0

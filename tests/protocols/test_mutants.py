@@ -36,13 +36,7 @@ CONSENSUS_AND_COMMIT = (
     "zab",
 )
 INVERTING_KINDS = ("quorum", "reversal", "extremum")
-# The READMEs of these are not known to account for all surviving changes.
-UNREVIEWED = (
-    "etcd_raft",
-    "pysyncobj",
-    "zookeeper",
-)
-NAMES = [name for name in shipped_specs() if name not in UNREVIEWED]
+NAMES = list(shipped_specs())
 
 
 def read_rows(name: str) -> list[tuple[list[str], list[str], str]]:

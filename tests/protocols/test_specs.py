@@ -17,6 +17,7 @@ from shipped import load as model
 
 import spectrace
 from spectrace import Result, Verdict
+from spectrace.checking.scenarios import follow_scenario
 from spectrace.engines.native import refinement
 from spectrace.engines.native.liveness import abstract_fairness
 from spectrace.engines.native.liveness import properties as native
@@ -161,6 +162,15 @@ def test_instance_is_as_expected(name: str, instance: str) -> None:
         ):
             assert getattr(plain, key) == getattr(reference, key), key
         assert states == set(search.states)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", [name for name in NAMES if model(name).scenarios])
+def test_scenarios_are_as_declared(name: str) -> None:
+    for scenario in model(name).scenarios:
+        for instance in scenario.instances or [None]:
+            outcome = follow_scenario(spectrace.bind(name, instance), scenario)
+            assert outcome.expected, f"{scenario.name}: {outcome.message}"
 
 
 # conventions
