@@ -558,13 +558,13 @@ instance only_pieces: Server = 2, Command = 1, max_term = 1, max_index = 3, max_
 
 impossible scenario acknowledges_incomplete_entry in only_pieces
     ...
-    Server1 receives Piece(portion = ends, whole = false)
+    Server1 receives Piece(_, _, _, ends, _, false, _, _)
     expect sent NextIndex
 
 impossible scenario skips_piece in only_pieces
     ...
     expect pieces[Server1] == 1
-    Server1 receives Piece(portion = ends, number = 3)
+    Server1 receives Piece(_, _, _, ends, 3, _, _, _)
     expect sent NextIndex
 
 # A server stops only while the network is empty, so a message that it sent afterwards would change the count.
@@ -619,7 +619,8 @@ def lagging_bound() =
 
 scenario completes_snapshot in lagging
     ...
-    Server1: Part, choosing whole = true
+    Server1: Part
+    expect sent Snapshot(_, _, true, _)
 
 impossible scenario sends_compacted_entry in lagging
     ...

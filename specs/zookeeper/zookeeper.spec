@@ -1037,4 +1037,5 @@ scenario forwards_all in late
     ...
     expect kept_from[1] == 1
     expect down[3] == [Packet(SNAP, Zxid(1, 0)), Packet(PROPOSAL, Zxid(1, 1)), Packet(PROPOSAL, Zxid(1, 2))]
-    Receive(3), choosing n = 0
+    Receive(3)
+    expect history[3] == []

@@ -25,7 +25,7 @@ from pathlib import Path
 
 import pytest
 from rotation import rotating
-from shipped import load
+from shipped import bind_with_capacities, load
 from tlc import TIMEOUT_SECONDS, jar, printed, skip_if_out_of_resources
 
 import spectrace
@@ -274,7 +274,7 @@ def test_tlc_witnesses_the_shipped_instances(spec: str, name: str, tmp_path: Pat
     if sizes.get(name, 0) > max_count and not load(spec).instances[name].asks:
         pytest.skip(f"more than {max_count:,}: a larger SPECTRACE_WITNESS has TLC count them")
     with skip_if_out_of_resources():
-        compare(spectrace.bind(spec, name), tmp_path, max_count)
+        compare(bind_with_capacities(spec, name), tmp_path, max_count)
 
 
 def explore_part(instance: Instance) -> Result:
@@ -297,7 +297,7 @@ def explore_part(instance: Instance) -> Result:
 def test_tlc_witnesses_a_large_instance(spec: str, name: str, tmp_path: Path) -> None:
     """TLC explores the whole instance, or else its first levels."""
     jar()
-    instance = replace(spectrace.bind(spec, name), temporal=(), refinements=())
+    instance = replace(bind_with_capacities(spec, name), temporal=(), refinements=())
     result = explore_part(instance)
     if result.stopped_by == "memory":
         pytest.skip("our search ran out of memory")

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 import pytest
+from shipped import bind_with_capacities
 from shipped import load as model
 
 import spectrace
@@ -88,7 +89,7 @@ def explore(name: str, instance: str) -> NativeResults:
 
     The instance is bound by name, so cached code is found without lowering.
     """
-    exploration = Exploration(spectrace.bind(name, instance))
+    exploration = Exploration(bind_with_capacities(name, instance))
     try:
         reduced = check_all(exploration)
         exploration.close()
