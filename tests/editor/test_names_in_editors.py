@@ -74,6 +74,26 @@ terminal: true
 instance two: Node = 2
     expect holds
 """
+WITH_SCENARIO = """protocol orders
+
+network set
+message Order(amount: 0..2)
+
+single process Shop
+    var stock: 0..2 in {0, 1}
+    action Place(wanted: 0..1)
+        choose extra in 0..1
+        send Order(wanted + extra)
+    on Order(n)
+        stock := max(stock, n)
+
+instance one: fault crash(Shop) <= 1
+
+scenario order
+    Shop: Place(wanted = 1), choosing extra = 1
+    Shop receives Order(amount = 2)
+    Shop crashes and restarts, choosing stock = 0
+"""
 
 
 def unknown(document: Document) -> list[str]:
@@ -160,6 +180,14 @@ def test_renaming_a_name_of_the_abstract_spec(specs: Specs, tmp_path: Path) -> N
     assert new_texts["leased.spectrace"] == CONCRETE.replace(
         "refines cell", "refines cell\n    Cell = Node"
     )
+
+
+@pytest.mark.parametrize("name", ["amount", "wanted", "extra", "stock"])
+def test_renaming_reaches_the_named_values_of_a_scenario(specs, tmp_path, name):
+    (tmp_path / "orders.spec").write_text(WITH_SCENARIO)
+    expected = {"orders.spec": WITH_SCENARIO.replace(name, "other")}
+    assert renamed(specs, tmp_path, "orders.spec", f"|{name}", "other") == expected
+    assert renamed(specs, tmp_path, "orders.spec", f"|{name} = ", "other") == expected
 
 
 def test_renaming_uses_unsaved_text(specs: Specs, tmp_path: Path) -> None:

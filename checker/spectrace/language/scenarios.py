@@ -9,8 +9,9 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from functools import partial
 from types import MappingProxyType
+from typing import NamedTuple
 
-from spectrace.base.source import Span
+from spectrace.base.source import LINES_PER_MODULE, Span
 from spectrace.core.typed import ir, types
 from spectrace.core.typed import model as m
 from spectrace.core.typed.traversal import statements
@@ -26,6 +27,14 @@ from spectrace.language.wording import describe
 
 ANY = "_"
 IdentityNames = Mapping[str, tuple[str, ...]]  # by sort: the names of its identities
+
+
+class Parameter(NamedTuple):
+    """What a step can give a value for: an action's parameter, a message's field, or a choice."""
+
+    name: str
+    type: Type
+    declared: Span | None
 
 
 class ScenarioTyping(Infer):
@@ -243,9 +252,9 @@ class ScenarioReader:
         a = matches[0]
         if a.span:
             self.names.uses.refer(e.name.span, a.span)
-        params = [(ir.base_name(n), t) for n, t in a.params]
+        params = [self._describe_binder(n, t) for n, t in a.params]
         given = self._given(e, e.name, params)
-        chosen = self._chosen(e, _choices(a.body))
+        chosen = self._chosen(e, self._choices(a.body))
         return m.ScenarioEvent(
             e.kind, a.name, a.process, identity, given, chosen=chosen, span=e.span
         )
@@ -331,8 +340,9 @@ class ScenarioReader:
                 e.name.span,
                 "a message that it handles",
             )
-        given = self._given(e, e.name, message.fields)
-        chosen = self._chosen(e, [x for a in handlers for x in _choices(a.body)])
+        spans = {f.name.name: f.name.span for f in message.decl.fields or []}
+        given = self._given(e, e.name, [Parameter(n, t, spans.get(n)) for n, t in message.fields])
+        chosen = self._chosen(e, [x for a in handlers for x in self._choices(a.body)])
         to = self._endpoint(e.to, receivers, f"receive `{name}`")
         sender = self._endpoint(e.sender, senders, f"send `{name}`")
         if (
@@ -371,14 +381,14 @@ class ScenarioReader:
     # ── values ──
 
     def _given(
-        self, e: s.Event, name: s.Ident, params: list[tuple[str, Type]]
+        self, e: s.Event, name: s.Ident, params: list[Parameter]
     ) -> tuple[tuple[int, ir.Expr], ...]:
         """The positional and named arguments of a step, as pairs of position and value."""
         given = e.args
         if given is None:
             return ()
         what = (
-            f"{name.name}({', '.join(f'{n}: {describe(t)}' for n, t in params)})"
+            f"{name.name}({', '.join(f'{n}: {describe(t)}' for n, t, _ in params)})"
             if params
             else name.name
         )
@@ -399,7 +409,7 @@ class ScenarioReader:
             )
             self._check_arguments(e)
             return ()
-        param_names = [n for n, _ in params]
+        param_names = [p.name for p in params]
         values = []
         for i, a in enumerate(given):
             value = a
@@ -416,35 +426,47 @@ class ScenarioReader:
                     continue
                 value = a.value
                 at = param_names.index(a.name.name)
-            if at < len(params) and (x := self._pattern_value(value, *params[at])) is not None:
+                self._refer(a.name, params)
+            if at < len(params) and (x := self._pattern_value(value, params[at])) is not None:
                 values.append((at, x))
         return tuple(values)
 
-    def _pattern_value(self, e: s.Expr, name: str, t: Type) -> ir.Expr | None:
+    def _pattern_value(self, e: s.Expr, param: Parameter) -> ir.Expr | None:
         infer = self.infer()
-        infer.maps = dict(_maps(e, t))
-        return check_pattern(infer, e, (name, t))
+        infer.maps = dict(_maps(e, param.type))
+        return check_pattern(infer, e, (param.name, param.type))
 
-    def _chosen(
-        self, e: s.Event, choices: list[tuple[str, Type]]
-    ) -> tuple[tuple[str, ir.Expr], ...]:
+    def _refer(self, name: s.Ident, params: list[Parameter]) -> None:
+        """Notes the declaration of a name for editors, if it has only one, and in this file."""
+        spans = {p.declared for p in params if p.name == name.name}
+        if len(spans) == 1 and (span := spans.pop()) and span.line < LINES_PER_MODULE:
+            self.names.uses.refer(name.span, span)
+
+    def _chosen(self, e: s.Event, choices: list[Parameter]) -> tuple[tuple[str, ir.Expr], ...]:
         """The values that the step's `choosing` clause gives."""
         values = []
-        names = dict(choices)
+        names = {choice.name: choice for choice in choices}
         for c in e.chosen:
+            self._refer(c.name, choices)
             if c.name.name not in names:
                 expected = f"one of {', '.join(names)}" if names else "a step without `choosing`"
                 self.report.unknown("E203", "choice", c.name, names, expected)
-            elif (x := self._pattern_value(c.value, c.name.name, names[c.name.name])) is not None:
+            elif (x := self._pattern_value(c.value, names[c.name.name])) is not None:
                 values.append((c.name.name, x))
         return tuple(values)
 
-    def _crash_choices(self, process: str) -> list[tuple[str, Type]]:
-        """The names and types of the choices that a crash and restart can make."""
+    def _crash_choices(self, process: str) -> list[Parameter]:
+        """The choices that a crash and restart can make."""
         variables = self.names.processes[process].vars.values()
-        return [(v.key, v.cell) for v in variables if v.decl.choice] + _choices(
-            self.restarts.get(process, ())
-        )
+        initial = [Parameter(v.key, v.cell, v.decl.name.span) for v in variables if v.decl.choice]
+        return initial + self._choices(self.restarts.get(process, ()))
+
+    def _choices(self, body: tuple[ir.Stmt, ...]) -> list[Parameter]:
+        choices = (x for x in statements(body) if isinstance(x, ir.Choose))
+        return [self._describe_binder(x.name, x.type) for x in choices]
+
+    def _describe_binder(self, binder: str, t: Type) -> Parameter:
+        return Parameter(ir.base_name(binder), t, self.names.uses.binders.get(binder))
 
 
 def _maps(e: s.Expr, t: Type) -> Iterator[tuple[int, types.MapOf]]:
@@ -465,7 +487,3 @@ def _maps(e: s.Expr, t: Type) -> Iterator[tuple[int, types.MapOf]]:
         case s.TupleOf(), types.Tuple(inners):
             for x, inner in zip(e.items, inners, strict=False):
                 yield from _maps(x, inner)
-
-
-def _choices(body: tuple[ir.Stmt, ...]) -> list[tuple[str, Type]]:
-    return [(ir.base_name(x.name), x.type) for x in statements(body) if isinstance(x, ir.Choose)]

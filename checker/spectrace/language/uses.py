@@ -38,6 +38,8 @@ class Uses:
     references: dict[Span, Span | ExternalDecl] = field(default_factory=dict)
     # bound names, by the span of their binder
     bound: dict[Span, Bound] = field(default_factory=dict)
+    # the span of each binder, by its unique name in the model
+    binders: dict[str, Span] = field(default_factory=dict)
     # the types of expressions, by their span without enclosing brackets
     types: dict[Span, Type] = field(default_factory=dict)
     # the declaration of each record field, by (record, field)

@@ -128,6 +128,7 @@ class TypeChecker(ABC):
     def declare(self, name: s.Ident, t: Type, what: str) -> ir.Local:
         """Declares a bound name. Shadowing a visible name is an error."""
         local = ir.Local(t, self.names.fresh(name.name), span=name.span)
+        self.names.uses.binders[local.name] = name.span
         self.stands_for(name, local, what)
         return local
 
