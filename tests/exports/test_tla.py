@@ -25,7 +25,7 @@ from pathlib import Path
 
 import pytest
 from rotation import rotating
-from shipped import bind_with_capacities, load
+from shipped import load
 from tlc import TIMEOUT_SECONDS, jar, printed, skip_if_out_of_resources
 
 import spectrace
@@ -39,6 +39,7 @@ from spectrace.engines.native.run import Exploration
 from spectrace.engines.results import Limits, Result, Verdict
 from spectrace.language.load import load_model
 from spectrace.report.tla import Exporter, export
+from spectrace.sizing.exploring import explore_with
 
 HERE = Path(__file__).parent
 # the most states or orbits that TLC counts
@@ -215,6 +216,13 @@ def compare(instance: Instance, folder: Path, max_count: int = MAX_TLC_COUNT) ->
         tlc = run_tlc(instance, False, folder, states=states.distinct_states)
         agree(states, tlc)
         read_back(instance, tlc, folder)
+
+
+def bind_with_capacities(spec: str, name: str) -> Instance:
+    """An instance whose capacities suffice, since the engine itself does not grow them."""
+    limits = Limits(max_states=max(MAX_EXPLORED, PARTIAL_TRANSITIONS))
+    with explore_with(spectrace.bind(spec, name), limits, deadlock=True) as (exploration, _):
+        return exploration.instance
 
 
 def largest_orbit(instance: Instance) -> int:

@@ -13,7 +13,6 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 import pytest
-from shipped import bind_with_capacities
 from shipped import load as model
 
 import spectrace
@@ -26,6 +25,8 @@ from spectrace.engines.native.run import Exploration
 from spectrace.engines.python import liveness as python
 from spectrace.engines.python import refinement as steps
 from spectrace.engines.python.explore import ReferenceSearch, state_key
+from spectrace.engines.results import Limits
+from spectrace.sizing.exploring import explore_with
 
 SPECS = Path(__file__).resolve().parents[2] / "specs"
 # `modules` has parts of specs
@@ -89,23 +90,20 @@ def explore(name: str, instance: str) -> NativeResults:
 
     The instance is bound by name, so cached code is found without lowering.
     """
-    exploration = Exploration(bind_with_capacities(name, instance))
-    try:
-        reduced = check_all(exploration)
+    bound = spectrace.bind(name, instance)
+    with explore_with(bound, Limits(), deadlock=True) as (exploration, result):
+        reduced = check_all(exploration, result)
         exploration.close()
         exploration.symmetry = False
-        plain = check_all(exploration)
+        plain = check_all(exploration, exploration.run())
         states = None
         if plain.transitions <= MAX_REFERENCE_TRANSITIONS:
             states = {state_key(state) for state in exploration.states()}
         return NativeResults(reduced, plain, states)
-    finally:
-        exploration.close()
 
 
-def check_all(exploration: Exploration) -> Result:
-    """The result of an instance, including refinements and liveness."""
-    result = exploration.run()
+def check_all(exploration: Exploration, result: Result) -> Result:
+    """Adds refinements and liveness to the result of a search."""
     bound = exploration.instance
     if bound.refinements:
         result = refinement.check_refinements(exploration, result, None)

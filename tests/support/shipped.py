@@ -7,14 +7,9 @@ from functools import cache
 import spectrace
 from spectrace.base.cache import lock_entry
 from spectrace.base.spec_files import shipped_specs
-from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Model
-from spectrace.engines.results import Limits
-from spectrace.sizing.exploring import explore_with
 
 NAMES = frozenset(shipped_specs())
-# These exceed the capacities that are guessed at first.
-GROWING = {("zookeeper", "two_leaders"), ("zookeeper", "newcomer")}
 
 
 @cache
@@ -26,12 +21,3 @@ def _load_shipped(name: str) -> Model:
 
 def load(spec: str) -> Model:
     return _load_shipped(spec) if spec in NAMES else spectrace.load(spec)
-
-
-def bind_with_capacities(spec: str, name: str) -> Instance:
-    """An instance for tests that call an engine directly, which does not grow capacities."""
-    instance = spectrace.bind(spec, name)
-    if (spec, name) not in GROWING:
-        return instance
-    with explore_with(instance, Limits(), deadlock=True) as (exploration, _):
-        return exploration.instance
