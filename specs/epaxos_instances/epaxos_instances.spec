@@ -270,6 +270,7 @@ invariant SameOrder: forall r, s: Replica. begins_with(log[r], log[s]) or begins
 step InSequence:
     forall r, s, q: Replica.
         done'[r][s] > done[r][s] and done[r][q] < group[r][q] implies next_order(r, s) <= next_order(r, q)
+step GroupsFinish: forall r: Replica. group'[r] != group[r] implies done[r] == group[r]
 reachable AllExecuted: n > 2 or exists r: Replica. len(log[r]) == n * rows
 terminal: true
 
@@ -390,3 +391,27 @@ def no_op_bound() =
 scenario commits_no_op in no_op
     ...
     expect sent Commit(4, Attributes(none, 0, {r: 1 if r == 1 else 0 for r in Replica}))
+
+# Replica 0 finds a dependency of a dependency, which it has not heard of yet.
+instance two_rows: n = 2, rows = 2, Command = 1
+    bound not executes(1) and not final(1, 0) and not final(1, 2) and known[0][0] <= 1 + done[0][0]
+    expect holds
+    states 3362 by "TLC"
+
+# A command and a no-op are independent, and still are executed one after the other.
+instance independent: rows = 2, rounds = 1, Command = 1
+    bound independent_bound()
+    expect holds
+    states 76 by "TLC"
+
+def independent_bound() =
+    not sent PreAccept to 1
+    and (known[1][1] == 0 or final(0, 0))
+    and forall r: Replica.
+        ballots[r][1] in ({0} if r == 1 else {0, 3})
+        and ballots[r][0] + ballots[r][4] == 0
+        and known[r][0] <= 1
+        and known[r][2] == 0
+        and not final(r, 4)
+        and (r == 1 or votes[r][1] == none or the(votes[r][1]).attrs.command == none)
+        and (r == 0 or not executes(r) and not final(r, 0) and not final(r, 1))

@@ -4,7 +4,8 @@ protocol fast_paxos
 sort Acceptor, Value
 param rounds: int                                   # the odd ones are fast, the even ones classic
 param classic_quorum: int = len(Acceptor) // 2 + 1
-param fast_quorum: int = (2 * len(Acceptor) - classic_quorum) // 2 + 1  # any two meet in every classic quorum
+# Any two fast quorums meet in every classic quorum, and in every third fast one.
+param fast_quorum: int = max((2 * len(Acceptor) - classic_quorum) // 2, 2 * len(Acceptor) // 3) + 1
 param checks_o4: bool = true                        # false: any value of the highest round is picked, as in Paxos
 
 type Round = 0..rounds                              # 0: none yet
@@ -158,3 +159,13 @@ instance four: Acceptor = 4, Value = 2, rounds = 2
 instance three_rounds: Acceptor = 3, Value = 2, rounds = 3
     expect holds
     orbits 4832 by "TLC with SYMMETRY"
+
+# Larger classic quorums do not make a majority a fast quorum.
+instance unanimous: Acceptor = 3, Value = 2, rounds = 3, classic_quorum = 3
+    expect holds
+    orbits 3498 by "TLC with SYMMETRY"
+
+# A fast round with a phase 1 is followed by a recovery.
+instance four_rounds: Acceptor = 2, Value = 2, rounds = 4
+    expect holds
+    orbits 2706 by "TLC with SYMMETRY"

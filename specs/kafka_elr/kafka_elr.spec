@@ -154,6 +154,9 @@ invariant LeaderCandidateCompleteness:
 invariant ElrOnlyBelowMinIsr: elr == {} or kip_966 and len(current.isr) < min_isr and elr & current.isr == {}
 # With fewer than MinISR unclean shutdowns, a clean election is possible.
 invariant HasCandidate: sum(broker_epochs[r] for r in Replica) >= min_isr or current.isr | elr != {}
+# A broker never uses an epoch again, so the controller can tell what it sent before a crash.
+step BrokerEpochsGrow:
+    forall r: Replica. registering'[r] > registering[r] implies broker_epoch'[r] > broker_epoch[r]
 reachable Commits: committed != []
 terminal: true
 
@@ -204,3 +207,9 @@ instance two_crashes: Replica = 2, max_changes = 2, max_log = 1, fault crash(Rep
     expect holds
     states 2279 by "TLC"
     orbits 2279 by "TLC with SYMMETRY"
+
+# A follower rejoins an ISR that stays below MinISR, so the other one stays in the ELR.
+instance below_min_isr: Replica = 3, min_isr = 3, max_changes = 3, max_log = 1
+    bound in_flight <= (2 if is_fetching() else 3)
+    expect holds
+    orbits 2687 by "TLC with SYMMETRY"

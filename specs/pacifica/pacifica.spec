@@ -52,7 +52,8 @@ process Server
     # Of the primary.
     var has: map Server -> Index? = {s: none for s in Server}       # how much of the log each server has, as far as is known
     var heard: set[Server] = {}                     # who has answered since the last check
-    var adding: set[Server] = {}                    # who may be a member by now
+    durable adding: set[Server] = {}                # who may be a member by now
+    var restored: Index = 0                         # so much may have been committed before a crash
 
     def leads() = primary == self and self in members
     def waited() = (members | adding if waits_for_new else members) - {self}
@@ -111,7 +112,7 @@ process Server
     # The primary leaves out who has not answered, and adds who has the log.
     action Check
         require leads() and version < max_version
-        let wanted = {self} | {s for s in heard if has[s] != none and the(has[s]) >= done}
+        let wanted = {self} | {s for s in heard if has[s] != none and the(has[s]) >= max(done, restored)}
         heard := {}
         if wanted != members or adding != {}
             adding := adding | (wanted - members)
@@ -130,8 +131,14 @@ process Server
         has := {s: none for s in Server}
         heard := {}
         adding := {}
+        restored := 0
         if p == self
             agreed := v
+
+    # A primary that may yet add a server has forgotten how much that server needs.
+    on restart
+        if leads() and members != Server and version < max_version
+            restored := len(log)
 
 def begins_with(l: Log, first: Log) = len(first) <= len(l) and l[0:len(first)] == first
 
@@ -166,3 +173,13 @@ instance any_version: servers = 3, Command = 1, max_version = 2, max_log = 1, ch
 instance hasty: servers = 2, Command = 1, max_version = 2, max_log = 1, waits_for_new = false
     expect violates MembersHaveAll
     length 11 by "TLC"
+
+# The primary crashes before or while it adds a server.
+instance crash_while_adding: servers = 2, Command = 1, max_version = 2, max_log = 1, fault crash(Server) <= 1
+    expect holds
+    states 10917 by "TLC"
+
+instance forgets_new: servers = 2, Command = 1, max_version = 2, max_log = 1, fault crash(Server) <= 1
+    volatile adding
+    expect violates MembersHaveAll
+    length 12 by "TLC"

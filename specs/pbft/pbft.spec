@@ -111,3 +111,9 @@ instance three_replicas: n = 3, Request = 1, fault byzantine(Replica) <= 1, join
     asks Commits
     expect violates Commits
     states 506 by "TLC"
+
+# The paper's certificates are for n = 3f + 1. With more replicas, two need not share a loyal one.
+instance five: n = 5, Request = 2, fault byzantine(Replica) <= 1
+    bound 0 in byzantine(Replica) and not (sent Prepare from 0 or sent Commit from 0)
+    expect violates Agreement
+    length 10 by "TLC"

@@ -188,3 +188,8 @@ instance four_servers: Server = 4, max_term = 1, max_log = 1
     bound len({s for s in Server if willing[s] != {} or votedFor[s] == s}) <= 1
     expect holds
     orbits 275 by "TLC with SYMMETRY"
+
+# A leader commits before its log is full.
+instance two_entries: Server = 2, max_term = 2, max_log = 2
+    expect holds
+    orbits 217 by "TLC with SYMMETRY"

@@ -160,3 +160,9 @@ instance faulty_proposer: n = 2, Value = 2, rounds = 2, extra_power = 2, fault b
     expect holds
     states 2967 by "TLC"
     orbits 1487 by "TLC with SYMMETRY"
+
+# The Byzantine proposer has the power for a polka, and claims one of the current round.
+instance strong_proposer: n = 2, Value = 1, rounds = 1, extra_power = 2, fault byzantine(Validator) <= 1
+    bound 0 in byzantine(Validator)
+    expect holds
+    states 2807 by "TLC"

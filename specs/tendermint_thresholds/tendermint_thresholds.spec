@@ -4,7 +4,6 @@ protocol tendermint_thresholds
 sort Correct, Value
 param rounds: int
 param faulty: int = 1                               # Byzantine validators; each has cast every possible vote
-param f: int = (len(Correct) + faulty - 1) // 3
 param amnesia: int = 0                              # so many times a correct validator forgets its lock
 param checks_valid_round: bool = true               # false: any earlier polka releases a lock, even one older than it
 
@@ -20,7 +19,7 @@ var prevotes: map (Round, Value) -> 0..len(Correct) = {(r, v): 0 for r in Round 
 var precommits: map (Round, Value) -> 0..len(Correct) = {(r, v): 0 for r in Round for v in Value}
 var forgotten: 0..amnesia = 0
 
-def is_quorum(votes: int) = votes + faulty >= 2 * f + 1
+def is_quorum(votes: int) = 3 * (votes + faulty) > 2 * (len(Correct) + faulty)     # 2f + 1 of 3f + 1
 def has_polka(r: Round, v: Value) = is_quorum(prevotes[(r, v)])
 def decisions() = {v for v in Value if exists r: Round. is_quorum(precommits[(r, v)])}
 
@@ -94,3 +93,8 @@ instance old_polka: Correct = 3, Value = 2, rounds = 3, checks_valid_round = fal
 instance three_rounds: Correct = 3, Value = 2, rounds = 3
     expect holds
     orbits 19595 by "TLC with SYMMETRY"
+
+# Of six validators, a quorum is five.
+instance six: Correct = 5, Value = 2, rounds = 1
+    expect holds
+    orbits 31 by "TLC with SYMMETRY"

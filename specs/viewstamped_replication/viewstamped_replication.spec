@@ -2,7 +2,7 @@ protocol viewstamped_replication
     "Viewstamped Replication Revisited (Liskov and Cowling, 2012): normal operation, view changes, recovery, state transfer."
 
 sort Op
-param replicas: int                                 # 2f + 1
+param replicas: int                                 # 2f + 1, or one more
 param max_view: int
 param max_ops: int
 param state_first: bool = true                      # false: a replica takes over a later view before it has its log
@@ -39,6 +39,7 @@ message RecoveryResponse(v: View, x: Nonce, state: Offer?)
 ghost committed: Log = []                           # whatever a primary has ever committed
 
 def f() = (replicas - 1) // 2
+def quorum_size() = replicas - f()                  # f + 1 of 2f + 1
 def primary(v: View): Replica = v % replicas
 def rank(o: Offer) = (o.lastNormal if largest_view else 0, len(o.log))
 def better(o: Offer, p: Offer) = (o if rank(o) > rank(p) else p) with commit = max(o.commit, p.commit)
@@ -71,7 +72,7 @@ process Replica
     action Request(op: Op)
         require status == normal and primary(view) == self and len(log) < max_ops and op not in elems(log)
         log := log + [op]
-        if f() == 0                                 # nobody else has to have it
+        if quorum_size() == 1                       # nobody else has to have it
             commit := len(log)
             committed := committed + log[min(len(committed), commit):commit]
         send Prepare(view, op, len(log), commit)
@@ -113,7 +114,7 @@ process Replica
                 for i in Index
                 if i > commit
                 and i <= len(log)
-                and len({q for q in Replica if q != self and oks[q] >= i}) >= f()
+                and len({q for q in Replica if q != self and oks[q] >= i}) >= quorum_size() - 1
             }
         if prepared != {}
             commit := max(prepared)
@@ -161,7 +162,7 @@ process Replica
             send StartViewChange(v)
         else
             heard += {r}
-        if len(heard) == f()
+        if len(heard) == quorum_size() - 1
             send DoViewChange(v, Offer(lastNormal, log, commit)) to primary(v)
 
     on DoViewChange(v, offer) from r
@@ -169,7 +170,7 @@ process Replica
         require v == view and status != recovering
         joined += {r}
         best := offer if best == none else better(offer, the(best))
-        if len(joined) == f() + 1
+        if len(joined) == quorum_size()
             log := the(best).log
             commit := max(the(best).commit, commit if advances else 0)
             status := normal
@@ -354,3 +355,14 @@ instance transfer: replicas = 3, Op = 1, max_view = 1, max_ops = 1, recovers = t
     bound status[0] != view_change and not sent Recovery and nonce[2] == 0 and nonce[0] + nonce[1] <= lastNormal[2]
     expect holds
     states 3682 by "TLC"
+
+# Two of four replicas are no quorum, although f = 1.
+instance four: replicas = 4, Op = 1, max_view = 1, max_ops = 1
+    bound view[3] + commit[3] == 0 and in_flight <= 7
+    expect holds
+    states 3951 by "TLC"
+
+# With its disk, a replica continues after a crash in or after a view change.
+instance crash: replicas = 2, Op = 1, max_view = 1, max_ops = 1, fault crash(Replica) <= 1
+    expect holds
+    states 274 by "TLC"

@@ -1,13 +1,13 @@
 """The instances of a shipped spec notice each change of `weaken`, or its README lists the change.
 
-The listed changes are not tried: they are the expensive ones, as they go through all instances.
+Only the rotating tests try the listed changes. They are expensive, as they go through all instances.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Collection
 from functools import cache, partial
+from itertools import product
 
 import pytest
 from rotation import rotating
@@ -16,11 +16,11 @@ from shipped import load
 import spectrace
 from spectrace.base.spec_files import shipped_specs
 from spectrace.checking.mutants.api import MAX_STATES
-from spectrace.checking.mutants.changes import KINDS, SpecMutant, generate_mutants
+from spectrace.checking.mutants.changes import SpecMutant, generate_mutants
 from spectrace.checking.mutants.instances import InstanceTrials
 from spectrace.checking.mutants.verdicts import JudgeOptions
 
-HEADINGS = ("## Harmless changes", "## Changes that need larger instances")
+HEADING = "## Harmless changes"
 # The slow tests try the changes that invert a rule on these. All other cases rotate.
 CONSENSUS_AND_COMMIT = (
     "flexible_paxos",
@@ -40,16 +40,15 @@ NAMES = list(shipped_specs())
 
 
 def read_rows(name: str) -> list[tuple[list[str], list[str], str]]:
-    """The places, changes and reason of each row in the README's tables of surviving changes."""
+    """The places, changes and reason of each row in the README's table of surviving changes."""
     text = shipped_specs()[name].with_name("README.md").read_text(encoding="utf-8")
+    section = text.partition(f"\n{HEADING}\n")[2].partition("\n## ")[0]
     rows = []
-    for heading in HEADINGS:
-        section = text.partition(f"\n{heading}\n")[2].partition("\n## ")[0]
-        for line in section.splitlines():
-            if line.startswith("| `"):
-                cells = re.split(r"(?<!\\)\|", line)[1:-1]
-                places, changes, reason = (cell.strip().replace("\\|", "|") for cell in cells)
-                rows.append((re.findall("`([^`]*)`", places), changes.split("<br>"), reason))
+    for line in section.splitlines():
+        if line.startswith("| `"):
+            cells = re.split(r"(?<!\\)\|", line)[1:-1]
+            places, changes, reason = (cell.strip().replace("\\|", "|") for cell in cells)
+            rows.append((re.findall("`([^`]*)`", places), changes.split("<br>"), reason))
     return rows
 
 
@@ -63,48 +62,61 @@ def all_changes(name: str) -> list[SpecMutant]:
     return generate_mutants(load(name), *make_trials(name).declarations)
 
 
-def find_unlisted_survivors(name: str, kinds: Collection[str]) -> list[str]:
-    listed = {
-        (place, change)
-        for places, changes, _ in read_rows(name)
-        for place in places
-        for change in changes
-    }
-    unlisted = [
-        mutant
-        for mutant in all_changes(name)
-        if mutant.edit.kind in kinds and (mutant.where, mutant.edit.text) not in listed
-    ]
+def find_changes(name: str, place: str, change: str) -> list[SpecMutant]:
+    """All occurrences of a change in a place, or only the second if it ends in "(no. 2)"."""
+    text, _, number = change.partition(" (no. ")
+    found = [m for m in all_changes(name) if (m.where, m.edit.text) == (place, text)]
+    if not number:
+        return found
+    found.sort(key=lambda m: (m.edit.span.line, m.edit.span.column))
+    index = int(number.removesuffix(")")) - 1
+    return found[index : index + 1]
+
+
+def find_wrongly_listed(name: str, mutants: list[SpecMutant]) -> list[str]:
+    """The changes that survive and are not listed, or are listed and do not survive."""
+    listed = find_listed_ids(name)
     return [
-        f"{outcome.change.where}: {outcome.change.edit.text}"
-        for outcome in make_trials(name).run(unlisted)
-        if outcome.verdict != "noticed"
+        f"{outcome.verdict}: {outcome.change.where}: {outcome.change.edit.text}"
+        for outcome in make_trials(name).run(mutants)
+        if (outcome.verdict == "noticed") == (id(outcome.change) in listed)
     ]
+
+
+def find_listed_ids(name: str) -> set[int]:
+    return {
+        id(mutant)
+        for places, changes, _ in read_rows(name)
+        for place, change in product(places, changes)
+        for mutant in find_changes(name, place, change)
+    }
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", CONSENSUS_AND_COMMIT)
 def test_an_inverted_rule_is_noticed(name: str) -> None:
-    assert find_unlisted_survivors(name, INVERTING_KINDS) == []
+    listed = find_listed_ids(name)
+    inverted = [m for m in all_changes(name) if m.edit.kind in INVERTING_KINDS]
+    assert find_wrongly_listed(name, [m for m in inverted if id(m) not in listed]) == []
 
 
 def estimate_seconds(name: str) -> float:
-    return 2 + (len(load(name).source.text) / 2500) ** 2
+    """Capped, so that the longest specs fit at the start of CI's share."""
+    return min(2 + (len(load(name).source.text) / 2500) ** 2, 150)
 
 
 @pytest.mark.parametrize("name", [rotating(name, seconds=estimate_seconds(name)) for name in NAMES])
-def test_every_change_is_noticed_or_listed(name: str) -> None:
-    assert find_unlisted_survivors(name, KINDS) == []
+def test_exactly_the_listed_changes_survive(name: str) -> None:
+    assert find_wrongly_listed(name, all_changes(name)) == []
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_the_listed_changes_exist(name: str) -> None:
     for places, changes, reason in read_rows(name):
-        existing = [(m.where, m.edit.text) for m in all_changes(name)]
-        covered = [(where, text) for where, text in existing if where in places and text in changes]
-        assert {where for where, _ in covered} == set(places)
-        assert {text for _, text in covered} == set(changes)
+        existing = [pair for pair in product(places, changes) if find_changes(name, *pair)]
+        assert {place for place, _ in existing} == set(places)
+        assert {change for _, change in existing} == set(changes)
         assert reason
 
 
