@@ -184,3 +184,21 @@ instance heals: n = 3, mortal = 1
     asks BecomesIdeal
     expect holds
     states 644 by "TLC"
+
+# A node adopts a new predecessor while it still pings the old one.
+instance concurrent: n = 4, mortal = 4
+    bound in_flight <= 2 and failures() <= 1
+    expect holds
+    states 12024 by "TLC"
+
+# The successor lists name the whole ring, so it can shrink to one node.
+instance two_failures: n = 3, r = 3, base = 3, mortal = 3
+    bound failures() <= 2
+    expect holds
+    states 6680 by "TLC"
+
+# Without failures, the 2001 version also reaches the ideal ring.
+instance original_joins: n = 3, r = 1, original = true
+    asks BecomesIdeal
+    expect holds
+    states 707 by "TLC"

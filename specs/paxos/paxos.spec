@@ -165,3 +165,8 @@ instance another_choice: Acceptor = 3, Value = 2, highest_vote = false
     asks consensus
     expect violates consensus
     length 16 by "TLC"
+
+# A proposer that tries again forgets the votes that it heard of in its earlier ballot.
+instance retries: Acceptor = 2, Value = 2, rounds = 3, proposers = 1
+    expect holds
+    orbits 588 by "TLC with SYMMETRY"

@@ -211,3 +211,8 @@ instance three_ballots: RM = 1, Acceptor = 3, leaders = 2
     bound (sent Phase1a(2) implies sent Phase2a(1, _)) and forall b: Ballot. len({a for a in Acceptor if sent Phase1b(a, b, _)}) <= 2 and len({a for a in Acceptor if sent Phase2b(a, b, _)}) <= min(b + 1, 2)
     expect holds
     orbits 12274 by "TLC with SYMMETRY"
+
+# Two leaders take over in either order, and each counts only the promises for its own ballot.
+instance two_leaders: RM = 1, Acceptor = 1, leaders = 2
+    expect holds
+    states 321 by "TLC"

@@ -288,3 +288,9 @@ instance four_servers: Server = 4, Value = 1, max_term = 1, max_log = 1
     bound len({s for s in Server if votedFor[s] == s}) <= 1
     expect holds
     orbits 1537 by "TLC with SYMMETRY"
+
+# A new leader has committed more than its followers have acknowledged to it.
+instance new_leader: Server = 3, Value = 1, max_term = 2, max_log = 2
+    bound in_flight <= 3 and forall s: Server. currentTerm[s] == 2 implies len(committed) == 2
+    expect holds
+    orbits 55416 by "TLC with SYMMETRY"

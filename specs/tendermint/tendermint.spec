@@ -166,3 +166,14 @@ instance strong_proposer: n = 2, Value = 1, rounds = 1, extra_power = 2, fault b
     bound 0 in byzantine(Validator)
     expect holds
     states 2807 by "TLC"
+
+# Exactly a third of the power does not make a validator skip a round.
+instance exact_third: n = 2, Value = 1, rounds = 2, extra_power = 1
+    expect holds
+    states 1957 by "TLC"
+
+# The Byzantine proposer makes polkas for two values, whether or not it has proposed them.
+instance two_polkas: n = 2, Value = 2, rounds = 1, extra_power = 2, fault byzantine(Validator) <= 1
+    bound 0 in byzantine(Validator) and in_flight <= 6
+    expect holds
+    orbits 25347 by "TLC with SYMMETRY"
