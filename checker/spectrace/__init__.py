@@ -86,7 +86,7 @@ if TYPE_CHECKING:  # for type checkers and editors; a test compares this with _E
     Unable = UnsupportedError
     Unanswered = NoReplyError
 
-__version__ = "0.3.0"
+__version__ = "0.4.0"
 
 _EXPORTS = {  # the public names of each module, which is imported when one is first used
     "spectrace.base.command_result": ["CommandResult"],

@@ -10,7 +10,7 @@ from rotation import rotating
 from shipped import NAMES, load
 
 import spectrace
-from spectrace.loading.released import find_released_text, load_released
+from spectrace.loading.released import load_released
 
 WALKS = 20_000
 # spec: why it fails with one more of everything, and without a bound
@@ -62,5 +62,5 @@ def test_a_protocol_holds_with_one_more_of_everything(name):
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["pacifica", "viewstamped_replication"])
 def test_the_walks_find_the_bugs_of_the_released_text(name):
-    model = load_released(load(name), find_released_text(load(name)))
+    model = load_released(load(name), "0.2.0")
     assert any(walk_larger(model, i).verdict == "violated" for i in choose_instances(model))

@@ -143,7 +143,12 @@ def library() -> dict[str, Any]:
     """The public functions with their parameters, and the public classes with their members."""
     import spectrace
 
-    return {name: _describe(getattr(spectrace, name)) for name in spectrace.__all__}
+    names = {name: _describe(getattr(spectrace, name)) for name in spectrace.__all__}
+    with contextlib.suppress(ImportError):  # earlier releases have no drivers
+        from spectrace import testing
+
+        names |= {f"testing.{name}": _describe(getattr(testing, name)) for name in testing.__all__}
+    return names
 
 
 def _describe(obj: Any) -> Any:

@@ -1,4 +1,4 @@
-"""Shipped specs whose text has changed since 0.2.0 keep their steps and their stored data."""
+"""Shipped specs whose text has changed since a release keep their steps and their stored data."""
 
 import random
 import shutil
@@ -12,7 +12,7 @@ from spectrace.core.semantics.initial import initial_states
 from spectrace.core.semantics.interpreter import successors
 from spectrace.core.typed.values import Rec
 from spectrace.engines.native.searching.checksums import CheckpointError
-from spectrace.loading.released import find_released_text, load_released, released_texts
+from spectrace.loading.released import RELEASES, load_released, released_texts
 
 SPECS = Path(__file__).parent / "specs"
 SWITCH = (False, True)
@@ -98,7 +98,7 @@ def test_a_rewritten_spec_has_the_released_steps(name, seed):
     sizes = {key: rng.choice(values) for key, values in choices.items()}
     model = spectrace.load(name)
     new = spectrace.bind(model, instance, sizes)
-    old = spectrace.bind(load_released(model, find_released_text(model)), instance, sizes)
+    old = spectrace.bind(load_released(model, "0.2.0"), instance, sizes)
     (state,) = initial_states(new)
     (old_state,) = initial_states(old)
     assert without_connections(state) == without_connections(old_state)
@@ -121,10 +121,13 @@ def test_a_rewritten_spec_has_the_released_steps(name, seed):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", released_texts())
-def test_the_released_instances_and_parameters_stay(name):
+@pytest.mark.parametrize(
+    ("release", "name"),
+    [(release, name) for release in RELEASES for name in released_texts(release)],
+)
+def test_the_released_instances_and_parameters_stay(release, name):
     new = spectrace.load(name)
-    old = load_released(new, find_released_text(new))
+    old = load_released(new, release)
     assert old.params.keys() <= new.params.keys()
     assert next(iter(old.instances)) == next(iter(new.instances))
     for instance in old.instances.values():

@@ -19,7 +19,7 @@ LATE_DEFAULTS = {("prove", "--depth"): DEFAULT_DEPTH, ("prove", "--k"): DEFAULT_
 # These depend on --swarm.
 LATE_DEFAULTS |= {("simulate", "--depth"): PLAIN_DEPTH, ("simulate", "--traces"): PLAIN_TRACES}
 LATE_DEFAULTS[("check", "--threads")] = 1  # until a search is large; results do not depend on it
-# `weaken` has gained kinds of changes. The released ones must still give the recorded results.
+# `weaken` gained kinds of changes in 0.3.0. The earlier ones must still give the recorded results.
 RELEASED_KINDS = "quorum,durable,require,condition,send,assignment,comparison"
 
 
@@ -35,7 +35,7 @@ def load_recording(release: str, name: str) -> dict[str, Any]:
 )
 def test_a_command_line(release: str, line: str, tmp_path: Path, ask: recorded.Ask):
     before = load_recording(release, "commands.json")[line]
-    if line.startswith("spectrace weaken "):
+    if line.startswith("spectrace weaken ") and release < "0.3.0":
         line += f" --kinds {RELEASED_KINDS}"
     now = ask("run_line", line, tmp_path)
     assert len(before) == len(now)
@@ -59,9 +59,9 @@ def test_every_flag(release: str, ask: recorded.Ask):
             for name in opts.split():
                 new = names[name]
                 default = new["default"]
-                if default is None:
+                if default is None and old["default"] is not None:
                     default = LATE_DEFAULTS.get((command, name))
-                if (command, name) == ("weaken", "--kinds"):
+                if (command, name) == ("weaken", "--kinds") and release < "0.3.0":
                     default = default[: len(RELEASED_KINDS)]
                 assert default == old["default"], name
                 assert (new["takes"], new["several"]) == (old["takes"], old["several"]), name

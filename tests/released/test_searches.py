@@ -1,4 +1,4 @@
-"""Searches and sweeps that 0.2.0 saved resume, with the results of its uninterrupted runs."""
+"""Searches and sweeps that releases saved resume, with the results of their uninterrupted runs."""
 
 import json
 import sqlite3
@@ -10,6 +10,7 @@ from archives import unpack
 
 import spectrace
 from spectrace.checking.distributed.copies import repartition
+from spectrace.engines.native.searching.checkpoint import WITHOUT_CHECKSUMS
 
 SPECS = Path(__file__).parent / "specs"
 
@@ -31,6 +32,21 @@ SEARCHES = {
         ("holds", 8832, 58145),
     ),
 }
+# saved by 0.3.0
+SEARCHES |= {
+    "v3_symmetric": (4, *SEARCHES["symmetric"][1:]),
+    "v3_liveness": (4, *SEARCHES["fifo_liveness"][1:]),
+    "v3_disk": (5, *SEARCHES["disk"][1:]),
+    "v3_machines": (6, *SEARCHES["machines"][1:]),
+    "v3_crashes": (
+        4,
+        {"spec": "commit.spec", "faults": "stop(RM) <= 1", "deadlock": False},
+        ("holds", 252, 1046),
+    ),
+    "v3_modules": (4, {"spec": "meters.spec"}, ("holds", 18, 27)),
+    "v3_tla": (4, {"spec": "Turns.tla"}, ("holds", 31, 57)),
+    "v3_shipped": (4, {"spec": "raft"}, ("holds", 7562, 33277)),
+}
 
 
 def manifest(folder):
@@ -44,25 +60,27 @@ def resume_in_two_steps(name, where):
     saved = manifest(folder)
     assert saved["format"] == old_format
     depth = len(saved["search"].get("ends") or saved["search"]["sizes"])
-    request = {**request, "spec": SPECS / request["spec"], "resume": folder}
+    file = SPECS / request["spec"]
+    request = {**request, "spec": file if file.exists() else request["spec"], "resume": folder}
     result = spectrace.check(**request, max_depth=depth)
-    assert any("without checksums" in warning for warning in result.warnings)
+    assert any("without checksums" in warning for warning in result.warnings) == (old_format <= 3)
     if result.verdict == "unknown":
-        assert manifest(folder)["format"] == old_format + 3
+        assert manifest(folder)["format"] == WITHOUT_CHECKSUMS.get(old_format, old_format)
         result = spectrace.check(**request)
         assert not any("checksums" in warning for warning in result.warnings)
     assert (result.verdict, result.distinct_states, result.transitions) == expected
 
 
-@pytest.mark.parametrize("name", [name for name in SEARCHES if name != "machines"])
+@pytest.mark.parametrize("name", [name for name in SEARCHES if "machines" not in name])
 def test_a_saved_search_resumes(name, tmp_path):
     resume_in_two_steps(name, tmp_path)
 
 
 @pytest.mark.slow
-def test_a_search_of_several_machines_resumes(tmp_path):
+@pytest.mark.parametrize("name", ["machines", "v3_machines"])
+def test_a_search_of_several_machines_resumes(name, tmp_path):
     pytest.importorskip("ray")
-    resume_in_two_steps("machines", tmp_path)
+    resume_in_two_steps(name, tmp_path)
 
 
 def test_the_shares_of_several_machines_are_read_whole(tmp_path):

@@ -30,15 +30,16 @@ def find_saved_model(model: Model, folder: str | Path) -> Model | None:
     States are only valid for the text that reached them, so the search must go on with that text.
     """
     from spectrace.engines.native.searching.checkpoint import read_input_hashes
-    from spectrace.loading.released import find_released_text, load_released
+    from spectrace.loading.released import RELEASES, find_released_text, load_released
 
     saved = read_input_hashes(Path(folder)).get(SPEC_HASH)
     if saved == _hash_text(model.source.whole):
         return None
-    text = find_released_text(model)
-    if text is None or saved != _hash_text(text):
-        return None
-    return load_released(model, text)
+    for release in RELEASES:
+        text = find_released_text(model, release)
+        if text is not None and saved == _hash_text(text):
+            return load_released(model, release)
+    return None
 
 
 def _hash_text(text: str) -> str:

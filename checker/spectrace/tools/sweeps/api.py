@@ -11,6 +11,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from spectrace.base import arguments
+from spectrace.loading.released import RELEASES
 from spectrace.tools.sweeps.kind import Row, SweepRun, format_value
 from spectrace.tools.sweeps.plan import SweepPlan, hash_spec, key_of, kind_of, read_plan
 from spectrace.tools.sweeps.result import Sweep, rows_of
@@ -72,14 +73,14 @@ def run_plan(
     names = {source: model.name for source, model in plan.models.items()}
     count = len(plan.runs)
     with RunStore(path) as store:
-        released_keys = _find_released_keys(plan)
-        stored = store.rows([*plan.runs, *released_keys.values()])
+        releases = [_find_released_keys(plan, release) for release in RELEASES]
+        stored = store.rows([*plan.runs, *(key for keys in releases for key in keys.values())])
         missing = []
         row_keys = []
         for key, run in plan.runs.items():
-            released_key = released_keys[key]
-            if key not in stored and is_done(run, stored.get(released_key), retry):
-                row_keys.append(released_key)
+            earlier = [keys[key] for keys in releases if is_done(run, stored.get(keys[key]), retry)]
+            if key not in stored and earlier:
+                row_keys.append(earlier[0])
                 continue
             row_keys.append(key)
             if not is_done(run, stored.get(key), retry):
@@ -96,12 +97,12 @@ def run_plan(
     return result
 
 
-def _find_released_keys(plan: SweepPlan) -> dict[str, str]:
-    """For each run, its key with the shipped specs as they were released.
+def _find_released_keys(plan: SweepPlan, release: str) -> dict[str, str]:
+    """For each run, its key with the shipped specs of a release.
 
     A store outlasts an upgrade, and each row names the version and the text that it measured.
     """
-    hashes = {source: hash_spec(model, released=True) for source, model in plan.models.items()}
+    hashes = {source: hash_spec(model, release) for source, model in plan.models.items()}
     return {key: key_of(replace(run, source=hashes[run.source])) for key, run in plan.runs.items()}
 
 

@@ -455,22 +455,22 @@ class PlanReader:
         return [name for name in names if name in allowed]
 
 
-def hash_spec(model: Model, released: bool = False) -> str:
-    """A hash of all texts of a spec. released: with shipped specs as they were released."""
-    texts = "\0".join(_collect_texts(model, released))
+def hash_spec(model: Model, release: str | None = None) -> str:
+    """A hash of all texts of a spec. release: with the shipped specs of that release."""
+    texts = "\0".join(_collect_texts(model, release))
     return hashlib.sha256(texts.encode()).hexdigest()[:16]
 
 
-def _collect_texts(model: Model, released: bool) -> list[str]:
+def _collect_texts(model: Model, release: str | None) -> list[str]:
     """The texts of a spec, its imported modules, its run file, and the specs that it refines."""
-    if released and (text := find_released_text(model)):
+    if release and (text := find_released_text(model, release)):
         texts = [text]
     else:
         texts = [model.source.text, *(module.text for module in model.source.imported)]
     if file := run_file(model.source.name):
         texts.append(read_toml(file))
     for refinement in model.refinements:
-        texts += _collect_texts(refinement.spec, released)
+        texts += _collect_texts(refinement.spec, release)
     return texts
 
 
