@@ -24,6 +24,7 @@ if sys.dont_write_bytecode:  # each of the many processes would compile all modu
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 
 gc.set_threshold(1_000_000, 20, 100)  # garbage is collected before each test
+os.environ["COLUMNS"] = "1000"  # so that tests find whole sentences in reports
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 os.environ.setdefault("SPECTRACE_SWARM", "off")  # no result may depend on the speed of the machine
 

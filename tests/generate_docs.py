@@ -1,6 +1,6 @@
 """Writes the generated parts of the docs: `python tests/generate_docs.py`.
 
-- docs/reference/commands.md: commands and flags, from the command line itself
+- docs/reference/commands.md: commands, from the command line itself
 - docs/reference/expressions.md: operators, from the operator table
 - docs/protocols.md: the gallery, from the shipped specs (generate_gallery.py)
 - docs/images/commit.svg: the counterexample to the spec in the README
@@ -13,13 +13,12 @@ import runpy
 from collections.abc import Callable
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from textwrap import fill
 from typing import Any
 
 import typer
 
 from spectrace import check
-from spectrace.cli import COMMANDS, app
+from spectrace.cli import GROUPS, app
 from spectrace.core.typed.operators import TABLE
 
 DOCS = Path(__file__).parent.parent / "docs"
@@ -34,51 +33,22 @@ INTERNAL_OPERATORS = {"in_set", "endless", "fits", "inject", "is", "project"}
 
 
 def commands() -> str:
-    """A section for each command: how it is called, what it does, its arguments and flags."""
+    """A table of commands for each group of `--help`."""
     group: Any = typer.main.get_command(app)
-    return "\n".join(_format_command(name, group.get_command(None, name)) for name in COMMANDS)
-
-
-def _format_command(name: str, command: Any) -> str:
-    arguments = [p for p in command.params if not _is_flag(p)]
-    needed = [f"{p.opts[0]} {p.metavar}" for p in command.params if _is_flag(p) and p.required]
-    usage = " ".join(["spectrace", name, *map(_format_argument, arguments), *needed, "[FLAGS]"])
-    text = "\n\n".join(
-        fill(part, 100, break_on_hyphens=False) for part in command.help.split("\n\n")
-    )
-    guide = ""
-    if (DOCS / "how-to" / f"{name}.md").exists():
-        guide = f"\nGuide: [{name}](../how-to/{name}.md)\n"
-    rows = [
-        f"| `{_escape_cell(_format_parameter(p))}` | {_escape_cell(p.help)}{_format_default(p)} |"
-        for p in command.params
-    ]
-    table = "\n".join(["| argument | meaning |", "|---|---|", *rows])
-    return f"### {name}\n\n```sh\n{usage}\n```\n\n{text}\n{guide}\n{table}\n"
-
-
-def _is_flag(parameter: Any) -> bool:
-    return bool(parameter.opts[0].startswith("-"))
+    lines = []
+    for title, summaries in GROUPS.items():
+        lines += [f"| {title.lower()} | |", "|---|---|"]
+        for name, summary in summaries.items():
+            params = group.get_command(None, name).params
+            arguments = [_format_argument(p) for p in params if not p.opts[0].startswith("-")]
+            lines.append(f"| `{' '.join([name, *arguments])}` | {summary} |")
+        lines.append("")
+    return "\n".join(lines)
 
 
 def _format_argument(parameter: Any) -> str:
-    name = str(parameter.metavar)
+    name = _escape_cell(str(parameter.metavar))
     return name if parameter.required or name.startswith("[") else f"[{name}]"
-
-
-def _format_parameter(parameter: Any) -> str:
-    """A flag or argument as it is typed, such as `-i, --instance NAME`."""
-    if not _is_flag(parameter):
-        return str(parameter.metavar)
-    names = ", ".join(sorted(parameter.opts, key=len))
-    return f"{names} {parameter.metavar}" if parameter.metavar else names
-
-
-def _format_default(parameter: Any) -> str:
-    """A sentence with the default; empty if there is none, or if the help text gives it."""
-    value = parameter.default
-    omitted = value is None or value is False or value == "" or "(default" in parameter.help
-    return "" if omitted else f" Default: `{value}`."
 
 
 def _escape_cell(text: str) -> str:

@@ -1,6 +1,6 @@
 """The generated part of docs/protocols.md, which tests/generate_docs.py writes.
 
-The facts come from the specs, their READMEs, specs/proofs.toml and the runtime.
+The facts come from the specs, specs/proofs.toml and the runtime.
 """
 
 from __future__ import annotations
@@ -44,7 +44,7 @@ CITATION = re.compile(r" \(([^()]*\d{4}[^()]*)\)")
 
 
 def gallery() -> str:
-    """A table of protocols for each topic, and then a table of instances for each protocol."""
+    """A table of protocols for each topic."""
     models = [load(name) for name in shipped_specs()]
     lines = [" · ".join(f"[{topic}](#{_to_anchor(topic)})" for topic in TOPICS), ""]
     for topic in TOPICS:
@@ -53,9 +53,6 @@ def gallery() -> str:
         lines.append("|---|---|---|--:|---|---|---|")
         lines += [_format_protocol(model) for model in models if _find_topic(model) == topic]
         lines.append("")
-    lines += ["## Instances", ""]
-    for model in models:
-        lines += _format_instances(model)
     return "\n".join(lines)
 
 
@@ -78,7 +75,7 @@ def _format_protocol(model: Model) -> str:
         [
             f"[`{name}`](../specs/{name}/README.md): {CITATION.sub('', model.doc)}",
             "; ".join(CITATION.findall(model.doc)),
-            f"[{', '.join(failing)}](#{name})",
+            f"[{', '.join(failing)}](../specs/{name}/README.md#instances)",
             _describe_exploration(model),
             _describe_proof(name),
             _describe_runtime(model),
@@ -120,41 +117,3 @@ def _describe_logs(name: str) -> str:
         return "no"
     assert (ROOT / "traces" / name).is_dir(), name
     return REAL_LOGS[name]
-
-
-def _format_instances(model: Model) -> list[str]:
-    readme = (ROOT / "specs" / model.name / "README.md").read_text(encoding="utf-8")
-    title = readme.splitlines()[0].removeprefix("# ")
-    return [
-        f"### {model.name}",
-        "",
-        f"[{title}](../specs/{model.name}/README.md)",
-        "",
-        "| instance | verdict | states | orbits | steps | confirmed by | what it shows |",
-        "|---|---|--:|--:|--:|---|---|",
-        *(_format_instance(instance, readme) for instance in model.instances.values()),
-        "",
-    ]
-
-
-def _format_instance(instance: InstanceDecl, readme: str) -> str:
-    expected = instance.expect
-    assert expected is not None
-    counts = expected.counts
-    cells = [
-        f"`{instance.name}`" + (" (slow)" if instance.slow else ""),
-        " ".join(filter(None, [expected.verdict, expected.property])),
-    ]
-    for name in ("states", "orbits", "length"):
-        cells.append(f"{counts[name].number:,}" if name in counts else "")
-    cells.append("; ".join(dict.fromkeys(c.witness for c in counts.values() if c.witness)))
-    cells.append(_read_remark(instance.name, readme))
-    return _format_row(cells)
-
-
-def _read_remark(instance: str, readme: str) -> str:
-    """The last cell of the instance's row in the README, without its relative links."""
-    table = readme.partition("## Instances")[2].splitlines()
-    row = next(line for line in table if line.startswith(f"| `{instance}` |"))
-    remark = re.split(r"(?<!\\)\|", row)[-2].strip()
-    return re.sub(r"\[([^\]]*)\]\([^):]*\)", r"\1", remark)

@@ -23,6 +23,7 @@ from spectrace import __version__
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.base.thread_stack import with_deep_stack
+from spectrace.commands.help import GroupedCommand
 from spectrace.report.output import (
     StdoutError,
     prepare_streams,
@@ -31,57 +32,46 @@ from spectrace.report.output import (
     write_stdout,
 )
 
-CHECKER = "spectrace.commands"
-CLUSTER = "spectrace_impl.commands"
-COMMANDS = {  # name: (package of its file, first line of its help)
-    "check": (CHECKER, "Explore every reachable state of an instance."),
-    "prove": (CHECKER, "Prove an instance with a solver, without exploring it."),
-    "test": (CHECKER, "Check every instance against what it expects."),
-    "explore": (
-        CHECKER,
-        "Run a spec step by step: choose what happens next, in a browser or in the terminal.",
-    ),
-    "scenario": (
-        CHECKER,
-        "Check whether a sequence of steps is possible, and if not, which guard blocks it.",
-    ),
-    "simulate": (CHECKER, "Run random walks through an instance."),
-    "sweep": (CHECKER, "Run commands over ranges of sizes, parameters, faults and seeds."),
-    "drive": (CHECKER, "Test code by taking the steps of a spec in it."),
-    "validate": (CHECKER, "Check an implementation's log against a spec."),
-    "mutate": (
-        CHECKER,
-        "Score a spec and a binding: how many small changes of an accepted log are noticed.",
-    ),
-    "weaken": (
-        CHECKER,
-        "Change a spec in small ways, and list the changes that no property notices.",
-    ),
-    "extract": (CHECKER, "Convert text logs into input for `validate`, using regular expressions."),
-    "linearizable": (CHECKER, "Check whether a client history is linearizable."),
-    "list": (CHECKER, "List the shipped protocols."),
-    "show": (CHECKER, "Show the structure of a spec, or the steps of a trace."),
-    "fmt": (CHECKER, "Format specs in place."),
-    "new": (CHECKER, "Write a starter spec, or a starter binding for a log."),
-    "export": (CHECKER, "Export a state graph, a trace, proof obligations, or a TLA+ module."),
-    "guide": (CHECKER, "Print the language on one page, with an example."),
-    "lsp": (CHECKER, "Run the language server on stdin and stdout."),
-    "mcp": (
-        CHECKER,
-        "Run a Model Context Protocol server for language models on stdin and stdout.",
-    ),
-    "docs": (CHECKER, "Print a page of the manual, or list its pages."),
-    "completion": (
-        CHECKER,
-        "Print a shell completion script for commands, flags, specs and instances.",
-    ),
-    "run": (CLUSTER, "Run a spec as a cluster, over TCP or simulated."),
-    "compare": (
-        CLUSTER,
-        "Compare protocols under the same load, on the same simulated machines, network and disks.",
-    ),
-    "client": (CLUSTER, "Use the replicated store of a running cluster."),
+GROUPS = {  # what a user wants: the commands for it, each with a summary
+    "Write a spec": {
+        "new": "Write a starter spec, a driver, or a binding for a log.",
+        "show": "Show the structure of a spec, or the steps of a trace.",
+        "fmt": "Format specs in place.",
+        "list": "List the shipped protocols.",
+    },
+    "Check a spec": {
+        "check": "Explore every reachable state of an instance.",
+        "test": "Check every instance against what it expects.",
+        "simulate": "Look for bugs on random walks.",
+        "explore": "Step through a spec, in a browser or in the terminal.",
+        "scenario": "Check whether some steps are possible, and if not, why.",
+        "prove": "Prove properties with a solver, also for any size.",
+        "weaken": "List the changes of a spec that no property notices.",
+    },
+    "Test code": {
+        "drive": "Test code by taking the steps of a spec in it.",
+        "validate": "Check an implementation's log against a spec.",
+        "extract": "Convert text logs into input for `validate`.",
+        "linearizable": "Check a history for linearizability or an isolation level.",
+        "mutate": "Count the changes of a log that `validate` notices.",
+    },
+    "Run and measure": {
+        "run": "Run a spec as a cluster, over TCP or simulated.",
+        "client": "Use the replicated store of a running cluster.",
+        "compare": "Compare protocols under the same simulated load.",
+        "sweep": "Run commands over ranges of sizes, faults and seeds.",
+    },
+    "Other": {
+        "export": "Export a state graph, a trace, SMT-LIB or a TLA+ module.",
+        "docs": "Print a page of the manual, or list its pages.",
+        "guide": "Print the language on one page, with an example.",
+        "lsp": "Run the language server, for editors.",
+        "mcp": "Run a Model Context Protocol server, for language models.",
+        "completion": "Print a script for shell completion.",
+    },
 }
+COMMANDS = {name: summary for group in GROUPS.values() for name, summary in group.items()}
+CLUSTER_COMMANDS = ("run", "client", "compare")  # their files are in spectrace_impl
 
 
 class Commands(TyperGroup):
@@ -94,15 +84,18 @@ class Commands(TyperGroup):
         return _command(cmd_name) if cmd_name in COMMANDS else None
 
     def format_commands(self, ctx: Any, formatter: Any) -> None:
-        with formatter.section("Commands"):
-            formatter.write_dl([(name, text) for name, (_, text) in COMMANDS.items()])
+        width = max(map(len, COMMANDS))
+        for title, group in GROUPS.items():
+            with formatter.section(title):
+                formatter.write_dl([(name.ljust(width), text) for name, text in group.items()])
 
 
 @cache
 def _command(name: str) -> Any:
-    module = import_module(f"{COMMANDS[name][0]}.{name}")
+    package = "spectrace_impl" if name in CLUSTER_COMMANDS else "spectrace"
+    module = import_module(f"{package}.commands.{name}")
     single = typer.Typer(add_completion=False, rich_markup_mode=None, context_settings=HELP)
-    single.command(name)(module.command)
+    single.command(name, cls=GroupedCommand)(module.command)
     return _with_fast_conversion(typer.main.get_command(single), module.command)
 
 
@@ -170,8 +163,9 @@ app = typer.Typer(
     pretty_exceptions_enable=False,
     context_settings=HELP,
     help=(
-        "Model checker for distributed protocols: SPEC is a path, "
-        "or the name of a shipped protocol."
+        "Check, prove and test distributed protocols. A SPEC is a .spec file, a TLA+ module "
+        "(.tla), or the name of a shipped protocol.\n\n"
+        "Start with: spectrace new lock && spectrace check lock.spec"
     ),
 )
 

@@ -33,9 +33,10 @@ def test_a_page_by_name_or_link(cli: Command, name: str) -> None:
     assert cli("docs", name, "--json").json["text"] == PROVE
 
 
-def test_released_names_still_work() -> None:
-    names = (REPO / "tests" / "docs" / "pages_of_0.2.0.txt").read_text(encoding="utf-8").split()
-    assert "pictures" in names
+@pytest.mark.parametrize("release", ["0.2.0", "0.3.0"])
+def test_released_names_still_work(release: str) -> None:
+    names = (REPO / "tests" / "docs" / f"pages_of_{release}.txt").read_text("utf-8").split()
+    assert len(names) > 100
     for name in names:
         assert read(name)[1].startswith("#"), name
 

@@ -111,7 +111,7 @@ def test_a_bound_that_excludes_some_initial_states(cli, tmp_path: Path):
         1,
         2,
     )
-    assert "which cut 1 initial state" in text.out
+    assert "the bound cut 1 initial state" in text.out
 
 
 @pytest.mark.parametrize("command", ["check", "test", "simulate"])

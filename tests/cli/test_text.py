@@ -11,6 +11,7 @@ import pytest
 
 TEXTS = {
     "holds": ["check", "lock.spec"],
+    "holds, verbose": ["check", "lock.spec", "--verbose"],
     "holds without symmetry": ["check", "lock.spec", "--no-symmetry"],
     "holds in the definition": ["check", "two_phase_commit", "-i", "three", "--engine", "python"],
     "holds within a bound": ["check", "bounded.spec"],
@@ -46,7 +47,8 @@ TEXTS = {
 
 
 @pytest.mark.parametrize("name", TEXTS)
-def test_text(cli, snapshot, name):
+def test_text(cli, snapshot, name, monkeypatch):
+    monkeypatch.delenv("COLUMNS")
     outcome = cli(*TEXTS[name])
     assert f"{outcome.text}--- stderr\n{outcome.err}--- exit {outcome.code}\n" == snapshot
 
@@ -56,6 +58,8 @@ def test_a_verdict_always_has_its_scope(cli):
     exhaustive = cli("check", "lock.spec").out
     assert "all 11 reachable states up to symmetry of Client, exhaustive" in exhaustive
     assert "11 distinct" not in exhaustive
-    assert "within the bound, which cut 1 transition" in cli("check", "bounded.spec").out
+    assert (
+        "within the bound x < 5\n  the bound cut 1 transition" in cli("check", "bounded.spec").out
+    )
     assert "not exhaustive" in cli("check", "lock.spec", "--max-states", "5").out
     assert "other behaviours were not checked" in cli("simulate", "lock.spec", "--traces", "1").out

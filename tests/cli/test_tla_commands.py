@@ -54,7 +54,9 @@ def test_a_counterexample_is_in_the_users_terms(cli: Command, engine: str) -> No
     assert outcome.code == 12
     lines = outcome.text.splitlines()
     assert lines[1] == "violated: Exclusive (shortest counterexample: 2 steps)"
-    assert lines[4:] == [
+    assert lines[2:] == [
+        "  within the constraint Few",
+        "",
         "initially",
         '    phase: (c1 :> "idle" @@ c2 :> "idle")',
         "    turns: 0",
@@ -69,6 +71,8 @@ def test_a_counterexample_is_in_the_users_terms(cli: Command, engine: str) -> No
         '    phase[a] = "holding" /\\ phase[b] = "holding" => a = b is false:',
         '        phase[a] = "holding" /\\ phase[b] = "holding" is true',
         "        a = b is false, as a = c2, b = c1",
+        "",
+        "Lock.tla:24: violated: Exclusive",
     ]
 
 

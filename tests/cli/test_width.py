@@ -1,6 +1,8 @@
-"""Lines that are wider than the terminal are broken between words."""
+"""Lines that are wider than the terminal are broken between words, and colour is optional."""
 
 from __future__ import annotations
+
+import pytest
 
 from spectrace.report.failures import wrap_for_terminal
 
@@ -29,3 +31,35 @@ def test_usage_errors() -> None:
 
 def test_a_wide_terminal_changes_nothing() -> None:
     assert wrap_for_terminal(TEXT, 200) == TEXT
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        ["--help"],
+        ["check", "--help"],
+        ["check", "lock.spec", "--verbose"],
+        ["check", "lock.spec", "--max-states", "7"],
+        ["check", "unreachable.spec"],
+        ["check", "stuck.spec"],
+        ["check", "../tla/Lock.tla", "--config", "../tla/LockCareless.cfg"],
+        ["simulate", "lock.spec", "--seed", "1"],
+    ],
+)
+def test_reports_fit_80_columns_and_lose_no_word(cli, monkeypatch, command) -> None:
+    unwrapped = cli(*command).text
+    monkeypatch.delenv("COLUMNS")
+    wrapped = cli(*command).text
+    assert max(map(len, wrapped.splitlines())) <= 80
+    if "--help" not in command:
+        assert wrapped.split() == unwrapped.split()
+
+
+def test_a_terminal_has_colour_unless_it_is_unwanted(cli, monkeypatch) -> None:
+    monkeypatch.setenv("FORCE_COLOR", "1")
+    monkeypatch.setenv("TERM", "xterm")
+    monkeypatch.delenv("NO_COLOR", raising=False)
+    green = "32mholds:"
+    assert green in cli("check", "lock.spec").out
+    monkeypatch.setenv("NO_COLOR", "1")
+    assert green not in cli("check", "lock.spec").out

@@ -39,6 +39,7 @@ METHODS = {  # flags that correspond to a method of the result, or to another fu
     "--brief": spectrace.Answer.brief,
     "--html": spectrace.Answer.html,
     "--json": spectrace.Answer.data,
+    "check --verbose": spectrace.Answer.verbose,
     "compare --output": Sweep.save,
     "explore --at": Explorer.go,
     "simulate --output": spectrace.Simulation.save,

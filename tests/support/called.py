@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import sys
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -31,9 +32,9 @@ class Outcome:
 
     @property
     def text(self) -> str:
-        """stdout without the line that differs between runs: times, rates, memory."""
+        """stdout without what differs between runs: times, rates, memory."""
         lines = [line for line in self.out.splitlines() if ": compiled in " not in line]
-        return "\n".join(lines) + "\n"
+        return re.sub(r", [\d.]+ s$", "", "\n".join(lines), flags=re.M) + "\n"
 
 
 Command = Callable[..., Outcome]

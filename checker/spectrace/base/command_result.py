@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, ClassVar
 
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import VERDICTS
@@ -44,6 +44,8 @@ class CommandResult:
     verdict: str
     total: float = 0.0
     """The seconds that the whole request took."""
+    is_prose: ClassVar[bool] = False
+    """May the command break long lines? Not those of tables, or of text to be pasted."""
 
     def __init_subclass__(cls) -> None:
         # Reports are rendered on demand, after the library call has returned. They evaluate the
@@ -67,6 +69,10 @@ class CommandResult:
         """The lines that `--brief` prints: at most a page, and traces without their values."""
         lines = self.lines()
         return fit_to_page([x for x in lines if not (isinstance(x, StyledLine) and x.is_detail)])
+
+    def verbose(self) -> list[str]:
+        """The lines that `--verbose` prints."""
+        return self.lines()
 
     def draw(self, form: str = "html") -> str:
         """Renders a diagram as "html", "svg", "mermaid" or "plantuml".

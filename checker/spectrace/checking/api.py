@@ -12,7 +12,9 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal
 
+from spectrace.auditing.budget import parse_budget
 from spectrace.base import arguments
+from spectrace.base.cores import choose_threads
 from spectrace.base.deadline import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
@@ -22,6 +24,7 @@ from spectrace.base.deadline import (
 )
 from spectrace.base.errors import AuditError, UsageError
 from spectrace.base.fast_dataclass import dataclass
+from spectrace.base.limits import Limits
 from spectrace.checking.options import SearchOptions
 from spectrace.loading.api import bind_within, model_of
 from spectrace.loading.tla_options import find_tla_options
@@ -31,7 +34,7 @@ if TYPE_CHECKING:
     from spectrace.checking.state_space import StateGraphWithEdges
     from spectrace.core.typed.instance import Instance
     from spectrace.core.typed.model import Model
-    from spectrace.engines.results import Limits, Progress, Result
+    from spectrace.engines.results import Progress, Result
     from spectrace.report.crosscheck import CrossCheck
     from spectrace.report.watch import WatchedExpressions
 
@@ -112,9 +115,40 @@ def check(
     Raises what `bind` does, UnsupportedError if the engine cannot represent the instance, and
     AuditError if the audit refutes `holds`.
     """
-    options = SearchOptions.from_arguments(locals())
-    tla = find_tla_options(locals())
-    from spectrace.engines.results import Limits, Result, Verdict
+    options = SearchOptions(
+        symmetry=symmetry,
+        reduce=reduce,
+        deadlock=deadlock,
+        threads=(1 if ray else choose_threads(max_memory)) if threads is None else threads,
+        all_cores=threads is None,
+        engine=engine,
+        witnesses=tuple(witnesses),
+        save=save,
+        resume=resume,
+        disk=disk,
+        ray=ray,
+        audit=parse_budget(audit),
+        profile=profile,
+        swarm=swarm,
+        seed=seed,
+        progress=progress,
+    )
+    tla = find_tla_options(
+        spec,
+        instance,
+        sizes,
+        config=config,
+        library=library,
+        allow_writes=allow_writes,
+        on_print=on_print,
+        faults=faults,
+        reduce=reduce,
+        witnesses=options.witnesses,
+        crosscheck=crosscheck,
+        profile=profile,
+        ray=ray,
+    )
+    from spectrace.engines.results import Result, Verdict
 
     started = time.perf_counter()
     arguments.check_numbers(0, max_states=max_states, max_depth=max_depth, max_memory=max_memory)
@@ -232,7 +266,6 @@ def graph(
     draw.
     """
     from spectrace.checking.state_space import StateGraphWithEdges
-    from spectrace.engines.results import Limits
 
     return StateGraphWithEdges(bind_within(spec, instance, sizes, Limits())[0], every)
 
@@ -263,7 +296,23 @@ def explore(
     deepest: without a counterexample, `trace` is a shortest path to one of the farthest states
     (with one thread).
     """
-    return _explore(instance, SearchOptions.from_arguments(locals()))
+    options = SearchOptions(
+        limits or Limits(),
+        symmetry=symmetry,
+        reduce=reduce,
+        deadlock=deadlock,
+        threads=threads,
+        engine=engine,
+        witnesses=tuple(witnesses),
+        deepest=deepest,
+        save=save,
+        resume=resume,
+        disk=disk,
+        ray=ray,
+        audit=parse_budget(audit),
+        progress=progress,
+    )
+    return _explore(instance, options)
 
 
 def _explore(instance: Instance, options: SearchOptions) -> Result:

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from dataclasses import field, fields
+from collections.abc import Callable
+from dataclasses import field
 from pathlib import Path
-from typing import Any, Literal
+from typing import Literal
 
-from spectrace.auditing.budget import Budget, parse_budget
-from spectrace.base.cores import choose_threads
+from spectrace.auditing.budget import Budget
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Limits, Progress
 
@@ -56,18 +55,6 @@ class SearchOptions:
     """Of these walks."""
 
     progress: Callable[[Progress], None] | None = None
-
-    @classmethod
-    def from_arguments(cls, arguments: Mapping[str, Any]) -> SearchOptions:
-        """The options among the arguments of `check` or `explore`, which have the same names."""
-        values = {f.name: arguments[f.name] for f in fields(cls) if f.name in arguments}
-        values["limits"] = values.get("limits") or Limits()
-        values["witnesses"] = tuple(values["witnesses"])
-        values["audit"] = parse_budget(values["audit"])
-        if values["threads"] is None:
-            values["all_cores"] = True
-            values["threads"] = 1 if values["ray"] else choose_threads(arguments["max_memory"])
-        return cls(**values)
 
     def flags(self) -> list[str]:
         """The flags of `spectrace check` that repeat this search."""

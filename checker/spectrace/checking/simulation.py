@@ -89,7 +89,16 @@ def simulate(
     Raises what `bind` does, and TimeLimitExceeded or MemoryLimitExceeded if a limit is hit before
     the first step.
     """
-    tla = find_tla_options(locals())
+    tla = find_tla_options(
+        spec,
+        instance,
+        sizes,
+        config=config,
+        library=library,
+        allow_writes=allow_writes,
+        on_print=on_print,
+        faults=faults,
+    )
     arguments.check_numbers(0, traces=traces, depth=depth, max_memory=max_memory)
     limits = limits or Limits()
     if max_memory is not None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, overload
+from typing import Any, overload
 
 import msgspec
 from rich.text import Text
@@ -15,11 +15,8 @@ from spectrace.base.command_result import CommandResult, to_lines
 from spectrace.base.spec_files import write
 from spectrace.engines.results import Result, Trace, Verdict
 from spectrace.report import text as report
-from spectrace.report.check import CheckReport
+from spectrace.report.search import SearchReport
 from spectrace.report.text.swarm import describe_coverage, swarm_data
-
-if TYPE_CHECKING:
-    from spectrace.report.untyped.check import UntypedReport
 
 # The JSON keys that are the same as for `check`.
 SHARED_KEYS = (
@@ -87,8 +84,9 @@ class Simulation(CommandResult):
     seed: int
     result: Result
     traces: Sequence[Trace] = field(repr=False)
-    report: CheckReport | UntypedReport = field(kw_only=True, repr=False)
+    report: SearchReport = field(kw_only=True, repr=False)
     files: list[str] = field(default_factory=list)
+    is_prose = True
 
     @property
     def trace(self) -> Trace | None:
@@ -128,22 +126,28 @@ class Simulation(CommandResult):
             f"{report.format_count(self.steps, 'step')}, seed {self.seed}"
         )
         coverage = list(describe_coverage(result))
-        lines = [self.report.title()]
         if self.wrong:
-            lines += report.format_walk_failure(result, summary)
-            lines += [Text(f"  {line}") for line in coverage]
+            headline = report.format_walk_failure(result)
+            details = [summary, *coverage]
         else:
-            lines += report.format_walks(
-                summary, result, [*coverage, *self.report.describe_walks()]
-            )
+            headline = Text.assemble(("nothing wrong seen", report.DOUBT), f" on {summary}")
+            details = [
+                "other behaviours were not checked",
+                *coverage,
+                *self.report.describe_walks(),
+            ]
+            if result.stopped_by:
+                cause = report.STOPS.get(result.stopped_by, result.stopped_by)
+                details.insert(1, f"stopped by {cause} before all walks were done")
             if result.message:
-                lines.append(Text(f"  {result.message}"))
+                details.append(result.message)
+        lines = self.report.format_heading(headline) + [Text(f"  {line}") for line in details]
         if files:
             last = f" … {files[-1]}" if len(files) > 1 else ""
             lines.append(Text(f"  wrote {files[0]}{last}"))
         if result.trace is not None:
             lines += [Text(""), *self.report.behaviour()]
-        return to_lines(lines + self.report.why())
+        return to_lines(lines + self.report.why() + self.report.format_footer())
 
     def data(self) -> dict[str, Any]:
         common = self.report.data()

@@ -28,10 +28,9 @@ from spectrace.engines.results import Limits, Progress, Result, Verdict
 from spectrace.loading.api import bind, load
 from spectrace.report import text as report
 from spectrace.report.check import CheckReport
-from spectrace.report.display import Display
 from spectrace.report.expectations import find_mismatches, verdict_of
 from spectrace.report.failures import failure_from
-from spectrace.report.named_values import strip_names
+from spectrace.report.search import SearchReport
 
 if TYPE_CHECKING:
     from spectrace.checking.distributed.calls import CallFailure
@@ -243,7 +242,7 @@ def run_case(
     case = Case(
         model.name,
         decl.name,
-        expected=_format_expectation(expect),
+        expected=format_expectation(expect),
         file=model.source.name,
         line=span.line if span else None,
     )
@@ -262,7 +261,7 @@ def run_case(
         for symmetry in symmetry_settings(expect, instance):
             remaining = limits if end is None else replace(limits, time_limit=seconds_left(end))
             result = _explore_for_test(instance, expect, remaining, symmetry, threads, progress)
-            _record_result(case, expect, instance, result)
+            record_result(case, expect, CheckReport(instance, result))
             if case.interrupted or case.status == "unknown":
                 break
     except (TimeLimitExceeded, MemoryLimitExceeded) as error:
@@ -270,14 +269,8 @@ def run_case(
             case.status = "unknown"
             case.found = "unknown"
             case.problems = [failure_from(error).message]
-    except AuditError as error:
-        summary, *case.counterexample = error.text.splitlines()
-        case.status = "FAIL"
-        case.problems = [summary]
-        case.refuted = True
     except Exception as error:  # the other instances are still tested
-        case.status = "FAIL"
-        case.problems = [failure_from(error).message]
+        record_error(case, error)
     case.seconds = time.perf_counter() - started
     return case
 
@@ -313,7 +306,7 @@ def _explore_for_test(
     )
 
 
-def _format_expectation(expect: Expect) -> str:
+def format_expectation(expect: Expect) -> str:
     return f"{expect.verdict} {expect.property}" if expect.property else expect.verdict
 
 
@@ -329,7 +322,9 @@ def symmetry_settings(expect: Expect, instance: Instance) -> list[bool]:
     return [False, True] if "orbits" in expect.counts else [False]
 
 
-def _record_result(case: Case, expect: Expect, instance: Instance, result: Result) -> None:
+def record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
+    """Compares the result of a search with what is expected."""
+    result = checked.result
     case.found = verdict_of(result)
     case.cut = result.cut
     if result.reduced:
@@ -345,44 +340,42 @@ def _record_result(case: Case, expect: Expect, instance: Instance, result: Resul
         and not case.problems
     ):
         case.status = "unknown"
-        case.problems = [report.format_unknown(instance, result)]
+        case.problems = [report.format_unknown(result, checked.format_states())]
         return
     case.problems += [p for p in find_mismatches(expect, result) if p not in case.problems]
     if result.verdict is Verdict.UNKNOWN and result.stopped_by is None:
-        case.problems.append(report.format_unknown(instance, result))
+        case.problems.append(report.format_unknown(result, checked.format_states()))
     if result.stopped_by == "interrupt":
         case.interrupted = True
     if case.problems:
         case.status = "FAIL"
-        _explain(case, instance, result)
+        _explain(case, checked)
 
 
-def _explain(case: Case, instance: Instance, result: Result) -> None:
+def _explain(case: Case, checked: SearchReport) -> None:
     """Records the counterexample, and the line of the violated property."""
-    model = instance.model
-    if result.property and case.found != case.expected:
-        lines = {
-            p.name: p.span.line
-            for group in (model.properties, model.temporal, model.refinements, model.scenarios)
-            for p in group
-            if p.span
-        }
-        case.line = lines.get(result.property, case.line)
-    if result.place and result.place.startswith(f"{model.source.name}:"):
-        case.line = int(result.place.rsplit(":", 1)[1])
-    if result.trace is None or case.counterexample:
-        return
-    trace = strip_names(result.trace)
-    explained = CheckReport(instance, result).explain()
-    case.counterexample = [
-        line.plain.rstrip() for line in (*report.format_trace(instance, trace), *explained.why())
-    ]
-    display = Display(instance)
-    action_lines = {(a.process, a.name): a.span.line for a in instance.actions if a.span}
-    case.steps = [
-        (display.label(step, before), action_lines.get((step.process, step.action)))
-        for step, before in zip(trace.steps, trace.states, strict=False)
-    ]
+    result = checked.result
+    file, line = checked.locate()
+    if line and (result.place or (result.property and case.found != case.expected)):
+        case.file = file
+        case.line = line
+    if result.trace is not None and not case.counterexample:
+        case.counterexample = [x.plain.rstrip() for x in (*checked.behaviour(), *checked.why())]
+        case.steps = checked.list_steps()
+
+
+def record_error(case: Case, error: Exception) -> None:
+    """Records an error that has prevented a result."""
+    failure = failure_from(error)
+    case.status = "FAIL"
+    case.refuted = isinstance(error, AuditError)
+    summary, *case.counterexample = failure.message.splitlines()
+    case.problems = [f"{failure.place}: {summary}" if failure.place else summary]
+    if isinstance(error, SpecErrors):
+        case.diagnostics = error.diagnostics
+        case.problems = [f"{d.source.name}:{d.span.line}: {d.message}" for d in error.diagnostics]
+        case.file = error.diagnostics[0].source.name
+        case.line = error.diagnostics[0].span.line
 
 
 __all__ = ["Case", "load_for_test", "run_case", "run_cases", "symmetry_settings"]

@@ -9,20 +9,21 @@ import re
 import time
 from collections.abc import Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING
 
-from spectrace.base.errors import AuditError, SpecErrors, UsageError
+from spectrace.base.errors import UsageError
 from spectrace.base.source import decode_text
 from spectrace.base.spec_files import find_configs, find_configured_module, load_bytes
 from spectrace.checking.api import check
-from spectrace.checking.testing import Case, ProgressCallback
+from spectrace.checking.testing import (
+    Case,
+    ProgressCallback,
+    format_expectation,
+    record_error,
+    record_result,
+)
 from spectrace.core.typed.model import Expect
-from spectrace.engines.results import Limits, Result, Verdict
-from spectrace.report.expectations import find_mismatches, verdict_of
-from spectrace.report.failures import failure_from
-
-if TYPE_CHECKING:
-    from spectrace.report.untyped.check import UntypedReport
+from spectrace.engines.results import Limits, Result
+from spectrace.report.search import SearchReport
 
 EXPECT_LINE = re.compile(r"^\s*\\\*\s*expect\s+(holds|deadlock|fault|violates\s+\S+)\s*$", re.M)
 SLOW_LINE = re.compile(r"^\s*\\\*\s*slow\s*$", re.M)
@@ -80,7 +81,7 @@ def run_model(
 ) -> Case:
     """Checks one model. slow: also if it is marked slow."""
     expect = read_expectation(config)
-    expected = " ".join(filter(None, (expect.verdict, expect.property)))
+    expected = format_expectation(expect)
     case = Case(module.stem, config.name, expected=expected, file=str(config), line=1)
     if is_slow(config) and not slow:
         case.status = "skipped"
@@ -97,66 +98,15 @@ def run_model(
             swarm=False,  # a test must not depend on the speed of the machine
             progress=progress,
         )
-        _record_result(case, expect, result)
+        report = result.reporter and result.reporter(result)
+        if isinstance(report, SearchReport):
+            case.bound = report.bound
+            case.view = report.view
+            record_result(case, expect, report)
+        else:  # a limit was hit before the search
+            case.status = case.found = "unknown"
+            case.problems = result.lines()
     except Exception as error:  # the other models are still tested
-        _record_error(case, error)
+        record_error(case, error)
     case.seconds = time.perf_counter() - started
     return case
-
-
-def _record_error(case: Case, error: Exception) -> None:
-    failure = failure_from(error)
-    case.status = "FAIL"
-    case.refuted = isinstance(error, AuditError)
-    summary, *case.counterexample = failure.message.splitlines()
-    case.problems = [f"{failure.place}: {summary}" if failure.place else summary]
-    if isinstance(error, SpecErrors):
-        case.diagnostics = error.diagnostics
-        case.problems = [f"{d.source.name}:{d.span.line}: {d.message}" for d in error.diagnostics]
-        case.file = error.diagnostics[0].source.name
-        case.line = error.diagnostics[0].span.line
-
-
-def _record_result(case: Case, expect: Expect, result: Result) -> None:
-    from spectrace.report.untyped.check import UntypedReport
-
-    assert result.reporter
-    report = result.reporter(result)
-    case.found = verdict_of(result)
-    case.cut = result.cut
-    case.interrupted = result.stopped_by == "interrupt"
-    if result.symmetry:
-        case.orbits = result.distinct_states
-    else:
-        case.states = result.distinct_states
-        case.transitions = result.transitions
-    if result.verdict is Verdict.UNKNOWN and result.stopped_by in ("time", "memory"):
-        case.status = "unknown"
-        case.problems = [str(line) for line in report.lines() if line.startswith("unknown:")]
-        return
-    assert isinstance(report, UntypedReport)
-    case.bound = report.bound or None
-    case.view = report.model.view.name if report.model.view else None
-    case.problems = find_mismatches(expect, result)
-    if case.problems:
-        case.status = "FAIL"
-        _explain(case, report)
-
-
-def _explain(case: Case, report: UntypedReport) -> None:
-    """Records the counterexample, and the line of the violated property."""
-    case.counterexample = [line.plain.rstrip() for line in (*report.behaviour(), *report.why())]
-    failure = report.failure
-    if failure is None:
-        return
-    if failure.formula:
-        case.file = failure.formula.location.source.name
-        case.line = failure.formula.location.span.line
-    if report.result.place:
-        case.file, _, line = report.result.place.rpartition(":")
-        case.line = int(line)
-    here = [action for action in report.model.actions if action.location.source.name == case.file]
-    lines: dict[object, int] = {action.term: action.location.span.line for action in here}
-    if report.shown:
-        steps = zip(report.shown.labels, report.shown.behaviour.steps, strict=True)
-        case.steps = [(label, lines.get(step.term)) for label, step in steps]

@@ -65,6 +65,9 @@ Json = Annotated[bool, Option("--json", help="Print one JSON object instead of t
 Brief = Annotated[
     bool, Option("--brief", help="Print at most a page: verdict, step names and reason.")
 ]
+Verbose = Annotated[
+    bool, Option("--verbose", "-v", help="Also print defaults, timings and the audit's details.")
+]
 Output = Annotated[
     Path | None,
     Option("-o", "--output", metavar="FILE", help="Output file (default, or `-`: stdout)."),
@@ -148,6 +151,7 @@ def run_and_print(
     json: bool,
     html: Path | None = None,
     brief: bool = False,
+    verbose: bool = False,
 ) -> int:
     """Calls `run` with a progress line, prints its result, and returns the exit code."""
     is_stdout(html, json)  # rejects `--html -` with --json before the work starts
@@ -157,7 +161,7 @@ def run_and_print(
         result = run(progress)
     finally:
         progress.done()
-    return print_result(result, json, html=html, brief=brief)
+    return print_result(result, json, html=html, brief=brief, verbose=verbose)
 
 
 def print_result(
@@ -167,6 +171,7 @@ def print_result(
     lines: Sequence[str] | None = None,
     html: Path | None = None,
     brief: bool = False,
+    verbose: bool = False,
 ) -> int:
     """Prints a result and returns the exit code.
 
@@ -186,7 +191,7 @@ def print_result(
         if brief:
             lines = result.brief()
         elif lines is None:
-            lines = result.lines()
+            lines = result.verbose() if verbose else result.lines()
         styled = [line.styled if isinstance(line, StyledLine) else line for line in lines]
-        print_lines(styled, aside)
+        print_lines(styled, aside, wrap=result.is_prose and not brief)
     return int(result.exit)

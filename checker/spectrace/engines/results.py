@@ -115,6 +115,7 @@ class LazilyReported(CommandResult):
 
     reporter: Callable[[Any], CommandResult] | None
     seconds: dict[str, float]
+    is_prose = True
 
     @cached_property
     def _report(self) -> CommandResult:
@@ -127,12 +128,17 @@ class LazilyReported(CommandResult):
         return self._report.exit if self.reporter else VERDICTS[self.verdict]
 
     def lines(self) -> list[str]:
-        self._report.total = self.total or sum(self.seconds.values())
-        return self._report.lines()
+        return self._timed_report().lines()
+
+    def verbose(self) -> list[str]:
+        return self._timed_report().verbose()
 
     def data(self) -> dict[str, Any]:
+        return self._timed_report().data()
+
+    def _timed_report(self) -> CommandResult:
         self._report.total = self.total or sum(self.seconds.values())
-        return self._report.data()
+        return self._report
 
     def draw(self, form: str = "html") -> str:
         return self._report.draw(form)

@@ -6,7 +6,6 @@ import os
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any
 
 from spectrace.base.errors import UsageError
 from spectrace.base.spec_files import find_configured_module, is_tla
@@ -21,7 +20,6 @@ NOT_FOR_TLA = {  # a keyword of the library: its flag, and what to do instead
     "ray": ("--ray", "--threads uses several cores of one machine"),
     "binding": ("--binding", "check a log with a trace spec that reads it"),
 }
-ONLY_FOR_TLA = {"config": "--config", "library": "--library", "allow_writes": "--allow-writes"}
 
 
 @dataclass(frozen=True)
@@ -51,37 +49,49 @@ class TlaOptions:
         return words
 
 
-def find_tla_options(arguments: Mapping[str, Any]) -> TlaOptions | None:
-    """The options among the arguments of a library function; None if the spec is not TLA+.
+def find_tla_options(
+    spec: object,
+    instance: str | None = None,
+    sizes: Mapping[str, int | bool | str] | None = None,
+    *,
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
+    allow_writes: bool = False,
+    on_print: Callable[[str], None] | None = None,
+    **not_for_tla: object,
+) -> TlaOptions | None:
+    """The model that the arguments of a library function select; None if it is not TLA+.
+
+    not_for_tla: the arguments that `NOT_FOR_TLA` lists.
 
     Raises UsageError for an argument that does not apply to the language of the spec.
     """
-    spec = arguments["spec"]
     if not is_tla(spec):
-        for name, flag in ONLY_FOR_TLA.items():
-            if arguments.get(name):
+        only_for_tla = {"--config": config, "--library": library, "--allow-writes": allow_writes}
+        for flag, value in only_for_tla.items():
+            if value:
                 raise UsageError(f"{flag} is only for TLA+ modules, which end in .tla")
         return None
-    for name, (flag, hint) in NOT_FOR_TLA.items():
-        if arguments.get(name):
+    for name, given in not_for_tla.items():
+        if given:
+            flag, hint = NOT_FOR_TLA[name]
             raise UsageError(f"{flag} does not work for TLA+", hint)
-    module = Path(spec)
-    if arguments.get("config") and arguments.get("instance"):
+    module = Path(str(spec))
+    if config and instance:
         raise UsageError("--config and --instance both select a configuration")
-    config = arguments.get("config") or arguments.get("instance")
+    config = config or instance
     if module.suffix.lower() == ".cfg":
         if config:
             raise UsageError(f"{spec} is a configuration", "name the module, which ends in .tla")
         config = module
         module = find_configured_module(module) or module.with_suffix(".tla")
-    sizes = arguments.get("sizes") or {}
     return TlaOptions(
         module=module,
         config=Path(config) if config else None,
-        library=_list_library(arguments.get("library") or ()),
-        constants={name: _format_constant(value) for name, value in sizes.items()},
-        allow_writes=bool(arguments.get("allow_writes")),
-        on_print=arguments.get("on_print"),
+        library=_list_library(library),
+        constants={name: _format_constant(value) for name, value in (sizes or {}).items()},
+        allow_writes=allow_writes,
+        on_print=on_print,
     )
 
 

@@ -36,29 +36,28 @@ def format_report(
     lines += text.format_warnings(warnings)
     if result.trace is not None:
         lines += [Text(""), *text.format_trace(report.instance, result.trace)]
-    return lines + report.explain().why()
+    return lines + report.why() + report.format_footer()
 
 
 def format_claim(report: CheckReport) -> str:
     """The text after the verdict."""
     instance = report.instance
     result = report.result
-    scope = text.VerdictScope(report.deadlock)
     match result.verdict:
         case Verdict.HOLDS:
             safety = replace(instance, temporal=(), refinements=(), scenarios=())
-            properties = text.format_properties(safety, scope)
+            properties = text.format_properties(safety, report.deadlock)
             return f"{properties} — {_format_coverage(instance, result)}"
         case Verdict.VIOLATED if result.trace is None:
             return f"{result.property} — {result.message}: {_format_coverage(instance, result)}"
         case Verdict.UNKNOWN:
             return _format_unknown(instance, result)
-    return text.format_claim(instance, result, scope)
+    return text.format_claim(instance, result)
 
 
 def _format_unknown(instance: Instance, result: Result) -> str:
     if result.stopped_by is None:
-        return text.format_unknown(instance, result)
+        return text.format_claim(instance, result)
     if result.stopped_by == "bound":
         if result.depth < 0:
             return "no initial state is within the bound of the instance, so nothing was checked"

@@ -53,7 +53,7 @@ def format_report(
     counterexample = proof.counterexample
     if counterexample and counterexample.result.trace is not None:
         trace = text.format_trace(counterexample.instance, counterexample.result.trace)
-        return [*lines, Text(""), *trace, *counterexample.why()]
+        return [*lines, Text(""), *trace, *counterexample.why(), *counterexample.format_footer()]
     return lines + _format_cti(proof)
 
 
@@ -85,8 +85,7 @@ def _format_claim(proof: Proof) -> str:
             queries = _count_queries(len(_obligations(proof)))
             return f"{goals} — {len(refuted)} of {queries} {verb} a counterexample to induction"
     assert proof.counterexample
-    scope = text.VerdictScope(proof.settings.deadlock)
-    claim = text.format_claim(proof.counterexample.instance, proof.counterexample.result, scope)
+    claim = proof.counterexample.format_claim()
     if proof.scope is not None:
         claim += f", at {_format_sizes(proof, proof.counterexample.instance)}"
     return claim

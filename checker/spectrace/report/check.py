@@ -1,15 +1,15 @@
-"""The report of a check: its result, the explanation, and whether the spec expects it."""
+"""The report of a check of a `.spec` file, and whether the spec expects its result."""
 
 from __future__ import annotations
 
 import time
+from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import asdict, field
+from dataclasses import field
 from typing import TYPE_CHECKING, Any
 
 from rich.text import Text
 
-from spectrace.base.command_result import CommandResult, to_lines
 from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.base.exits import VERDICTS, Exit
 from spectrace.base.fast_dataclass import dataclass
@@ -18,8 +18,8 @@ from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import Limits, Result, Trace, Verdict
 from spectrace.report import text
 from spectrace.report.advice import suggest_next_step
-from spectrace.report.audit import format_audit
 from spectrace.report.crosscheck import CrossCheck
+from spectrace.report.display import Display
 from spectrace.report.expectations import expectation_data, find_mismatches
 from spectrace.report.explain import Explainer, Reason
 from spectrace.report.liveness import explain_fairness, explain_lasso, temporal_property_names
@@ -30,8 +30,9 @@ from spectrace.report.refinement import (
     explain_abstract_fairness,
     find_refinement_mismatch,
 )
+from spectrace.report.search import SearchReport, blocked_data, paragraph, reason_data
 from spectrace.report.stuck import BlockedAction, FaultReport, StuckStateExplainer
-from spectrace.report.text.swarm import origin_data
+from spectrace.report.text import verdicts
 from spectrace.report.watch import WatchedExpressions
 
 if TYPE_CHECKING:
@@ -41,8 +42,8 @@ EXPLAIN_SECONDS = 2.0  # the explanation gets this long even after the time limi
 
 
 @dataclass
-class CheckReport(CommandResult):
-    """What `spectrace check` prints, as text, as JSON and as a diagram."""
+class CheckReport(SearchReport):
+    """The report for an instance."""
 
     instance: Instance
     result: Result
@@ -126,22 +127,102 @@ class CheckReport(CommandResult):
                 explainer = StuckStateExplainer(self.instance)
                 self.fault = explainer.fault(last_state, result.message, result.place)
 
-    @property
-    def _scope(self) -> text.VerdictScope:
-        return text.VerdictScope(self.deadlock, self.total)
+    # ── the model ──
 
-    def _warnings(self) -> list[str]:
+    @property
+    def names(self) -> tuple[str, str]:
+        return self.instance.model.name, self.instance.name
+
+    @property
+    def checks_deadlock(self) -> bool:
+        return self.deadlock
+
+    @property
+    def has_liveness(self) -> bool:
+        return bool(self.instance.temporal or self.instance.refines_fairly)
+
+    @property
+    def bound(self) -> str | None:
+        return text.format_bound(self.instance)
+
+    @property
+    def view(self) -> str | None:
+        return text.format_view(self.instance) if self.result.viewed else None
+
+    def locate(self) -> tuple[str, int | None]:
+        model = self.instance.model
+        if self.result.place:
+            file, _, line = self.result.place.rpartition(":")
+            return file, int(line)
+        groups = (model.properties, model.temporal, model.refinements, model.scenarios)
+        spans = {declaration.name: declaration.span for group in groups for declaration in group}
+        span = spans.get(self.result.property or "")
+        if self.result.verdict is Verdict.DEADLOCK and model.terminal:
+            span = model.terminal.span
+        if span is None:
+            return model.source.name, None
+        source, span = model.source.place(span)
+        return source.name, span.line
+
+    # ── text ──
+
+    def format_sizes(self, defaults: bool = True) -> str:
+        return text.format_sizes(self.instance, defaults)
+
+    def format_claim(self) -> str:
+        return text.format_claim(self.instance, self.result)
+
+    def format_checked(self, by_name: bool) -> str:
+        return text.format_properties(self.instance, self.deadlock, by_name)
+
+    def format_states(self) -> str:
+        return verdicts.format_states(self.instance, self.result)
+
+    def list_conditions(self, verbose: bool) -> Iterator[str]:
+        instance = self.instance
+        result = self.result
+        yield from verdicts.list_conditions(instance, result)
+        if verbose or result.verdict is Verdict.UNKNOWN:
+            yield from verdicts.describe_capacities(instance, result)
+        if verbose:
+            yield from (line.plain.strip() for line in text.format_witnesses(result))
+        if result.verdict is not Verdict.UNKNOWN and (verbose or self.problems):
+            yield from verdicts.describe_expectation(instance.expect, self.problems, result)
+        if verbose or not self.has_failed:
+            yield from verdicts.describe_disabled_actions(instance, result, verbose)
+
+    def list_counts(self) -> list[str]:
+        result = self.result
+        counts = [text.format_count(result.transitions, "transition"), f"depth {result.depth}"]
+        if result.trace is not None:  # otherwise the verdict has the number of states
+            counts.insert(
+                0, f"{text.format_count(result.distinct_states, 'distinct state')} so far"
+            )
+        return counts
+
+    def list_warnings(self) -> list[str]:
         of_spec = self.instance.model.warnings
         located = [f"{w.message} ({w.source.name}:{w.span.line})" for w in of_spec]
         return [*located, *self.result.warnings]
 
-    # ── text ──
+    def behaviour(self) -> text.Lines:
+        if self.result.trace is None:
+            return []
+        return text.format_trace(self.instance, self.result.trace, watched=self.watched)
 
-    def lines(self) -> list[str]:
-        self.explain()
-        lines = self._summary()
-        lines += paragraph(self.behaviour())
-        lines += self.why()
+    def list_steps(self) -> list[tuple[str, int | None]]:
+        trace = self.result.trace
+        if trace is None:
+            return []
+        display = Display(self.instance)
+        lines = {(a.process, a.name): a.span.line for a in self.instance.actions if a.span}
+        return [
+            (display.label(step, before), lines.get((step.process, step.action)))
+            for step, before in zip(trace.steps, trace.states, strict=False)
+        ]
+
+    def format_appendix(self) -> text.Lines:
+        lines = self.cross.lines(self.instance) if self.cross else []
         for name in self.witnesses:
             lines += paragraph(self._format_witness(name))
         if self.result.profile:
@@ -150,48 +231,7 @@ class CheckReport(CommandResult):
             lines += paragraph(format_profile(self.result.profile, self.result.distinct_states))
         if hint := suggest_next_step(self.instance, self.result):
             lines += paragraph([Text(f"hint: {hint}")])
-        for other in self._other_reports():
-            lines += paragraph([text.format_headline(other.instance, other.result, self._scope)])
-            lines += paragraph(other.behaviour())
-            lines += other.why()
-        return to_lines(lines)
-
-    def _summary(self) -> text.Lines:
-        """Everything above the counterexample."""
-        instance = self.instance
-        result = self.result
-        lines = text.format_verdict(instance, result, self._scope)
-        if result.audit:
-            has_liveness = bool(instance.temporal or instance.refines_fairly)
-            lines.append(Text("  " + format_audit(result.audit, has_liveness)))
-        lines += text.format_witnesses(result)
-        if result.verdict is not Verdict.UNKNOWN:
-            lines += text.format_expectation(instance.expect, self.problems, result)
-        lines += text.format_disabled_actions(instance, result)
-        lines += text.format_warnings(self._warnings())
-        for other in result.others:
-            lines.append(Text("  also ") + text.format_headline(instance, other, self._scope))
-        if self.cross:
-            lines += self.cross.lines(instance)
         return lines
-
-    def behaviour(self) -> text.Lines:
-        """The counterexample, if there is one."""
-        if self.result.trace is None:
-            return []
-        return text.format_trace(self.instance, self.result.trace, watched=self.watched)
-
-    def why(self) -> text.Lines:
-        """The explanation after an empty line, or nothing if there is none."""
-        return paragraph(self.explain()._format_explanation())
-
-    # ── for random walks ──
-
-    def title(self) -> Text:
-        return text.format_title(self.instance)
-
-    def format_sizes(self) -> str:
-        return text.format_sizes(self.instance)
 
     def describe_walks(self) -> list[str]:
         return text.describe_walks(self.instance, self.result)
@@ -201,7 +241,8 @@ class CheckReport(CommandResult):
 
         return to_itf(self.instance, trace, description)
 
-    def _format_explanation(self) -> text.Lines:
+    def format_explanation(self) -> text.Lines:
+        self.explain()
         instance = self.instance
         result = self.result
         if self._violates_liveness:
@@ -230,18 +271,7 @@ class CheckReport(CommandResult):
         heading = Text(_witness_heading(name, trace), text.BOLD)
         return [heading, *text.format_trace(self.instance, trace, watched=self.watched)]
 
-    def _other_reports(self) -> list[CheckReport]:
-        """The reports of further counterexamples, if the check was asked to find all."""
-        others = self.result.others
-        reports = [r.reporter(r) for r in others if r.reporter and r.trace is not None]
-        return [report.explain() for report in reports if isinstance(report, CheckReport)]
-
     # ── diagram ──
-
-    def draw(self, form: str = "html") -> str:
-        from spectrace.report.diagrams.formats import render_diagram
-
-        return render_diagram(self.picture(), form)
 
     def pictured(self) -> bool:
         result = self.result
@@ -252,27 +282,21 @@ class CheckReport(CommandResult):
         """The diagram of the counterexample, or else of the first requested witness."""
         from spectrace.report.diagrams.diagram import Diagram, diagram_from_trace
 
-        self.explain()
         instance = self.instance
         result = self.result
-        facts = [text.format_sizes(instance), *text.format_scope(instance, result, self._scope)]
-        heading: dict[str, Any] = {
-            "title": f"{instance.model.name} · {instance.name}",
-            "claim": text.format_headline(instance, result, self._scope).plain,
-            "facts": [fact for fact in facts if fact],
-        }
+        heading = self.make_captions()
         if result.trace is not None and result.stopped_by == "event":
-            why = [line.plain for line in self._format_explanation()]
+            why = [line.plain for line in self.format_explanation()]
             return diagram_from_trace(instance, result.trace, **heading, wrong=True, why=why)
         for name in self.witnesses:
             if (trace := result.witness_traces.get(name)) is not None:
                 heading["facts"].append(_witness_heading(name, trace))
                 return diagram_from_trace(instance, trace, **heading)
-        return Diagram(**heading, wrong=result.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN))
+        return Diagram(**heading, wrong=self.has_failed)
 
     # ── JSON ──
 
-    def data(self) -> dict[str, Any]:
+    def model_data(self) -> dict[str, Any]:
         from spectrace.report.trace import JsonEncoder  # slow to import
 
         self.explain()
@@ -282,54 +306,21 @@ class CheckReport(CommandResult):
         witness = result.witness_traces.get(self.witnesses[0]) if self.witnesses else None
         is_comparable = instance.expect is not None and result.verdict is not Verdict.UNKNOWN
         return {
-            "spec": instance.model.name,
             "file": instance.model.source.name,
-            "instance": instance.name,
             "sizes": {name: encoder.value(size) for name, size in instance.sizes.items()},
-            "verdict": result.verdict.value,
-            "property": result.property,
-            "message": result.message,
-            "place": result.place,
-            "distinct_states": result.distinct_states,
-            "transitions": result.transitions,
-            "depth": result.depth,
-            "exhaustive": result.exhaustive,
-            "cut": result.cut,
-            "excluded": result.excluded,
             "beyond_bound": "not checked" if result.cut or result.excluded else None,
-            "bound": text.format_bound(instance),
-            "view": text.format_view(instance) if result.viewed else None,
             "needed": needed_sizes_data(instance, result.needed),
             "faults": text.format_faults(instance),
-            "symmetry": result.symmetry,
             "symmetric_sorts": text.symmetric_sorts(instance) if result.symmetry else [],
-            "reduced": result.reduced,
-            "obstacles": result.obstacles,
-            "advice": result.advice,
             "hint": suggest_next_step(instance, result),
-            "deadlock_checked": self.deadlock,
-            "stopped_by": None if result.stopped_by == "event" else result.stopped_by,
-            "limits": limits_data(self.limits),
-            "engine": result.engine,
-            "threads": self.threads,
-            **cost_data(result, self.total),
-            "fired": result.fired,
-            "warnings": self._warnings(),
-            "switched_off": result.switched_off,
-            "witnesses": result.witnesses,
             "expected": expectation_data(instance.expect),
             "as_expected": not self.problems if is_comparable else None,
             "problems": self.problems,
             "trace": encoder.trace(result.trace),
-            **origin_data(result),
-            "loop": result.trace.loop if result.trace else None,
             "fairness": explain_fairness(instance, result.trace) if result.trace else [],
             "witness": encoder.trace(witness),
             "reason": self.reason_data(),
-            "others": [other.data() for other in result.others],
-            "audit": asdict(result.audit) if result.audit else None,
             "crosscheck": self.cross.data(encoder) if self.cross else None,
-            "profile": asdict(result.profile) if result.profile else None,
         }
 
     def reason_data(self) -> dict[str, Any] | None:
@@ -349,42 +340,8 @@ class CheckReport(CommandResult):
         return None
 
 
-def paragraph(lines: text.Lines) -> text.Lines:
-    """Puts an empty line before some lines, unless there are none."""
-    return [Text(""), *lines] if lines else []
-
-
 def _witness_heading(name: str, trace: Trace) -> str:
     return f"{name} is reached after {text.format_count(len(trace), 'step')}:"
-
-
-def cost_data(result: Result, total: float) -> dict[str, Any]:
-    """The time and the memory of a search. `total`: the seconds of the whole request."""
-    compiling = result.seconds.get("compile", 0.0)
-    exploring = result.seconds.get("explore", 0.0)
-    return {
-        "seconds": {"compile": compiling, "explore": exploring, "total": total},
-        "cpu_seconds": result.cpu_seconds,
-        "states_per_second": result.distinct_states / exploring if exploring else None,
-        "peak_memory_bytes": result.peak_memory_bytes,
-        "bytes_per_state": result.bytes_per_state,
-    }
-
-
-def blocked_data(actions: list[BlockedAction]) -> list[dict[str, Any]]:
-    return [{"who": b.who, "action": b.action, "why": b.why} for b in actions]
-
-
-def reason_data(reason: Reason) -> dict[str, Any]:
-    return {
-        **({"file": reason.file} if reason.file else {}),
-        "line": reason.line and reason.line % LINES_PER_MODULE,
-        "bindings": [list(binding) for binding in reason.bindings],
-        "parts": [
-            {"text": p.text, "value": p.truth, "values": dict(p.values), **reason_data(p)}
-            for p in reason.parts
-        ],
-    }
 
 
 def _mismatch_data(instance: Instance, mismatch: RefinementMismatch) -> dict[str, Any]:
@@ -397,13 +354,3 @@ def _mismatch_data(instance: Instance, mismatch: RefinementMismatch) -> dict[str
         "after": encoder.state(mismatch.after),
         "actions": [{"action": label, "why": why} for label, why in mismatch.actions],
     }
-
-
-def limits_data(limits: Limits) -> dict[str, Any]:
-    values = {
-        "max_states": limits.max_states,
-        "max_depth": limits.max_depth,
-        "max_memory": limits.max_memory,
-        "time_limit": limits.time_limit,
-    }
-    return {name: value for name, value in values.items() if value is not None}

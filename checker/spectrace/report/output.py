@@ -131,12 +131,15 @@ def _to_ascii_json(data: Any) -> str:
     return json.dumps(msgspec.to_builtins(data), separators=(",", ":"))
 
 
-def print_lines(lines: Any, aside: bool = False) -> None:
-    """Prints lines on stdout, or with `aside` on stderr, for when stdout carries a file."""
+def print_lines(lines: Any, aside: bool = False, wrap: bool = False) -> None:
+    """Prints lines on stdout, or with `aside` on stderr, for when stdout carries a file.
+
+    wrap: break long lines even if that is no terminal.
+    """
     from spectrace.report.text import Printer
 
     try:
-        Printer(sys.stderr if aside else None)(lines)
+        Printer(sys.stderr if aside else None, wrap)(lines)
     except OSError as error:
         raise StdoutError(error) from None
 

@@ -142,8 +142,7 @@ def _load_spec(
     every_fault = [x if isinstance(x, str) else ",".join(x) for x in (target.faults, faults) if x]
     every_size = {**(target.sizes or {}), **(sizes or {})}
     name = instance or target.instance
-    selection = {"spec": target.spec, "instance": name, "sizes": every_size, "faults": every_fault}
-    if tla := find_tla_options(selection):
+    if tla := find_tla_options(target.spec, name, every_size, faults=every_fault):
         from spectrace.testing.tla_spec import TlaSpec
 
         return TlaSpec(tla)

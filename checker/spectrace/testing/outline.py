@@ -23,7 +23,7 @@ def write_outline(spec: str | Path, instance_name: str | None, folder: Path) -> 
     """The text of a test file in `folder`. Raises what `bind` does."""
     path = os.path.relpath(spec, folder) if os.path.isfile(spec) else str(spec)
     keywords = f"spec={_quote(path)}"
-    if tla := find_tla_options({"spec": spec, "instance": instance_name}):
+    if tla := find_tla_options(spec, instance_name):
         return _write_for_tla(tla, keywords, folder)
     instance = bind(spec, instance_name)
     if instance.name in instance.model.instances:

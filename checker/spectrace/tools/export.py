@@ -266,7 +266,7 @@ def export(
     if unbounded and to != "smt2":
         raise UsageError("--unbounded is for --to smt2")
     if every_state and to not in GRAPHS:
-        raise UsageError("--every_state-state is for --to dot, svg and html")
+        raise UsageError("--every-state is for --to dot, svg and html")
     if seconds and to != "smt2":
         raise UsageError("--time-limit is for --to smt2")
     if witness and to != "itf":

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import tomllib
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 
 from spectrace.base import arguments, spec_files
@@ -30,27 +31,29 @@ def _to_name(path: str) -> str:
     return "/".join(part for part in parts if part not in ("", ".", "..", "README", *GROUPS))
 
 
-def _follow_redirect(name: str, section: str) -> tuple[str, str]:
-    """Translates the name of a page or section of an earlier release."""
+@cache
+def _read_redirects() -> dict[str, dict[str, str]]:
     file = spec_files.HERE / "docs" / "redirects.toml"
-    redirects = tomllib.loads(file.read_text(encoding="utf-8")) if file.is_file() else {}
-    moved = redirects.get(name, {})
-    if section.lower() in moved:
-        name, _, section = moved[section.lower()].partition("#")
-    elif "" in moved:
-        name = moved[""].partition("#")[0]
-    return name, section
+    return tomllib.loads(file.read_text(encoding="utf-8")) if file.is_file() else {}
 
 
 def read(page: str) -> tuple[Path, str]:
     """Returns the file and text of `PAGE` or `PAGE#SECTION`. Raises UsageError if there is none."""
     link, _, section = page.partition("#")
-    name, section = _follow_redirect(_to_name(link), section)
+    name = _to_name(link)
+    moved = _read_redirects().get(name, {})  # since an earlier release
+    fallback = None
+    if section and section.lower() in moved:
+        name, _, section = moved[section.lower()].partition("#")
+    elif "" in moved:
+        name, _, fallback = moved[""].partition("#")
     files = pages()
     if name not in files:
         hint = suggest_name(name, files) or "`spectrace docs` lists the pages"
         raise UsageError(f"there is no page called `{page}`", hint)
     text = files[name].read_text(encoding="utf-8")
+    if fallback is not None and section.lower() not in (x for _, _, x in _find_headings(text)):
+        section = fallback
     return files[name], _extract_section(text, section, page) if section else text
 
 

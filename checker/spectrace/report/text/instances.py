@@ -14,17 +14,25 @@ from spectrace.report.text.styles import BOLD
 
 def format_title(instance: Instance) -> Text:
     """`two_phase_commit · small (RM = 3)`"""
-    title = Text.assemble((instance.model.name, BOLD), f" · {instance.name}")
-    if sizes := format_sizes(instance):
-        title.append(f" ({sizes})")
-    return title
+    return make_title(instance.model.name, instance.name, format_sizes(instance, defaults=False))
 
 
-def format_sizes(instance: Instance) -> str:
-    """`RM = 3, max_ballot = 2`"""
+def make_title(spec: str, instance: str, sizes: str) -> Text:
+    return Text.assemble((spec, BOLD), f" · {instance}", f" ({sizes})" if sizes else "")
+
+
+def format_sizes(instance: Instance, defaults: bool = True) -> str:
+    """`RM = 3, max_ballot = 2`. defaults: also the parameters that have their default."""
     display = Display(instance)
-    names = (*instance.model.sorts, *instance.model.params)
-    return ", ".join(f"{name} = {display.value(instance.sizes[name])}" for name in names)
+    model = instance.model
+    params = [name for name in model.params if defaults or not _has_default(instance, name)]
+    sizes = [f"{name} = {display.value(instance.sizes[name])}" for name in (*model.sorts, *params)]
+    return ", ".join(sizes)
+
+
+def _has_default(instance: Instance, param: str) -> bool:
+    default = instance.model.params[param].default
+    return isinstance(default, Const) and default.value == instance.sizes[param]
 
 
 def format_faults(instance: Instance) -> list[str]:

@@ -8,6 +8,8 @@ from spectrace.engines.results import Verdict
 
 Lines = list[Text]
 
+COLUMNS = 80  # the width that reports are laid out for
+
 GOOD = "bold green"
 BAD = "bold red"
 DOUBT = "bold yellow"

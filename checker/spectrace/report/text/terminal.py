@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import os
+import re
 import sys
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from functools import cached_property
 from typing import TYPE_CHECKING, TextIO
 
@@ -13,6 +14,7 @@ from rich.text import Text
 from spectrace.base import cache
 from spectrace.engines.results import Progress
 from spectrace.report.forecast import forecast
+from spectrace.report.text.styles import COLUMNS
 from spectrace.report.units import format_bytes, format_count, format_large_number, format_seconds
 
 if TYPE_CHECKING:
@@ -22,14 +24,21 @@ if TYPE_CHECKING:
 TERMINAL_OVERRIDES = {"FORCE_COLOR", "TTY_COMPATIBLE"}
 WRAP_INDENT = 4  # the extra indentation of continuation lines
 MIN_COLUMNS = 24  # lines are not wrapped to fewer columns
+# Quoted source and locations, and the steps of a trace, which `spectrace scenario` reads back.
+UNBROKEN = re.compile(r" *\d* \|| *--> |\S+:\d+: | *\d+  \w")
+WORD = re.compile(r"\S+(?: = \S+)?")
 CLEAR_LINE = "\r\x1b[2K"
 
 
 class Printer:
-    """Writes lines to a stream. On a terminal they are coloured and wrapped."""
+    """Writes lines to a stream. On a terminal they are coloured and wrapped.
 
-    def __init__(self, stream: TextIO | None = None) -> None:
+    wrap: also wrap them for a pipe or a file, at 80 columns or at $COLUMNS.
+    """
+
+    def __init__(self, stream: TextIO | None = None, wrap: bool = False) -> None:
         self.stream = stream or sys.stdout
+        self.wrap = wrap
 
     @cached_property
     def console(self) -> Console:
@@ -38,25 +47,37 @@ class Printer:
         return Console(file=self.stream, highlight=False, markup=False, soft_wrap=True, emoji=False)
 
     def __call__(self, lines: Iterable[Text | str]) -> None:
+        texts = (line if isinstance(line, Text) else Text(line) for line in lines)
         may_be_terminal = self.stream.isatty() or not TERMINAL_OVERRIDES.isdisjoint(os.environ)
         if may_be_terminal and self.console.is_terminal:
-            for line in lines:
-                for part in self._wrap(line if isinstance(line, Text) else Text(line)):
-                    self.console.print(part)
+            for line in wrap_lines(texts, self.console.width):
+                self.console.print(line)
         else:
-            for line in lines:
-                self.stream.write(str(line).rstrip() + "\n")
+            columns = os.environ.get("COLUMNS", "")
+            width = int(columns) if columns.isdecimal() else COLUMNS
+            for written in wrap_lines(texts, width) if self.wrap else lines:
+                self.stream.write(str(written).rstrip() + "\n")
         self.stream.flush()
 
-    def _wrap(self, line: Text) -> list[Text]:
-        """Breaks a line that is wider than the terminal between words."""
-        width = self.console.width
-        indent = len(line.plain) - len(line.plain.lstrip())
-        if line.cell_len <= width or width < indent + MIN_COLUMNS:
-            return [line]
-        first, *others = line[indent:].wrap(self.console, width - indent - WRAP_INDENT)
-        continuation = Text(" " * (indent + WRAP_INDENT))
-        return [Text(" " * indent) + first, *(continuation + part for part in others)]
+
+def wrap_lines(lines: Iterable[Text], width: int) -> Iterator[Text]:
+    """Breaks long lines between words."""
+    for line in lines:
+        plain = line.plain
+        indent = len(plain) - len(plain.lstrip())
+        if len(plain) <= width or width < indent + MIN_COLUMNS or UNBROKEN.match(plain):
+            yield line
+            continue
+        margin = " " * (indent + WRAP_INDENT)
+        breaks = []
+        end = width  # of the present part, in the unbroken line
+        for word in WORD.finditer(plain):
+            if word.end() > end and word.start() > indent:
+                breaks.append(word.start())
+                end = word.start() + width - len(margin)
+        for number, part in enumerate(line.divide(breaks)):
+            part.rstrip()
+            yield Text(margin) + part if number else part
 
 
 class ProgressLine:

@@ -88,7 +88,9 @@ def _format_effects(
     if not only_sends and step.kind not in ("loss", "duplication"):  # else the label says it all
         for messages in display.all_sent(step.sent):
             yield Text.assemble(("sends ", DIM), messages)
-        yield from format_changes(display.changes(before, step.state))
+        changes = list(display.changes(before, step.state))
+        if changes or not step.sent:
+            yield from format_changes(changes)
     if watched:
         yield from format_watched_changes(watched.changes(before, step.state))
 
@@ -138,7 +140,7 @@ def format_frames(frames: list[Frame]) -> Lines:
             for path in dict.fromkeys([*before, *frame.values])
             if before.get(path) != frame.values.get(path)
         ]
-        lines += changes or [Text(indent + NO_CHANGE, DIM)]
+        lines += changes if changes or frame.sent else [Text(indent + NO_CHANGE, DIM)]
         before = frame.values
     return lines
 

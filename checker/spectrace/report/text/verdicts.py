@@ -10,22 +10,19 @@ from collections.abc import Iterable, Iterator
 
 from rich.text import Text
 
-from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Expect
 from spectrace.core.typed.view import ignored_variables
 from spectrace.engines.results import Result, Verdict
 from spectrace.report.display import Display
-from spectrace.report.forecast import forecast
 from spectrace.report.liveness import describe_lasso, skipped_lines, temporal_property_names
 from spectrace.report.needed_sizes import describe_needed_sizes
 from spectrace.report.text.instances import (
     format_conditions,
-    format_title,
     format_view,
     symmetric_sorts,
 )
-from spectrace.report.text.styles import BAD, COLOURS, DIM, DOUBT, Lines
+from spectrace.report.text.styles import BAD, COLOURS, COLUMNS, DOUBT, Lines
 from spectrace.report.text.swarm import describe_origin, name_counterexample
 from spectrace.report.units import format_bytes, format_count, format_large_number, format_seconds
 
@@ -45,32 +42,7 @@ STOPS = {  # by `Result.stopped_by`
 }
 
 
-@dataclass(frozen=True)
-class VerdictScope:
-    """What a verdict must mention that the result does not hold."""
-
-    deadlock: bool = True
-    """Whether deadlocks were checked."""
-    total: float = 0.0
-    """The seconds that the whole request took."""
-
-
-def format_verdict(instance: Instance, result: Result, scope: VerdictScope) -> Lines:
-    """The title, the verdict, its scope and its cost."""
-    details = [*format_scope(instance, result, scope), format_cost(result, scope.total)]
-    return [
-        format_title(instance),
-        format_headline(instance, result, scope),
-        *(Text(f"  {line}") for line in details),
-    ]
-
-
 # ── the headline ──
-
-
-def format_headline(instance: Instance, result: Result, scope: VerdictScope) -> Text:
-    """`violated: Consistent (shortest counterexample: 3 steps)`"""
-    return with_verdict(result, format_claim(instance, result, scope))
 
 
 def with_verdict(result: Result, claim: str) -> Text:
@@ -83,51 +55,60 @@ def _verdict_word(result: Result) -> str:
     return "spec fault" if result.verdict is Verdict.SPEC_FAULT else result.verdict.value
 
 
-def format_claim(instance: Instance, result: Result, scope: VerdictScope) -> str:
+def format_claim(instance: Instance, result: Result) -> str:
     """The headline without its first word."""
     match result.verdict:
         case Verdict.HOLDS:
-            return f"{format_properties(instance, scope)} — {_format_coverage(instance, result)}"
+            return _format_coverage(instance, result)
         case Verdict.VIOLATED if result.property in {s.name for s in instance.scenarios}:
             return f"{result.property} — the scenario does not have the declared outcome"
         case Verdict.VIOLATED if result.trace is None:
-            message = result.message or "no reachable state is a witness"
-            return f"{result.property} — {message}: {_format_coverage(instance, result)}"
+            return f"{result.property} — {result.message or 'no reachable state is a witness'}"
         case Verdict.VIOLATED | Verdict.DEADLOCK | Verdict.SPEC_FAULT:
-            return f"{name_failure(result)} ({_summarise_counterexample(instance, result)})"
-    return format_unknown(instance, result)
+            return f"{name_failure(result, False)} ({_summarise_counterexample(instance, result)})"
+    return describe_stop(result)
 
 
-def format_unknown(instance: Instance, result: Result) -> str:
-    """Why there is no verdict."""
-    return describe_stop(result, _format_states(instance, result))
-
-
-def describe_stop(result: Result, states: str) -> str:
-    """Why a search ended without a verdict. `states` says what it explored."""
+def describe_stop(result: Result) -> str:
+    """Why a search ended without a verdict."""
     if result.stopped_by is None:
         return f"nothing was explored: {result.message}"
-    cause = STOPS.get(result.stopped_by, result.stopped_by)
-    if result.message:
-        cause += f" ({result.message})"
-    return f"stopped by {cause}; no violation in {states} to depth {result.depth}, not exhaustive"
+    return f"stopped by {STOPS.get(result.stopped_by, result.stopped_by)}, not exhaustive"
 
 
-def format_properties(instance: Instance, scope: VerdictScope) -> str:
+def format_unknown(result: Result, states: str) -> str:
+    """Like `describe_stop`, with what the search has covered. `states`: see `format_states`."""
+    if result.stopped_by is None:
+        return describe_stop(result)
+    remark = f" ({result.message})" if result.message else ""
+    return f"{describe_stop(result)}{remark}; no violation in {states} to depth {result.depth}"
+
+
+def format_properties(instance: Instance, deadlock: bool, by_name: bool = True) -> str:
     """Everything that was checked: `Safe, 2 lemmas; Done reachable; no deadlock`."""
     names = [p.name for p in instance.properties if p.kind not in ("reachable", "lemma")]
-    if lemmas := sum(p.kind == "lemma" for p in instance.properties):
-        names.append(format_count(lemmas, "lemma"))
     names += [refinement.name for refinement in instance.refinements]
     names += temporal_property_names(instance)
-    parts = [", ".join(names)] if names else []
+    asserted = [join_properties(names, by_name)] if names else []
+    if lemmas := sum(p.kind == "lemma" for p in instance.properties):
+        asserted.append(format_count(lemmas, "lemma"))
+    parts = [", ".join(asserted)] if asserted else []
     if reachable := [p.name for p in instance.properties if p.kind == "reachable"]:
-        parts.append(f"{', '.join(reachable)} reachable")
-    for scenario in instance.scenarios:
-        parts.append(f"{scenario.name} {'possible' if scenario.possible else 'impossible'}")
-    if scope.deadlock:
+        goals = ", ".join(reachable) if by_name else format_count(len(reachable), "goal")
+        parts.append(f"{goals} reachable")
+    if by_name:
+        for scenario in instance.scenarios:
+            parts.append(f"{scenario.name} {'possible' if scenario.possible else 'impossible'}")
+    elif instance.scenarios:
+        parts.append(format_count(len(instance.scenarios), "scenario"))
+    if deadlock:
         parts.append("no deadlock")
-    return "; ".join(parts) or "no property to check"
+    return "; ".join(parts) or "no property"
+
+
+def join_properties(names: list[str], by_name: bool) -> str:
+    """`Safe, Live`, or `2 properties`."""
+    return ", ".join(names) if by_name or len(names) < 2 else f"{len(names):,} properties"
 
 
 def claim_failure(result: Result) -> str:
@@ -136,12 +117,12 @@ def claim_failure(result: Result) -> str:
     return f"{name} is violated" if result.verdict is Verdict.VIOLATED else name
 
 
-def name_failure(result: Result) -> str:
-    """The violated property, the deadlock, or the evaluation error with its location."""
+def name_failure(result: Result, located: bool = True) -> str:
+    """The violated property, the deadlock, or the evaluation error, `located` with its place."""
     if result.verdict is Verdict.DEADLOCK:
         return DEADLOCK
     if result.verdict is Verdict.SPEC_FAULT:
-        return f"{result.message} at {result.place}" if result.place else result.message
+        return f"{result.message} at {result.place}" if result.place and located else result.message
     return result.property or result.message
 
 
@@ -155,7 +136,7 @@ def _summarise_counterexample(instance: Instance, result: Result) -> str:
     return name_counterexample(result, len(trace))
 
 
-def _format_states(instance: Instance, result: Result, noun: str = "state") -> str:
+def format_states(instance: Instance, result: Result, noun: str = "state") -> str:
     """`80 states up to symmetry of RM`"""
     equivalences = []
     if result.symmetry:
@@ -171,13 +152,12 @@ def _format_states(instance: Instance, result: Result, noun: str = "state") -> s
 def _format_coverage(instance: Instance, result: Result) -> str:
     """The states that a finished search covered."""
     if result.cut or result.excluded:
-        states = _format_states(instance, result)
-        return f"in {states} within the bound, which cut {_format_cut(result)}"
+        return f"in {format_states(instance, result)} within the bound"
     if result.viewed:
-        return f"in {_format_states(instance, result)}, not exhaustive"
+        return f"in {format_states(instance, result)}, not exhaustive"
     if result.distinct_states == 1:
         return "the one reachable state, exhaustive"
-    return f"all {_format_states(instance, result, 'reachable state')}, exhaustive"
+    return f"all {format_states(instance, result, 'reachable state')}, exhaustive"
 
 
 def _format_cut(result: Result) -> str:
@@ -193,41 +173,31 @@ def _format_cut(result: Result) -> str:
 # ── the lines below the headline ──
 
 
-def format_scope(instance: Instance, result: Result, scope: VerdictScope) -> Iterator[str]:
-    """Yields the conditions and limits of a verdict, and last the size of the search."""
-    is_unknown = result.verdict is Verdict.UNKNOWN
-    was_cut = result.cut or result.excluded
-    yield from format_origin(result)
-    if result.trace is None and (conditions := format_conditions(instance)):
+def list_conditions(instance: Instance, result: Result) -> Iterator[str]:
+    """The faults, bound and view under which a verdict was reached, and what they left out."""
+    if result.verdict is Verdict.VIOLATED and result.trace is None:
+        yield f"explored: {_format_coverage(instance, result)}"
+    if conditions := format_conditions(instance):
         yield conditions
+    if result.cut or result.excluded:
+        yield f"the bound cut {_format_cut(result)}"
+        if result.verdict is Verdict.HOLDS:
+            yield "no state beyond the bound was checked (TLC checks one step further)"
     if result.viewed:
         yield from _format_view_caveats(instance, result)
-    if was_cut and result.verdict is Verdict.HOLDS:
-        yield "no state beyond the bound was checked (TLC checks invariants one step beyond it)"
+    for obstacle in result.obstacles:
+        yield f"not reduced further: {obstacle}"
+    if result.verdict is Verdict.UNKNOWN and (unreached := unreached_properties(instance, result)):
+        yield f"not reached so far: {', '.join(unreached)}"
+
+
+def describe_capacities(instance: Instance, result: Result) -> Iterator[str]:
+    """How large the collections and numbers have grown whose sizes the spec leaves out."""
     if sizes := describe_needed_sizes(instance, result.needed):
-        heading = "sizes so far" if is_unknown else "sizes that were needed"
+        heading = "sizes so far" if result.verdict is Verdict.UNKNOWN else "sizes that were needed"
         if result.distinct_states > SAMPLED_FROM:
             heading += " in a sample of the states"
         yield f"{heading}: {', '.join(sizes)}"
-    for obstacle in result.obstacles:
-        yield f"not reduced further: {obstacle}"
-    if result.advice:
-        yield result.advice
-    if not scope.deadlock and result.verdict is not Verdict.DEADLOCK:
-        yield "deadlocks were not checked (--no-deadlock)"
-    if is_unknown:
-        estimate = forecast(result.levels, result.bytes_per_state)
-        if estimate and result.stopped_by not in (None, "view"):
-            yield str(estimate)
-        if unreached := unreached_properties(instance, result):
-            yield f"not reached so far: {', '.join(unreached)}"
-    if was_cut and result.verdict is not Verdict.HOLDS:
-        yield f"the instance's bound cut {_format_cut(result)}"
-
-    counts = f"{format_count(result.transitions, 'transition')}, depth {result.depth}"
-    if result.trace is not None:  # otherwise the headline has the number of states
-        counts = f"{format_count(result.distinct_states, 'distinct state')} so far, {counts}"
-    yield counts
 
 
 def format_origin(result: Result) -> Iterator[str]:
@@ -284,24 +254,26 @@ def format_witnesses(result: Result) -> Lines:
     ]
 
 
-def format_expectation(expect: Expect | None, mismatches: list[str], result: Result) -> Lines:
+def describe_expectation(
+    expect: Expect | None, mismatches: list[str], result: Result
+) -> Iterator[str]:
     """Whether the result agrees with the instance's `expect`."""
-    if expect is None:
-        return []
-    if mismatches:
-        return [Text.assemble(("  not as the spec expects: ", DOUBT), text) for text in mismatches]
-    text = "  as the spec expects"
+    for mismatch in mismatches:
+        yield f"not as the spec expects: {mismatch}"
+    if expect is None or mismatches:
+        return
+    text = "as the spec expects"
     unchecked = [name for name in ("states", "transitions") if name in expect.counts]
     if unchecked and result.symmetry and result.exhaustive and not result.reduced:
         text += f"; --no-symmetry counts its {' and '.join(unchecked)}, too"
-    return [Text(text, DIM)]
+    yield text
 
 
 def format_warnings(warnings: Iterable[str]) -> Lines:
     return [Text.assemble(("warning: ", DOUBT), warning) for warning in warnings]
 
 
-def format_disabled_actions(instance: Instance, result: Result) -> Lines:
+def describe_disabled_actions(instance: Instance, result: Result, verbose: bool) -> Iterator[str]:
     """`not in this instance: Heartbeat (resend = false)`"""
     display = Display(instance)
     by_settings: dict[str, list[str]] = {}
@@ -309,17 +281,23 @@ def format_disabled_actions(instance: Instance, result: Result) -> Lines:
         settings = ", ".join(f"{name} = {display.value(instance.sizes[name])}" for name in params)
         by_settings.setdefault(settings, []).append(action)
     groups = [f"{', '.join(actions)} ({settings})" for settings, actions in by_settings.items()]
-    return [Text(f"  not in this instance: {'; '.join(groups)}", DIM)] if groups else []
+    if not groups:
+        return
+    line = f"not in this instance: {'; '.join(groups)}"
+    if verbose or len(line) + 2 <= COLUMNS:
+        yield line
+    else:
+        yield f"not in this instance: {format_count(len(result.switched_off), 'action')} (see -v)"
 
 
 # ── random walks ──
 
 
-def format_walk_failure(result: Result, summary: str) -> Lines:
-    """The failure that a random walk found. `summary` gives the number and length of the walks."""
+def format_walk_failure(result: Result) -> Text:
+    """The headline for a failure that a random walk found."""
     steps = format_count(len(result.trace or ()), "step")
-    claim = f" {name_failure(result)} (counterexample from a random walk: {steps})"
-    return [Text.assemble((f"{_verdict_word(result)}:", BAD), claim), Text(f"  {summary}")]
+    failure = name_failure(result, False)
+    return with_verdict(result, f"{failure} (counterexample from a random walk: {steps})")
 
 
 def describe_walks(instance: Instance, result: Result) -> list[str]:
@@ -334,13 +312,3 @@ def describe_walks(instance: Instance, result: Result) -> list[str]:
     if unreached := unreached_properties(instance, result):
         details.append(f"not reached: {', '.join(unreached)}")
     return [*details, *skipped_lines(instance)]
-
-
-def format_walks(summary: str, result: Result, details: list[str]) -> Lines:
-    """The headline of random walks that found no failure, above some details."""
-    if result.stopped_by:
-        cause = STOPS.get(result.stopped_by, result.stopped_by)
-        details = [f"stopped by {cause} before all walks were done", *details]
-    claim = f" on {summary}; other behaviours were not checked"
-    headline = Text.assemble(("nothing wrong seen", DOUBT), claim)
-    return [headline, *(Text(f"  {line}") for line in details)]

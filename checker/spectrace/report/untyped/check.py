@@ -5,13 +5,12 @@ from __future__ import annotations
 import time
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
-from dataclasses import asdict, dataclass, field
+from dataclasses import dataclass, field
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from rich.text import Text
 
-from spectrace.base.command_result import CommandResult, to_lines
 from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.base.exits import VERDICTS, Exit
 from spectrace.core.semantics.meter import Meter, WorkLimitExceeded
@@ -22,21 +21,17 @@ from spectrace.core.untyped.terms import Term
 from spectrace.core.untyped.values import LazySet, Value
 from spectrace.engines.results import Limits, Result, Trace, Verdict
 from spectrace.engines.untyped_replay import Failure
-from spectrace.report import check as shared
 from spectrace.report import text
-from spectrace.report.audit import format_audit
 from spectrace.report.diagrams.text import truncate
 from spectrace.report.explain import Reason
-from spectrace.report.forecast import forecast
 from spectrace.report.liveness import describe_lasso
+from spectrace.report.search import SearchReport, blocked_data, reason_data
 from spectrace.report.stuck import BlockedAction
-from spectrace.report.text.swarm import name_counterexample, origin_data
+from spectrace.report.text.swarm import name_counterexample
 from spectrace.report.text.verdicts import (
     describe_stop,
-    format_cost,
-    format_origin,
+    join_properties,
     name_failure,
-    with_verdict,
 )
 from spectrace.report.untyped.display import UntypedDisplay
 from spectrace.report.untyped.errors import format_place, locate_error
@@ -59,8 +54,8 @@ EXITS = {  # as TLC's, by the kind of failure
 
 
 @dataclass
-class UntypedReport(CommandResult):
-    """What `spectrace check` prints for a TLA+ model, as text, as JSON and as a diagram."""
+class UntypedReport(SearchReport):
+    """The report for a module with its configuration."""
 
     model: Model
     evaluator: Evaluator
@@ -126,79 +121,79 @@ class UntypedReport(CommandResult):
             return explainer.explain(failure.formula, Scope(states[-2], states[-1]))
         return explainer.explain(failure.formula, Scope(states[-1] if states else None))
 
+    # ── the model ──
+
+    @property
+    def names(self) -> tuple[str, str]:
+        return self.model.name, self.display.config_name
+
+    @property
+    def checks_deadlock(self) -> bool:
+        return self.model.check_deadlock
+
+    @property
+    def has_liveness(self) -> bool:
+        return bool(self.model.temporal_properties)
+
+    @property
+    def bound(self) -> str | None:
+        return _join_names(*self.model.bounds) or None
+
+    @property
+    def view(self) -> str | None:
+        return self.model.view.name if self.model.view else None
+
+    def locate(self) -> tuple[str, int | None]:
+        failure = self.failure
+        locations = locate_error(failure.error) if failure and failure.error else []
+        if failure and failure.formula:
+            locations.append(failure.formula.location)
+        if not locations:
+            return self.model.sources[0].name, None
+        return locations[0].source.name, locations[0].span.line
+
     # ── text ──
 
-    def lines(self) -> list[str]:
-        lines = [self.title(), self.headline()]
-        details = [*self.scope(), format_cost(self.result, self.total)]
-        if self.result.audit:
-            details.append(format_audit(self.result.audit, bool(self.model.temporal_properties)))
-        lines += [Text(f"  {line}") for line in details]
-        lines += text.format_warnings(self.result.warnings)
-        others = [other.reporter(other) for other in self.result.others if other.reporter]
-        reports = [report for report in others if isinstance(report, UntypedReport)]
-        lines += [Text("  also ") + report.headline() for report in reports]
-        lines += shared.paragraph(self.behaviour()) + self.why()
-        for report in reports:
-            lines += shared.paragraph([report.headline()])
-            lines += shared.paragraph(report.behaviour()) + report.why()
-        return to_lines(lines)
-
-    def title(self) -> Text:
-        """`TwoPhase · TwoPhaseSmall (RM = {r1, r2})`"""
-        title = Text.assemble((self.model.name, text.BOLD), f" · {self.display.config_name}")
-        if sizes := self.format_sizes():
-            title.append(f" ({sizes})")
-        return title
-
-    def format_sizes(self) -> str:
+    def format_sizes(self, defaults: bool = True) -> str:
         """`N = 3, RM = {r1, r2}`, without the model values that stand for themselves."""
         pairs = [(name, self.display.value(value)) for name, value in self.constants.items()]
         listed = ", ".join(f"{name} = {value}" for name, value in pairs if value != name)
         return truncate(listed, MAX_TITLE_CONSTANTS)
 
-    def headline(self) -> Text:
+    def format_claim(self) -> str:
         result = self.result
         if result.verdict is Verdict.UNKNOWN:
-            claim = describe_stop(result, self._format_states("state"))
-        elif result.verdict is Verdict.HOLDS:
-            claim = f"{self._format_properties()} — {self._format_coverage()}"
-        else:
-            claim = f"{name_failure(result)} ({self._summarise_failure()})"
-        return with_verdict(result, claim)
+            return describe_stop(result)
+        if self.has_failed:
+            return f"{name_failure(result, False)} ({self._summarise_failure()})"
+        if self.model.init is None:
+            return "the assumptions; the configuration names no behaviour"
+        if result.cut or result.excluded:
+            return f"in {self.format_states()} within the constraint {self.bound}"
+        if result.viewed:
+            return f"in {self.format_states()}, not exhaustive"
+        return f"all {self.format_states('reachable state')}, exhaustive"
 
-    def _format_properties(self) -> str:
+    def format_checked(self, by_name: bool) -> str:
         model = self.model
         if model.init is None:
             return text.format_count(len(model.assumptions), "assumption")
-        names = _join_names(
+        formulas = (
             *model.invariants,
             *model.initial_properties,
             *model.action_properties,
             *model.temporal_properties,
             *model.postconditions,
         )
-        parts = [names, "no deadlock" if model.check_deadlock else ""]
-        return "; ".join(filter(None, parts)) or "no property to check"
+        names = list(dict.fromkeys(formula.name for formula in formulas))
+        parts = [join_properties(names, by_name), "no deadlock" if model.check_deadlock else ""]
+        return "; ".join(filter(None, parts)) or "no property"
 
-    def _format_states(self, noun: str) -> str:
+    def format_states(self, noun: str = "state") -> str:
         states = text.format_count(self.result.distinct_states, noun)
         merging = {"the symmetry": self.model.symmetry, "the view": self.model.view}
         names = [f"{kind} {formula.name}" for kind, formula in merging.items() if formula]
         return f"{states} up to {' and '.join(names)}" if names else states
-
-    def _format_coverage(self) -> str:
-        if self.model.init is None:
-            return "the configuration names no behaviour"
-        if self.result.cut or self.result.excluded:
-            return f"in {self._format_states('state')} within the constraint {self.bound}"
-        if self.result.viewed:
-            return f"in {self._format_states('state')}, not exhaustive"
-        return f"all {self._format_states('reachable state')}, exhaustive"
-
-    @property
-    def bound(self) -> str:
-        return _join_names(*self.model.bounds)
 
     def _summarise_failure(self) -> str:
         trace = self.result.trace
@@ -214,20 +209,19 @@ class UntypedReport(CommandResult):
             return "in an initial state"
         return name_counterexample(self.result, len(trace))
 
-    def scope(self) -> Iterator[str]:
-        """The conditions of the verdict, and last the size of the search."""
+    def list_conditions(self, verbose: bool) -> Iterator[str]:
+        result = self.result
+        is_named = result.verdict is Verdict.HOLDS and (result.cut or result.excluded)
+        if self.bound and not is_named:
+            yield f"within the constraint {self.bound}"
+        if self.view and self.has_failed:
+            yield f"with the view {self.view}"
+        yield from self.caveats
+
+    def list_counts(self) -> list[str]:
         result = self.result
         if self.model.init is None:
-            return
-        yield from format_origin(result)
-        yield from self.caveats
-        if result.advice:
-            yield result.advice
-        if not self.model.check_deadlock:
-            yield "deadlocks were not checked"
-        estimate = forecast(result.levels, result.bytes_per_state)
-        if estimate and result.verdict is Verdict.UNKNOWN and result.stopped_by:
-            yield str(estimate)
+            return []
         counts = [
             f"{text.format_count(result.generated_states or 0, 'state')} generated",
             text.format_count(result.distinct_states, "distinct state"),
@@ -237,17 +231,21 @@ class UntypedReport(CommandResult):
             counts[1] += " so far"
         if result.cut:
             counts.append(f"{text.format_count(result.cut, 'transition')} cut")
-        yield ", ".join(counts)
+        return counts
 
     def behaviour(self) -> text.Lines:
-        """The counterexample, if there is one."""
         return self.shown.lines() if self.shown else []
 
-    def why(self) -> text.Lines:
-        """The explanation after an empty line, or nothing if there is none."""
-        return shared.paragraph(self._format_explanation())
+    def list_steps(self) -> list[tuple[str, int | None]]:
+        if self.shown is None:
+            return []
+        file, _ = self.locate()
+        here = [action for action in self.model.actions if action.location.source.name == file]
+        lines: dict[object, int] = {action.term: action.location.span.line for action in here}
+        steps = zip(self.shown.labels, self.shown.behaviour.steps, strict=True)
+        return [(label, lines.get(step.term)) for label, step in steps]
 
-    def _format_explanation(self) -> text.Lines:
+    def format_explanation(self) -> text.Lines:
         failure = self.failure
         if failure and failure.error:
             return self._format_error(failure.error)
@@ -297,7 +295,6 @@ class UntypedReport(CommandResult):
     # ── for random walks ──
 
     def describe_walks(self) -> list[str]:
-        """What random walks without a failure have covered."""
         details = []
         if self.bound:
             details.append(f"within the constraint {self.bound}")
@@ -308,16 +305,10 @@ class UntypedReport(CommandResult):
         return details
 
     def itf(self, trace: Trace, description: str) -> dict[str, Any]:
-        """A trace that the library returned for this model, as an ITF object."""
         assert isinstance(trace.drawer, ShownBehaviour)
         return trace.drawer.itf(description)
 
     # ── diagram ──
-
-    def draw(self, form: str = "html") -> str:
-        from spectrace.report.diagrams.formats import render_diagram
-
-        return render_diagram(self.picture(), form)
 
     def pictured(self) -> bool:
         return self.shown is not None
@@ -325,75 +316,38 @@ class UntypedReport(CommandResult):
     def picture(self) -> Diagram:
         from spectrace.report.diagrams.diagram import Diagram
 
-        heading: dict[str, Any] = {
-            "title": f"{self.model.name} · {self.display.config_name}",
-            "claim": self.headline().plain,
-            "facts": [fact for fact in (self.format_sizes(), *self.scope()) if fact],
-            "wrong": self.failure is not None,
-            "why": [line.plain for line in self._format_explanation()],
-        }
+        heading = self.make_captions()
+        heading["wrong"] = self.failure is not None
+        heading["why"] = [line.plain for line in self.format_explanation()]
         return self.shown.diagram(**heading) if self.shown else Diagram(**heading)
 
     # ── JSON ──
 
-    def data(self) -> dict[str, Any]:
+    def model_data(self) -> dict[str, Any]:
         """The keys are those for any other spec, and `config`, `generated_states` and `printed`."""
-        model = self.model
         result = self.result
         order = self.evaluator.order
         error = self.failure and self.failure.error
         return {
-            "spec": model.name,
-            "file": model.sources[0].name,
-            "instance": self.display.config_name,
+            "file": self.model.sources[0].name,
             "config": self.display.config_file,
             "sizes": {name: to_json(value, order) for name, value in self.constants.items()},
-            "verdict": result.verdict.value,
-            "property": result.property,
-            "message": result.message,
-            "place": result.place,
-            "distinct_states": result.distinct_states,
             "generated_states": result.generated_states,
-            "transitions": result.transitions,
-            "depth": result.depth,
-            "exhaustive": result.exhaustive,
-            "cut": result.cut,
-            "excluded": result.excluded,
             "beyond_bound": "one step checked" if result.cut or result.excluded else None,
-            "bound": self.bound or None,
-            "view": model.view.name if model.view else None,
             "needed": {},
             "faults": [],
-            "symmetry": result.symmetry,
             "symmetric_sorts": [],
-            "reduced": False,
-            "obstacles": [],
-            "advice": result.advice,
             "hint": error.hint if error else None,
-            "deadlock_checked": model.check_deadlock,
-            "stopped_by": None if result.stopped_by == "event" else result.stopped_by,
-            "limits": shared.limits_data(self.limits),
-            "engine": result.engine,
-            "threads": self.threads,
-            **shared.cost_data(result, self.total),
-            "fired": result.fired,
             "warnings": [*result.warnings, *self.caveats],
             "printed": result.printed,
-            "switched_off": {},
-            "witnesses": {},
             "expected": None,
             "as_expected": None,
             "problems": [],
             "trace": self.shown.data() if self.shown else None,
-            **origin_data(result),
-            "loop": result.trace.loop if result.trace is not None else None,
             "fairness": list(self.fairness),
             "witness": None,
             "reason": self._reason_data(),
-            "others": [other.data() for other in result.others],
-            "audit": asdict(result.audit) if result.audit else None,
             "crosscheck": None,
-            "profile": None,
         }
 
     def _reason_data(self) -> dict[str, Any] | None:
@@ -402,8 +356,8 @@ class UntypedReport(CommandResult):
             line = locations[0].span.line if locations else None
             return {"where": self._name_origin(error), "line": line, "values": {}}
         if isinstance(self._reason, Reason):
-            return {"property": self._reason.text, **shared.reason_data(self._reason)}
-        return {"blocked": shared.blocked_data(self._reason)} if self._reason else None
+            return {"property": self._reason.text, **reason_data(self._reason)}
+        return {"blocked": blocked_data(self._reason)} if self._reason else None
 
 
 def _join_names(*formulas: Formula) -> str:

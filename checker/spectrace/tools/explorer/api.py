@@ -57,7 +57,9 @@ def explorer(
 
     Raises what `bind` does, and UsageError.
     """
-    tla = find_tla_options(locals())
+    tla = find_tla_options(
+        spec, instance, sizes, config=config, library=library, faults=faults, binding=binding
+    )
     if step is not None and (start is None or step < 0):
         raise UsageError(f"step={step!r}: it must be the number of a step or line of `start`")
     if tla:
