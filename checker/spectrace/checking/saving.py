@@ -6,7 +6,7 @@ Each records the spec and the settings, so that a different search cannot resume
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from importlib import import_module
 from pathlib import Path
@@ -130,14 +130,19 @@ def _describe(instance: Instance, options: SearchOptions) -> dict[str, Any]:
 
     encoder = JsonEncoder(instance)
     sizes = {name: encoder.value(value) for name, value in instance.sizes.items()}
-    return {
-        "spec": instance.model.name,
-        "instance": instance.name,
-        **sizes,
-        "faults": ", ".join(report.format_faults(instance)) or "none",
-        "symmetry": options.symmetry,
-        "deadlocks": options.deadlock,
-    }
+    names = {"spec": instance.model.name, "instance": instance.name}
+    faults = ", ".join(report.format_faults(instance)) or "none"
+    flags = {"faults": faults, "symmetry": options.symmetry, "deadlocks": options.deadlock}
+    return join_settings(names, sizes, flags)
 
 
-__all__ = ["find_saved_model", "prepare_folders"]
+def join_settings(
+    names: dict[str, str], sizes: Mapping[str, Any], flags: dict[str, Any]
+) -> dict[str, Any]:
+    """The stored settings. An entry that another of its name replaces is also stored as a flag."""
+    lost = {f"--{name}": value for name, value in names.items() if name in sizes}
+    lost |= {f"-D {name}": value for name, value in sizes.items() if name in flags}
+    return {**names, **sizes, **flags, **lost}
+
+
+__all__ = ["find_saved_model", "join_settings", "prepare_folders"]

@@ -14,7 +14,7 @@ from spectrace.base.deadline import enforce_limits, memory_limit
 from spectrace.base.errors import UsageError
 from spectrace.checking.background_walks import BackgroundWalks
 from spectrace.checking.options import SearchOptions
-from spectrace.checking.saving import open_folders
+from spectrace.checking.saving import join_settings, open_folders
 from spectrace.checking.tla.conclusion import Conclusion
 from spectrace.checking.tla.discoveries import confirm_walk, describe_for_walks
 from spectrace.checking.tla.liveness import check_liveness
@@ -128,12 +128,8 @@ class ModelSearch:
 
     def _describe(self) -> dict[str, object]:
         """The settings that must be the same to resume a search."""
-        return {
-            "spec": self.model.name,
-            **self.opened.options.constants,
-            "symmetry": self.options.symmetry,
-            "deadlocks": self.options.deadlock,
-        }
+        flags = {"symmetry": self.options.symmetry, "deadlocks": self.options.deadlock}
+        return join_settings({"spec": self.model.name}, self.opened.options.constants, flags)
 
     # ── the reference search ──
 

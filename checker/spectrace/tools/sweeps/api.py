@@ -134,9 +134,8 @@ def count_cores() -> int:
 
 def describe_run(run: SweepRun) -> str:
     """The title of a run in the progress bar."""
-    sizes = [
-        f"{name} = {format_value(value)}" for name, value in {**run.sizes, **run.settings}.items()
-    ]
+    given = (*run.sizes.items(), *run.settings.items())
+    sizes = [f"{name} = {format_value(value)}" for name, value in given]
     return ", ".join([" ".join(filter(None, (run.command, run.spec, run.instance))), *sizes])
 
 

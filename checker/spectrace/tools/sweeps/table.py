@@ -125,6 +125,8 @@ def axes_of(rows: Sequence[Row]) -> list[str]:
     """
     present = dict.fromkeys(name for row in rows for name in row)
     others = {*TRAILING_COLUMNS, *LEADING_COLUMNS, *REPEATED} - {"instance"}
+    if any("seed" in row and "seed" not in kind_of(row["command"]).keys for row in rows):
+        others.remove("seed")  # a parameter of the spec
     return [name for name in present if name not in others and not _is_figure(name, rows)]
 
 

@@ -155,7 +155,8 @@ class SearchFolder:
         for name in dict.fromkeys([*settings, *self.settings]):
             old = settings.get(name)
             new = self.settings.get(name)
-            if old != new:
+            # Earlier releases stored no entries that are written like flags.
+            if old != new and (name in settings or not name.startswith("-")):
                 raise CheckpointError(
                     f"{self.path} was saved with {_format_setting(name, old)}, "
                     f"and this search has {_format_setting(name, new)}"
