@@ -37,6 +37,7 @@ INSTANCES = [
     (name, i) for name, text in TEXTS.items() for i in load_model(Source(name, text)).instances
 ]
 BASES = {s.Node, s.Decl, s.Item, s.TypeExpr, s.Stmt, s.Expr}
+NOT_PARSED = {s.Argument, s.ArgumentDecl}  # `import` makes them
 # Scenarios have no counterpart in TLA+.
 NOT_EXPORTED = {s.ScenarioDecl, s.Event, s.Who, s.Listing}
 # operators that only the lowering generates
@@ -61,7 +62,7 @@ def walk(node: Any) -> Iterator[Any]:
 def test_every_node_of_the_syntax_is_used() -> None:
     node_types = {c for c in vars(s).values() if isinstance(c, type) and issubclass(c, s.Node)}
     used = {type(x) for text in TEXTS.values() for x in walk(parse(Source("features", text)))}
-    assert node_types - used == BASES | NOT_EXPORTED
+    assert node_types - used == BASES | NOT_PARSED | NOT_EXPORTED
 
 
 def test_omitted_scenarios_are_mentioned() -> None:

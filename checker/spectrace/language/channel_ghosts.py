@@ -15,7 +15,7 @@ from spectrace.base.fast_dataclass import replace
 from spectrace.base.source import Span
 from spectrace.core.typed.model import CHANNEL_HEAD, CHANNEL_LOG
 from spectrace.language import syntax as s
-from spectrace.language.imports import Copy, nodes
+from spectrace.language.trees import Copy, nodes
 
 ANY_MESSAGE = "AnyMessage"  # the union of the records of all messages
 # No text can have these names, so they capture none.

@@ -12,6 +12,7 @@ from typing import Any
 from spectrace.core.typed import ir
 from spectrace.language import syntax as s
 from spectrace.language.rules import (
+    arguments,
     calls,
     comprehensions,
     indexing,
@@ -27,6 +28,7 @@ from spectrace.language.rules.operators import COMPARE, resolve_overload
 
 RULES: dict[type[s.Expr], Callable[[TypeChecker, Any], ir.Expr]] = {
     s.Name: lookup.check_name,
+    s.Argument: arguments.check_argument,
     s.Number: literals.check_number,
     s.Literal: literals.check_literal,
     s.Unary: operators.check_unary,

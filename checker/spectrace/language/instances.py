@@ -10,11 +10,11 @@ from spectrace.core.typed import model as m
 from spectrace.core.typed.subtyping import same_declaration
 from spectrace.core.typed.types import BOOL, INT, Bool, Enum, Int, Type, Unknown
 from spectrace.language import syntax as s
-from spectrace.language.imports import nodes
 from spectrace.language.infer import Infer
 from spectrace.language.names import Names, nearest
 from spectrace.language.resolve import NETWORKS
 from spectrace.language.scope import FALSE, Scope
+from spectrace.language.trees import nodes
 from spectrace.language.typenames import TypeReader
 from spectrace.language.wording import describe
 

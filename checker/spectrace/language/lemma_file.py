@@ -15,8 +15,9 @@ from spectrace.base.source import Span
 from spectrace.core.typed.model import CHANNEL_HEAD, CHANNEL_LOG
 from spectrace.language import syntax as s
 from spectrace.language.channel_ghosts import ANY_MESSAGE, add_channel_ghosts, find_obstacle
-from spectrace.language.imports import Copy, Imports, declared_names, nodes
+from spectrace.language.imports import Imports
 from spectrace.language.names import Report
+from spectrace.language.trees import Copy, declared_names, nodes
 
 AFTER_STEP = "after_step"  # the block that runs after every action and handler beside it
 CODE = "E706"

@@ -22,6 +22,7 @@ from spectrace.language.imports import Imports, Read, read_file
 from spectrace.language.infer import Infer
 from spectrace.language.initial import check_cycles, desugar_identity_params, initial_value
 from spectrace.language.instances import Instances, value_of
+from spectrace.language.module_arguments import check_declared, for_each_identity
 from spectrace.language.names import Names, Procedure, Process, Report, Variable
 from spectrace.language.network import Network
 from spectrace.language.parse import Parsed, not_too_deep, read_once
@@ -52,6 +53,7 @@ class Reading:
     types: TypeReader
     model: m.Model
     errors: list[Diagnostic]
+    shared: list[tuple[s.ImportDecl, list[str]]]  # see `Imports.shared`
 
     @property
     def warnings(self) -> list[Diagnostic]:
@@ -104,7 +106,8 @@ def read_text(
             Diagnostic("E307", what, span, read.source)
             for span in dict.fromkeys(report.placeholders)
         ]
-    return Reading(read.tree, read.source, loader.names, loader.types, model, errors)
+    shared = loader.imports.shared
+    return Reading(read.tree, read.source, loader.names, loader.types, model, errors, shared)
 
 
 class Loader:
@@ -153,7 +156,7 @@ class Loader:
         self._flows()
         self._check_addresses()
         properties, terminal = self._properties()
-        assumes = tuple(self._assume(d) for d in each(self.tree, s.AssumeDecl))
+        assumes = tuple(self._assumes())
         sorts = tuple(
             n
             for n, t in names.types.items()
@@ -299,7 +302,7 @@ class Loader:
                 self.names.use(other.name, other.span)
                 if other.name not in self.names.quorums:
                     self.report.unknown("E214", "quorum", other, self.names.quorums, "a quorum")
-                elif self.names.quorums[other.name].sort.name != d.sort.name:
+                elif self.names.types.get(self.names.quorums[other.name].sort.name, sort) != sort:
                     self.report.error(
                         "E214",
                         f"`{other.name}` is a quorum of another sort",
@@ -311,7 +314,7 @@ class Loader:
 
     def _quorum(self, d: s.QuorumDecl, sort: Sort) -> tuple[m.Quorum, m.Def]:
         """The declaration of a family of quorums, and a definition of the set of all of them."""
-        infer = self.infer("constant", what="a quorum")
+        infer = self.infer("constant", self._owner(d), "a quorum")
         members = Set(sort)
         binder = d.binder or s.Ident(d.name.span, "q")
         if (d.binder is None) != (d.predicate is None):
@@ -327,6 +330,9 @@ class Loader:
             local = ir.Local(members, self.names.fresh("q"))
         if d.predicate:
             where = infer.boolean(d.predicate, "the predicate of a quorum")
+            if infer.scope.footprint.uses_self:
+                text = "a quorum is the same for all processes, but this one depends on `self`"
+                self.report.error("E311", text, d.predicate.span, "parameters, sizes, and numbers")
         else:
             doubled = ir.Apply(INT, "mul", (ir.Const(INT, 2), ir.Apply(INT, "len", (local,))))
             where = ir.Apply(BOOL, "gt", (doubled, ir.Size(INT, sort.name)))
@@ -343,12 +349,25 @@ class Loader:
         )
         return quorum, m.Def(d.name.name, (), body, span=d.span)
 
-    def _assume(self, d: s.AssumeDecl) -> m.Assume:
-        return m.Assume(
-            self.infer("constant", what="an assumption").boolean(d.expr, "an assumption"),
-            self.source.snippet(d.expr.span),
-            span=d.span,
-        )
+    def _assumes(self) -> Iterator[m.Assume]:
+        """The assumptions, with those that modules make by declaring their parameters."""
+        for d in self.tree.decls:
+            if isinstance(d, s.AssumeDecl):
+                infer = self.infer("constant", self._owner(d), "an assumption")
+                conditions = [infer.boolean(d.expr, "an assumption")]
+                text = self.source.snippet(d.expr.span)
+            elif isinstance(d, s.ArgumentDecl):
+                infer = self.infer("property", self._owner(d))
+                conditions = check_declared(infer, d)
+                text = self.source.snippet(d.span)
+            else:
+                continue
+            for condition in conditions:
+                yield m.Assume(for_each_identity(infer, condition), text, span=d.span)
+
+    def _owner(self, d: s.Decl) -> Process | None:
+        """The process that has imported a declaration."""
+        return self.names.processes.get(self.imports.owners.get(d.span, ""))
 
     def _properties(self) -> tuple[list[m.Property], ir.Expr | None]:
         properties = []
@@ -650,6 +669,7 @@ def parse_steps(
         )
         reader.given = given
         reader.networks = {model.network.kind}
+        tree = loader.imports.qualify(tree)
         events = tuple(
             reader.event(e) for d in tree.decls if isinstance(d, s.ScenarioDecl) for e in d.events
         )

@@ -44,6 +44,7 @@ class Report:
         # the locations of placeholder expressions (`TypeChecker.placeholder`)
         self.placeholders: list[Span] = []
         self.warnings: list[Diagnostic] = []
+        self.not_imported: set[str] = set()  # names that need the actions of their module
 
     def error(
         self,
@@ -54,9 +55,7 @@ class Report:
         hint: str | None = None,
     ) -> None:
         codes = self._codes_at.setdefault(span, set())
-        # a module's locals may shadow names of its importer
-        hides = code == "E202" and span.line > LINES_PER_MODULE
-        if code not in codes and not hides and not (codes and code == "E202"):
+        if code not in codes and not (codes and code == "E202"):
             codes.add(code)
             source, at = self.source.place(span)
             self.errors.append(FixableDiagnostic(code, message, at, source, expected, hint))
@@ -71,15 +70,18 @@ class Report:
         of: str = "",
     ) -> None:
         """Reports an unknown name, and suggests the closest known one."""
-        if at.name not in self.unparsed_names:
-            hint = nearest(at.name, known) if len(self.errors) < MAX_COMPARED else None
-            self.error(
-                code,
-                f"unknown {kind} `{at.name}`{f' of {of}' if of else ''}",
-                at.span,
-                expected,
-                hint,
-            )
+        if at.name in self.unparsed_names:
+            return
+        name = at.name
+        prefix, dot, last = name.rpartition(".")
+        if dot and at.span.line > LINES_PER_MODULE and self.source.snippet(at.span) == last:
+            name = last  # as the module writes it
+            known = [x.removeprefix(prefix + dot) for x in known if x.startswith(prefix + dot)]
+        hint = nearest(name, known) if len(self.errors) < MAX_COMPARED else None
+        if dot and last in self.not_imported:
+            hint = "it needs the actions of its module, which are not imported"
+        text = f"unknown {kind} `{name}`{f' of {of}' if of else ''}"
+        self.error(code, text, at.span, expected, hint)
 
     def warning(self, code: str, message: str, span: Span, hint: str | None = None) -> None:
         # no warnings in imported modules: other specs may use the rest
@@ -280,7 +282,7 @@ class Names:
     def fresh(self, name: str) -> str:
         """A binder name that occurs once in the model."""
         self.counter += 1
-        return f"{name}#{self.counter}"
+        return f"{name.rpartition('.')[2]}#{self.counter}"
 
     def process_vars(self, name: str) -> list[Variable]:
         """The process variables of this name."""
@@ -312,7 +314,8 @@ class Names:
         """Is the part of the name before the last `.` an imported module?"""
         start = name.rpartition(".")[0] + "."
         own = (n for p in self.processes.values() for n in (*p.vars, *p.defs, *p.procedures))
-        return any(n.startswith(start) for n in (*self.symbols, *own))
+        is_left_out = name.removeprefix(start) in self.report.not_imported
+        return is_left_out or any(n.startswith(start) for n in (*self.symbols, *own))
 
     def use(self, name: str, at: Span | None = None) -> None:
         """Notes that a global name is used, and where."""

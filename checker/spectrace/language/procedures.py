@@ -57,11 +57,15 @@ class Procedures:
                 x.circular = True
             return
         if not check_arity(
-            self.infer, call, d.name, [f"{n.name}: {describe(t)}" for n, t in d.params], call.args
+            self.infer,
+            call,
+            d.name,
+            [f"{n.written}: {describe(t)}" for n, t in d.params],
+            call.args,
         ):
             return
         args = [
-            self.infer.expr_as(a, t, f"`{n.name}` of `{d.name}`")
+            self.infer.expr_as(a, t, f"`{n.written}` of `{d.name}`")
             for a, (n, t) in zip(call.args, d.params, strict=True)
         ]
         outer = scope.locals

@@ -22,13 +22,13 @@ from spectrace.core.typed.traversal import rewrite
 from spectrace.core.typed.types import INT, Enum, Type
 from spectrace.language import syntax as s
 from spectrace.language.conversion import CannotConvert, Converter, find_clash
-from spectrace.language.imports import nodes
 from spectrace.language.infer import Infer
 from spectrace.language.instances import value_of
 from spectrace.language.names import Names, Symbol, nearest
 from spectrace.language.rules.calls import check_record
 from spectrace.language.rules.coercion import retype
 from spectrace.language.scope import Scope
+from spectrace.language.trees import nodes
 from spectrace.language.typenames import TypeReader
 from spectrace.language.uses import NOWHERE, ExternalDecl
 
@@ -262,7 +262,7 @@ class Mapping:
         if isinstance(e, OpenSize):  # a size that the abstract spec leaves out stays open
             return e
         if isinstance(e, ir.Param):
-            return self.params.get(e.name) or self.spec.params[e.name].default or ir.Const(INT, 0)
+            return ir.Param(INT, m.abstract_name(e.name, self.d.name.name))
         if isinstance(e, ir.Size):
             t = self.sorts[e.sort]
             return ir.Apply(INT, "len", (ir.Apply(types.Set(t), "all", (), t),))
@@ -306,11 +306,21 @@ class MappingTyping(Infer):
             return super().expr(e)
         if isinstance(e, s.Name) and isinstance(t, Enum) and e.name in t.members:
             if e.name not in self.scope.locals:
+                self._check_unambiguous(e, t)
                 self.names.uses.refer(e.place, ExternalDecl("", e.name))
                 return ir.Const(t, e.name, span=e.span)
         elif isinstance(e, s.Call) and isinstance(t, types.Record) and e.name.name == t.name:
             return self._abstract_record(e, t)
         return self._convert(super().expr(e), t, e.span)
+
+    def _check_unambiguous(self, e: s.Name, t: Enum) -> None:
+        """Reports a member of the abstract enum if a value of this spec could be meant as well."""
+        names = self.names
+        own = [v.type for v in names.all_vars() if v.name == e.name]
+        own += [d.type for d in names.all_defs() if d.name == e.name]
+        if any(isinstance(x, Enum) and x.name == t.name for x in (*own, names.params.get(e.name))):
+            text = f"`{e.name}` is a value of this spec, and a member of the abstract `{t.name}`"
+            self.report.error("E205", text, e.span, "another name for one of them")
 
     def fit(self, value: ir.Expr, t: Type, what: str, span: Span) -> ir.Expr:
         return super().fit(self._convert(retype(value, t), t, span), t, what, span)

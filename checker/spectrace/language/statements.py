@@ -13,7 +13,7 @@ from spectrace.language.infer import Infer
 from spectrace.language.names import Message, Procedure, SendSite, Variable
 from spectrace.language.procedures import Procedures
 from spectrace.language.rules.indexing import report_not_indexable
-from spectrace.language.rules.lookup import is_process_member, report_missing_field
+from spectrace.language.rules.lookup import as_member, is_process_member, report_missing_field
 from spectrace.language.rules.operators import report_bare_element, resolve_overload
 from spectrace.language.rules.quantifiers import check_elements
 from spectrace.language.scope import TRUE, LocalName, element
@@ -177,6 +177,9 @@ class Statements:
         while isinstance(e, s.Member | s.Index) and not is_process_member(self.infer, e):
             steps.insert(0, e)
             e = e.base
+        if member := as_member(self.infer, e):
+            root = self._root(member)
+            return root and (root[0], [*root[1], *steps])
         v = self._variable(e)
         if v:
             self.names.uses.refer(

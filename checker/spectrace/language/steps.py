@@ -14,8 +14,8 @@ from typing import Any
 from spectrace.base.fast_dataclass import dataclass, replace
 from spectrace.base.source import Span
 from spectrace.language import syntax as s
-from spectrace.language.imports import nodes
 from spectrace.language.names import Report
+from spectrace.language.trees import nodes
 
 END = "Done"
 

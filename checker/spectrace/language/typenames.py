@@ -8,6 +8,7 @@ resolved lazily, so their order does not matter; a recursive type is an error.
 from __future__ import annotations
 
 from spectrace.base.fast_dataclass import replace
+from spectrace.base.source import Span
 from spectrace.core.typed import ir, types
 from spectrace.core.typed.capacities import LOWER_PREFIX, UPPER_PREFIX, OpenSize
 from spectrace.core.typed.operators import TABLE
@@ -236,14 +237,37 @@ class TypeReader:
                 return self._operation("neg", e, x)
             case s.Binary(_, op, a, b) if op in ARITHMETIC:
                 return self._operation(ARITHMETIC[op], e, a, b)
-            case s.Call(_, name, [s.Name() as x]) if name.name == "len" and isinstance(
-                self.names.types.get(x.name), types.Sort
-            ):
+            case s.Argument(value=s.Literal() | s.Name(name="")):  # reported at the `import`
+                return ir.Const(types.INT, 1, span=e.span)
+            case s.Argument():
+                return self._bound(e.value)
+            case s.Call(_, name, [s.Name() as x]) if name.name == "len" and self._is_counted(x):
                 self.names.use(x.name, x.place)
-                return ir.Size(types.INT, x.name, span=e.span)
+                return self.size(x.name, e.span)
             case s.Call(_, name, [a, b]) if name.name in ("min", "max"):
                 return self._operation(name.name + "2", e, a, b)
         return self._report_bad_bound(e)
+
+    def _is_counted(self, x: s.Name) -> bool:
+        """Is it a sort, or a type that may stand for the sort of a module?"""
+        t = types.BOOL if x.name == "bool" else self.declared(x.name)
+        return isinstance(t, types.Sort | types.Enum | types.Bool | types.Int) and not has_open(t)
+
+    def size(self, name: str, at: Span) -> ir.Expr:
+        """The number of values of a sort, enum, range or `bool`."""
+        match self.declared(name):
+            case types.Sort(sort):
+                return ir.Size(types.INT, sort, span=at)
+            case types.Int(int(low), int(high)):
+                return ir.Const(types.INT, high - low + 1, span=at)
+            case types.Int(low, high):
+                ends = [
+                    x if isinstance(x, ir.Expr) else ir.Const(types.INT, x) for x in (high, low)
+                ]
+                width = ir.Apply(types.INT, "sub", tuple(ends), span=at)
+                return ir.Apply(types.INT, "add", (width, ir.Const(types.INT, 1)), span=at)
+            case t:
+                return ir.Const(types.INT, types.card(t or types.BOOL), span=at)
 
     def _operation(self, op: str, e: s.Expr, *parts: s.Expr) -> ir.Expr:
         """An operation, folded if all operands are constants."""

@@ -37,6 +37,7 @@ from spectrace.core.typed.model import (
     Scenario,
     Temporal,
     VarDecl,
+    abstract_name,
 )
 from spectrace.core.typed.operators.table import FALSE
 from spectrace.core.typed.subtyping import TypeMismatch, max_elements, trim_capacity
@@ -210,6 +211,8 @@ class InstanceBuilder:
             abstract = builder.instance()
         except BindError as error:
             raise type(error)(f"{r.name}: {error.text}", r.span, error.hint) from None
+        for name in spec.params:
+            self.binder.abstract_params[abstract_name(name, r.name)] = binder.sizes[name]
         own = {s.name: s.size for t in sorts.values() for s in types.sorts_in(t)}
         return replace(abstract, model=replace(spec, sorts=tuple(own)), sizes=abstract.sizes | own)
 

@@ -57,6 +57,7 @@ class Binder:
         """`sorts`: types to substitute for sorts, in the abstract spec of a refinement."""
         self.model = model
         self.sizes = sizes
+        self.abstract_params: dict[str, Value] = {}  # by `abstract_name`
         self.sorts = sorts or {}
         self.vars: dict[str, types.Type] = {}
         self.messages: dict[str, MessageType] = {}
@@ -172,7 +173,8 @@ class Binder:
                 t = join(then.type, orelse.type)
                 return ir.If(t, cond, fit(then, t), fit(orelse, t), span=e.span)
             case ir.Param():
-                return self._constant(self.type(e.type), self.sizes[e.name])
+                values = self.abstract_params if e.name in self.abstract_params else self.sizes
+                return self._constant(self.type(e.type), values[e.name])
             case ir.Size():
                 return number(self.sizes[e.sort])
             case ir.Let():

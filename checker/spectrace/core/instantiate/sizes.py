@@ -10,6 +10,7 @@ from spectrace.core.instantiate.binder import Binder
 from spectrace.core.instantiate.quorums import least_quorum_size
 from spectrace.core.semantics.interpreter import render
 from spectrace.core.typed import ir, types
+from spectrace.core.typed.capacities import has_capacities
 from spectrace.core.typed.model import InstanceDecl, Model
 from spectrace.core.typed.removed_params import removed_sizes as removed_sizes
 from spectrace.core.typed.values import Value
@@ -70,6 +71,9 @@ def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> d
                 hint=f"give it one: `{name} = 3`, or `-D {name}=3`",
             )
         _check_size(model, name, sizes[name], None if name in overrides else decl.sizes.get(name))
+    binder = Binder(model, sizes)
+    for name in model.params:
+        _check_range(binder, name, None if name in overrides else decl.sizes.get(name))
     return sizes
 
 
@@ -99,13 +103,18 @@ def _check_size(model: Model, name: str, v: Value, given: ir.Expr | None) -> Non
         ok = v in t.members
     if not ok:
         raise BindError(f"{name} is of type {types.show(t)}, and {render(v)} is not", span)
-    if (
-        isinstance(t, types.Int)
-        and isinstance(t.lo, int)
-        and isinstance(t.hi, int)
-        and not t.lo <= v <= t.hi
-    ):
-        raise BindError(f"{name} must lie in {t.lo}..{t.hi}, and {v} does not", span)
+
+
+def _check_range(binder: Binder, name: str, given: ir.Expr | None) -> None:
+    """The ends of a parameter's range may depend on other sizes."""
+    declared = binder.model.params[name].type
+    if not isinstance(declared, types.Int) or declared.lo is None or has_capacities(declared):
+        return
+    t = binder.type(declared)
+    v = binder.sizes[name]
+    if isinstance(t, types.Int) and not t.lo <= v <= t.hi:
+        text = f"{name} must lie in {t.lo}..{t.hi}, and {v} does not"
+        raise BindError(text, given.span if given else None)
 
 
 def check_assumptions(binder: Binder) -> None:

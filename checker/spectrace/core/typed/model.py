@@ -284,6 +284,11 @@ class RefinementDecl(Node):
     """The values of its variables, as expressions over the state of this protocol."""
 
 
+def abstract_name(param: str, refinement: str) -> str:
+    """The name by which the types in a mapping refer to a parameter of the abstract spec."""
+    return f"{param} of {refinement}"
+
+
 @dataclass(frozen=True)
 class ScenarioEvent(Node):
     """A line of a scenario."""

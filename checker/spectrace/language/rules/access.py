@@ -81,6 +81,7 @@ def check_reads(checker: TypeChecker, d: Definition, at: Span) -> None:
     variables = checker.names.by_key
     # The reads of a process's own definition were checked in its body, except for ghosts.
     own = d.process is not None and d.process is checker.scope.process
+    own &= checker.scope.where != "constant"
     for key in d.footprint.reads:
         v = variables[key]
         if own and not v.ghost:

@@ -54,6 +54,8 @@ def check_call(checker: TypeChecker, e: s.Call) -> ir.Expr:
         expected = "`sum`, `min`, `max`, `only`, `union` or `intersection` before it"
         checker.report.error("E302", f"`{name}` does not take a generator", e.span, expected, hint)
         return checker.placeholder(e.span)
+    if e.built_in:
+        return _check_builtin(checker, e)
     own = checker.scope.process
     if own and name in own.defs:
         return call_definition(checker, own.defs[name], e.args, e)
@@ -237,7 +239,7 @@ def _check_builtin(checker: TypeChecker, e: s.Call) -> ir.Expr:
         return checker.placeholder(e.span)
     if name == "len" and isinstance(e.args[0], s.Name) and _is_sort(checker, e.args[0].name):
         checker.names.use(e.args[0].name, e.args[0].place)
-        return ir.Size(types.INT, e.args[0].name, span=e.span)
+        return checker.types.size(e.args[0].name, e.span)
     args = list(map(checker.expr, e.args))
     if name in FOLDS and len(args) == 1:
         args = [as_set(args[0])]

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
 
-from spectrace.base.source import Span
+from spectrace.base.source import LINES_PER_MODULE, Span
 from spectrace.core.typed import ir
 from spectrace.core.typed.operators import TABLE
 from spectrace.core.typed.subtyping import TypeMismatch
@@ -28,7 +28,7 @@ from spectrace.language.names import Names
 from spectrace.language.rules.coercion import retype, retype_empty
 from spectrace.language.scope import LocalName, Scope
 from spectrace.language.typenames import TypeReader
-from spectrace.language.uses import Bound
+from spectrace.language.uses import NOWHERE, Bound
 from spectrace.language.wording import KIND, describe, fits, has_int, value_of_type
 
 BAG_OPERATORS = ("count", "bag_add", "bag_remove")  # their second argument is an element
@@ -134,21 +134,26 @@ class TypeChecker(ABC):
 
     def stands_for(self, name: s.Ident, value: ir.Expr, what: str) -> None:
         """Binds a name to an expression, which replaces each use of the name."""
-        self._check_shadowing(name)
+        self._check_shadowing(name, what)
         self.names.uses.bound[name.span] = Bound(what, value.type)
         if name.name != "_":
             self.scope.locals[name.name] = LocalName(value, what, name.span)
 
-    def _check_shadowing(self, name: s.Ident) -> None:
+    def _check_shadowing(self, name: s.Ident, what: str) -> None:
+        # A lemma file may shadow the spec, but a `let` at the end of a step must not capture the
+        # label that `steps` assigns after it.
+        is_label = what == "the name" and name.name in self.names.members
+        if self.report.source.lemma_file_of(name.span.line) and not is_label:
+            return
         hidden = None
         if outer := self.scope.locals.get(name.name):
-            hidden = f"{outer.what} `{name.name}` of line {outer.span.line}"
+            hidden = f"{outer.what} `{name.written}` of line {outer.span.line % LINES_PER_MODULE}"
         elif self.scope.process and name.name in self.scope.process.vars:
             hidden = f"a variable of {self.scope.process.name}"
-        elif name.name in self.names.symbols:
-            hidden = f"the {KIND[self.names.symbols[name.name].kind]} `{name.name}`"
+        elif (symbol := self.names.symbols.get(name.name)) and symbol.span is not NOWHERE:
+            hidden = f"the {KIND[symbol.kind]} `{name.written}`"
         if hidden:
-            self.report.error("E202", f"`{name.name}` hides {hidden}", name.span, "another name")
+            self.report.error("E202", f"`{name.written}` hides {hidden}", name.span, "another name")
 
     # ── sets to range over ──
 

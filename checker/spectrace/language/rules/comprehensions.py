@@ -237,7 +237,9 @@ def check_map_comprehension(checker: TypeChecker, e: s.Mapping) -> ir.Expr:
         parts += [t] if len(g.names) == 1 else _component_types(checker, g, t)
     total = total and not any(isinstance(t, types.Unknown) for t in parts)
     key = parts[0] if len(parts) == 1 else types.Tuple(tuple(parts))
-    local = ir.Local(key, checker.names.fresh("_".join(n.name for n in names)), span=names[0].span)
+    local = ir.Local(
+        key, checker.names.fresh("_".join(n.written for n in names)), span=names[0].span
+    )
     outer = dict(checker.scope.locals)
     for i, (name, t) in enumerate(zip(names, parts, strict=True)):
         part = local if len(names) == 1 else ir.Apply(t, "item", (local,), i, span=name.span)

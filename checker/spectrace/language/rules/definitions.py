@@ -28,10 +28,12 @@ def call_definition(checker: TypeChecker, d: Definition, args: list[s.Expr], e: 
     # Outside its process, a definition takes the identity as its first argument.
     if d.process and d.process.ident is not None and not inside:
         params.insert(0, (s.Ident(e.span, "self"), d.process.ident))
-    if not check_arity(checker, e, d.name, [f"{n.name}: {describe(t)}" for n, t in params], args):
+    if not check_arity(
+        checker, e, d.name, [f"{n.written}: {describe(t)}" for n, t in params], args
+    ):
         return checker.placeholder(e.span)
     typed_args = [
-        checker.expr_as(a, t, f"the argument `{n.name}` of `{d.name}`")
+        checker.expr_as(a, t, f"the argument `{n.written}` of `{d.name}`")
         for a, (n, t) in zip(args, params, strict=True)
     ]
     if d.process and d.process.ident is not None:
@@ -123,7 +125,7 @@ def _record_recursion(checker: TypeChecker, d: Definition) -> None:
             hint,
         )
     elif d.result is None:
-        params = ", ".join(f"{n.name}: {describe(t)}" for n, t in d.params)
+        params = ", ".join(f"{n.written}: {describe(t)}" for n, t in d.params)
         expected = f"the type of its result: `def {d.name}({params}): T = …`"
         checker.report.error("E212", what, d.decl.name.span, expected)
     d.cycle += cycle

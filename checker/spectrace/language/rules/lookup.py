@@ -8,6 +8,7 @@ from spectrace.base.fast_dataclass import replace
 from spectrace.base.source import Span
 from spectrace.core.typed import ir
 from spectrace.core.typed.operators import CALLS
+from spectrace.core.typed.subtyping import variants
 from spectrace.core.typed.traversal import map_parts
 from spectrace.core.typed.types import BOOL, INT, Int, Option, Record, Set, Type, Union, Unknown
 from spectrace.language import syntax as s
@@ -30,6 +31,8 @@ def check_name(checker: TypeChecker, e: s.Name) -> ir.Expr:
         local.used = True
         checker.names.uses.refer(e.place, local.span)
         return replace(local.expr, span=e.span)
+    if member := as_member(checker, e):
+        return checker.expr(member)
     own = checker.scope.process
     if own and e.name in own.vars:
         return _read_variable(checker, own.vars[e.name], e)
@@ -40,6 +43,29 @@ def check_name(checker: TypeChecker, e: s.Name) -> ir.Expr:
     if e.name in ("bool", "int"):
         return all_values(checker, BOOL if e.name == "bool" else INT, e)
     return _check_out_of_scope(checker, e)
+
+
+def as_member(checker: TypeChecker, e: s.Expr) -> s.Member | None:
+    """`q.f` as a field, if `q` is not only a module but also a local or a variable with it."""
+    if not isinstance(e, s.Name) or "." not in e.name:
+        return None
+    head, _, field = e.name.rpartition(".")
+    own = checker.scope.process
+    t: Type | None = None
+    if head in checker.scope.locals:
+        t = checker.scope.locals[head].expr.type
+    elif own and head in own.vars:
+        t = own.vars[head].cell
+    elif len(variables := checker.names.process_vars(head)) == 1:
+        t = variables[0].type
+    has_field = any(field in dict(record.fields) for record in variants(t or Unknown()))
+    process = checker.names.processes.get(head)
+    if not has_field and not (process and (field in process.vars or field in process.defs)):
+        return None
+    if checker.names.declares(e.name):
+        text = f"`{checker.text(e)}` is ambiguous: a module has the same name as this value"
+        checker.report.error("E205", text, e.span, None, "`import … as NAME` renames the module")
+    return s.Member(e.span, s.Name(e.span, head), s.Ident(e.place, field))
 
 
 def check_global(checker: TypeChecker, e: s.Name) -> ir.Expr:

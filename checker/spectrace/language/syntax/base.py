@@ -39,3 +39,8 @@ class Ident(Node):
     """A name where it is declared or referred to, outside expressions."""
 
     name: str
+
+    @property
+    def written(self) -> str:
+        """The name of a local, without the prefix that it has if its module is imported."""
+        return self.name.rpartition(".")[2]

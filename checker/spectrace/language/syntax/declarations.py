@@ -10,7 +10,7 @@ from typing import TypeAlias
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.source import Span
 from spectrace.language.syntax.base import Ident, Node, words
-from spectrace.language.syntax.expressions import Binder, Expr, TypeExpr
+from spectrace.language.syntax.expressions import Argument, Binder, Expr, TypeExpr
 from spectrace.language.syntax.statements import Pass, Stmt
 
 # The keywords that begin a declaration, and those that begin a member of a process.
@@ -295,6 +295,16 @@ class ImportDecl(Decl):
     def called(self) -> str:
         """The prefix of the module's names."""
         return self.alias.name if self.alias else stem(self.written)
+
+
+@dataclass(slots=True)
+class ArgumentDecl(Decl):
+    """A sort or parameter of an imported module, to be checked against what it was given."""
+
+    type: TypeExpr  # of a parameter, as declared; for a sort, the type that stands for it
+    value: Argument | None  # None for a sort
+    # the earlier parameters of the same sort
+    distinct: list[Argument] = field(default_factory=list)
 
 
 def stem(path: str) -> str:

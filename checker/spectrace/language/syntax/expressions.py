@@ -212,6 +212,16 @@ class Call(Expr):
     name: Ident
     args: list[Expr]
     generators: list[Generator] | None = None
+    built_in: bool = False  # resolved in a module, so no declaration of the importer can shadow it
+
+
+@dataclass(slots=True)
+class Argument(Expr):
+    """A use of an imported module's parameter, with the value that it was given."""
+
+    name: str
+    type: TypeExpr  # without its range
+    value: Expr
 
 
 @dataclass(slots=True)

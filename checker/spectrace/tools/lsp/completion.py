@@ -270,7 +270,7 @@ def _format_fields(fields: Iterable[tuple[str, Type]]) -> list[str]:
 
 
 def _format_params(params: Iterable[tuple[s.Ident, Type]]) -> list[str]:
-    return _format_fields((ident.name, t) for ident, t in params)
+    return _format_fields((ident.written, t) for ident, t in params)
 
 
 def _comment_at(document: Document, line: int) -> str:

@@ -76,7 +76,7 @@ def _is_protocol(document: Document, declared: Span) -> bool:
 def _added_mappings(
     specs: Specs, owner: Document, declared: Span, old: str, new: str
 ) -> list[tuple[str, TextChange]]:
-    """The lines to add below `refines` where the rename breaks an implicit mapping by name."""
+    """The lines to add below `refines` and `import` where the rename breaks a mapping by name."""
     additions = [
         (owner.path, _line_below(owner, d.span.line, f"{old} = {new}"))
         for d, name in implicit_mappings(owner)
@@ -91,8 +91,10 @@ def _added_mappings(
 
 
 def _line_below(document: Document, line: int, text: str) -> TextChange:
-    end = len(document.source.line(line)) + 1
-    return TextChange(Span(line, end, line, end), f"\n    {text}")
+    head = document.source.line(line)
+    end = len(head) + 1
+    indent = " " * (len(head) - len(head.lstrip()) + 4)
+    return TextChange(Span(line, end, line, end), f"\n{indent}{text}")
 
 
 def apply_edits(text: str, edits: list[TextChange]) -> str:

@@ -190,8 +190,10 @@ def specs_below(folder: str) -> Iterator[Path]:
                 yield current / entry.name
 
 
-def implicit_mappings(document: Document) -> Iterator[tuple[s.RefinesDecl, str]]:
-    """The names that `refines` maps implicitly, because both specs declare them."""
+def implicit_mappings(document: Document) -> Iterator[tuple[s.RefinesDecl | s.ImportDecl, str]]:
+    """The names that `refines` and `import` map implicitly, because both specs declare them."""
+    for imported, names in document.reading.shared if document.reading else ():
+        yield from ((imported, name) for name in names)
     refinements = (
         {r.name: r for r in document.reading.model.refinements} if document.reading else {}
     )
