@@ -24,7 +24,6 @@ if sys.dont_write_bytecode:  # each of the many processes would compile all modu
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 
 gc.set_threshold(1_000_000, 20, 100)  # garbage is collected before each test
-os.environ["COLUMNS"] = "1000"  # so that tests find whole sentences in reports
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 os.environ.setdefault("SPECTRACE_SWARM", "off")  # no result may depend on the speed of the machine
 
@@ -32,6 +31,12 @@ os.environ.setdefault("SPECTRACE_SWARM", "off")  # no result may depend on the s
 # depend on the other tests.
 if hasattr(providers, "is_local_module_file"):
     providers.is_local_module_file = lambda _: False
+
+
+@pytest.fixture(autouse=True)
+def wide_reports(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Reports are not wrapped, so that tests find whole sentences in them."""
+    monkeypatch.setenv("COLUMNS", "1000")
 
 
 def pytest_configure(config: pytest.Config) -> None:

@@ -72,7 +72,7 @@ def follow_page(page: Path, cli: Command) -> Iterator[tuple[str, str, str]]:
 def normalise(output: str) -> str:
     """Removes empty lines and what varies between runs: timings, and the path of the checkout."""
     output = re.sub(r".*\d s: (encoded|compiled) in.*", "", output)
-    output = re.sub(r" +\d+\.\d+ s\b", " TIME", output)
+    output = re.sub(r" +(\d+ min \d+|\d+\.\d+) s\b", " TIME", output)
     output = re.sub(r"\(\S*/specs/", "(specs/", output)
     return "\n".join(line for line in output.splitlines() if line.strip())
 

@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from called import HERE, command, environment
+from called import HERE, Outcome, command, environment
 
 BIG = ["check", "two_phase_commit", "-D", "RM=14", "--no-symmetry", "--max-memory", "2G"]
 
@@ -269,7 +269,7 @@ def test_the_same_output_every_time(args):
         out = subprocess.run(
             command(*args), capture_output=True, text=True, env=env, cwd=HERE / "specs"
         ).stdout
-        outs.add("\n".join(line for line in out.splitlines() if ": compiled in " not in line))
+        outs.add(Outcome(0, out, "").text)
     assert len(outs) == 1
     assert "violated" in outs.pop()
 

@@ -52,7 +52,7 @@ def test_the_states_are_projections():
 
 def test_the_verdict_names_the_hidden_ghosts():
     report = str(spectrace.check(MODEL, "less"))
-    assert "holds: Small;" in report and "without order, place, starts" in report
+    assert "checked: Small;" in report and "without order, place, starts" in report
 
 
 @pytest.mark.parametrize("name, ghost", [("needed", "order"), ("bounded", "starts")])

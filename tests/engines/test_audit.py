@@ -67,7 +67,7 @@ def assert_stopped(spec, finding, **options):
 def test_a_small_instance_is_audited_completely():
     result = spectrace.check("two_phase_commit", sizes={"RM": 2})
     assert (result.distinct_states, result.audit.states, result.audit.complete) == (34, 56, True)
-    assert [line for line in result.lines() if "audit" in line] == [
+    assert [line for line in result.verbose() if "audit" in line] == [
         "  audited: the reference interpreter agrees on all 56 states"
     ]
 

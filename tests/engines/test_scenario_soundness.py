@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.checking import scenarios
+from spectrace.models import spec_scenarios as scenarios
 
 
 def write(folder: Path, text: str) -> Path:

@@ -53,7 +53,7 @@ GROUPS: list[Values] = [
     {"sizing.widening.TRIAL": Limits(max_states=5, max_memory=1 << 28)},
     {"sizing.trial.SIZING_LIMITS": Limits(max_states=3)},
     {"sizing.usage.CHUNK": 4},
-    {"checking.scenarios.COMPILED_FROM": 0},
+    {"models.spec_scenarios.COMPILED_FROM": 0},
     {"core.typed.capacities.MAX_UNSIZED_SET": 2, "core.instantiate.network.MAX_UNSIZED_SET": 2},
     {"core.instantiate.binder.FOLD_LIMIT": 0},
     {"core.instantiate.bind.MAX_BUILD_COST": 0},

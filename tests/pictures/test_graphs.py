@@ -17,10 +17,12 @@ from browser import Browser
 from pictured import HOSTILE_TEXTS, Page
 
 import spectrace
+from spectrace.models.graph import ExploredGraph
+from spectrace.models.spec import SpecMachine
 from spectrace.report.diagrams import state_graph
 from spectrace.report.diagrams.graph_layout import GraphLayout, Point, Route
 from spectrace.report.diagrams.layout import SMALL_LINE_HEIGHT
-from spectrace.report.graph import GraphDrawing, GraphEdge, GraphNode, InstanceGraph
+from spectrace.report.graph import GraphDrawing, GraphEdge, GraphNode
 
 
 def drawing(n: int, seed: int = 1, texts: tuple[str, ...] = ("x = 1",)) -> GraphDrawing:
@@ -125,17 +127,17 @@ def test_states_that_look_alike_are_one_node() -> None:
     """A large graph has one node for each combination of values of the variables that the
     properties read.
     """
-    graph = InstanceGraph(spectrace.bind("two_phase_commit", "hasty"))
+    graph = ExploredGraph(SpecMachine(spectrace.bind("two_phase_commit", "hasty"), compiled=True))
     small = graph.drawing()
     whole = graph.drawing(whole=True)
-    wanted = {s["rm_state"] for s in graph.states.values()}
+    wanted = {s["rm_state"] for s in graph.states}
     assert (
         len(small.nodes) == len(wanted) < 100
         and sum(n.count for n in small.nodes) == len(whole.nodes) == small.merged == 623
     )
     wrong = {
         s["rm_state"]
-        for s in graph.states.values()
+        for s in graph.states
         if {"committed", "aborted"} <= set(s["rm_state"].values())
     }
     assert sum("violates Consistent" in n.wrong for n in small.nodes) == len(wrong)
@@ -144,7 +146,11 @@ def test_states_that_look_alike_are_one_node() -> None:
 
 def test_labels_tell_states_apart() -> None:
     """Also by the order of messages in a fifo network."""
-    nodes = InstanceGraph(spectrace.bind("chandy_lamport", "forgotten")).drawing(whole=True).nodes
+    nodes = (
+        ExploredGraph(SpecMachine(spectrace.bind("chandy_lamport", "forgotten")))
+        .drawing(whole=True)
+        .nodes
+    )
     assert len({n.lines for n in nodes}) == len(nodes) == 293
 
 

@@ -17,7 +17,6 @@ from shipped import load as model
 
 import spectrace
 from spectrace import Result, Verdict
-from spectrace.checking.scenarios import follow_scenario
 from spectrace.engines.native import refinement
 from spectrace.engines.native.liveness import abstract_fairness
 from spectrace.engines.native.liveness import properties as native
@@ -26,6 +25,7 @@ from spectrace.engines.python import liveness as python
 from spectrace.engines.python import refinement as steps
 from spectrace.engines.python.explore import ReferenceSearch, state_key
 from spectrace.engines.results import Limits
+from spectrace.models.spec_scenarios import follow_scenario
 from spectrace.sizing.exploring import explore_with
 
 SPECS = Path(__file__).resolve().parents[2] / "specs"

@@ -34,7 +34,7 @@ class Outcome:
     def text(self) -> str:
         """stdout without what differs between runs: times, rates, memory."""
         lines = [line for line in self.out.splitlines() if ": compiled in " not in line]
-        return re.sub(r", [\d.]+ s$", "", "\n".join(lines), flags=re.M) + "\n"
+        return re.sub(r", (\d+ min )?[\d.]+ s$", "", "\n".join(lines), flags=re.M) + "\n"
 
 
 Command = Callable[..., Outcome]

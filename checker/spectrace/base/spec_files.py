@@ -30,7 +30,7 @@ PACKAGE = Path(__file__).resolve().parent.parent
 HERE = PACKAGE if (PACKAGE / "specs").is_dir() else PACKAGE.parent.parent
 ENDINGS = (".spec", ".spectrace")
 TLA_ENDINGS = (".tla", ".cfg")
-TLA_COMMANDS = "`check`, `simulate`, `explore` and `test` take TLA+ (see `spectrace docs tla`)"
+TLA_COMMANDS = "`spectrace docs tla` lists the commands that do"
 EXPORT_MARK = b": written by spectrace"  # near the beginning of an exported module
 # The word `protocol`, after white space, invisible characters and comments.
 SPEC_BEGINNING = re.compile(

@@ -331,7 +331,7 @@ def _explore(instance: Instance, options: SearchOptions) -> Result:
     threads = result.threads if instance.view or options.all_cores else options.threads
     reporter = _Reporter(instance, options.deadlock, threads, limits, options.witnesses, end)
     if instance.scenarios and nothing_failed(result):
-        from spectrace.checking.scenarios import check_scenarios
+        from spectrace.models.spec_scenarios import check_scenarios
 
         try:
             with enforce_limits(end, memory_limit(limits.max_memory)):

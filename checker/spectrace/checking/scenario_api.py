@@ -15,17 +15,19 @@ from spectrace.base import arguments
 from spectrace.base.command_result import CommandResult, to_lines
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
-from spectrace.checking.scenarios import ScenarioOutcome, follow_scenario
+from spectrace.base.spec_files import is_tla
 from spectrace.core.instantiate.hiding import hide_ghosts
-from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Model, Scenario
 from spectrace.engines.results import Limits, Trace
 from spectrace.language.settings import Size
 from spectrace.loading.api import bind_within, model_of
 from spectrace.loading.instances import locating_errors
+from spectrace.models.machine import StateMachine
+from spectrace.models.opening import open_machine
+from spectrace.models.outcomes import ScenarioOutcome
+from spectrace.models.spec import SpecMachine
+from spectrace.models.spec_scenarios import follow_scenario
 from spectrace.report import text as report
-from spectrace.report.names import TraceNamer
-from spectrace.report.trace import JsonEncoder
 
 # a step of a printed trace; its changes are on the lines below
 NUMBERED = re.compile(r"\s*\d+  +(?=[^\W\d])(.*)")
@@ -41,15 +43,16 @@ class Scenarios(CommandResult):
     """
 
     def __init__(
-        self, results: Sequence[tuple[Instance, ScenarioOutcome]], seconds: float = 0.0
+        self, results: Sequence[tuple[StateMachine, ScenarioOutcome]], seconds: float = 0.0
     ) -> None:
-        self.instances = [instance for instance, _ in results]
+        self.machines = [machine for machine, _ in results]
         self.found = [outcome for _, outcome in results]
         self.total = seconds
 
     @property
     def trace(self) -> Trace | None:
-        return TraceNamer(self.instances[0]).trace(self.found[0].trace)
+        trace = self.found[0].trace
+        return None if trace is None else self.machines[0].show(trace).trace()
 
     @property
     def verdict(self) -> str:  # type: ignore[override]
@@ -71,13 +74,14 @@ class Scenarios(CommandResult):
 
     def lines(self) -> list[str]:
         lines: report.Lines = []
-        for instance, outcome in zip(self.instances, self.found, strict=True):
+        for machine, outcome in zip(self.machines, self.found, strict=True):
             if lines:
                 lines.append(Text(""))
-            lines += [report.format_title(instance), *format_verdict(outcome)]
+            title = report.make_title(*machine.names, machine.format_sizes(defaults=False))
+            lines += [title, *format_verdict(outcome)]
             if outcome.trace is None or (outcome.expected and len(self.found) > 1):
                 continue
-            lines += [Text(""), *report.format_trace(instance, outcome.trace)]
+            lines += [Text(""), *machine.show(outcome.trace).lines()]
             if outcome.status == "impossible":
                 lines += [Text(""), Text(outcome.message)]
                 if not outcome.loose and not outcome.text.startswith("expect "):
@@ -86,11 +90,11 @@ class Scenarios(CommandResult):
         return to_lines(lines)
 
     def data(self) -> dict[str, Any]:
-        pairs = zip(self.instances, self.found, strict=True)
+        pairs = zip(self.machines, self.found, strict=True)
         return {
             "verdict": self.verdict,
             "ok": not self.exit,
-            "scenarios": [_to_json(instance, outcome) for instance, outcome in pairs],
+            "scenarios": [_to_json(machine, outcome) for machine, outcome in pairs],
             "seconds": self.total,
         }
 
@@ -98,18 +102,18 @@ class Scenarios(CommandResult):
         return self.found[0].trace is not None
 
     def draw(self, form: str = "html") -> str:
-        from spectrace.report.diagrams.diagram import Diagram, diagram_from_trace
+        from spectrace.report.diagrams.diagram import Diagram
         from spectrace.report.diagrams.formats import render_diagram
 
-        instance = self.instances[0]
+        machine = self.machines[0]
         outcome = self.found[0]
         captions: dict[str, Any] = {
-            "title": f"{instance.model.name} · {instance.name}",
+            "title": machine.title,
             "claim": f"{outcome.status}: {_format_claim(outcome)}",
             "why": [outcome.message] if outcome.status == "impossible" else [],
         }
         if outcome.trace:
-            return render_diagram(diagram_from_trace(instance, outcome.trace, **captions), form)
+            return render_diagram(machine.show(outcome.trace).diagram(**captions), form)
         return render_diagram(Diagram(**captions), form)
 
 
@@ -134,13 +138,13 @@ def format_verdict(outcome: ScenarioOutcome) -> report.Lines:
     return lines
 
 
-def _to_json(instance: Instance, outcome: ScenarioOutcome) -> dict[str, Any]:
-    source = instance.model.source.name
+def _to_json(machine: StateMachine, outcome: ScenarioOutcome) -> dict[str, Any]:
+    spec, instance = machine.names
     span = outcome.scenario.span
     return {
-        "spec": instance.model.name,
-        "file": source,
-        "instance": instance.name,
+        "spec": spec,
+        "file": machine.file,
+        "instance": instance,
         "scenario": outcome.scenario.name or None,
         "line": span.line if span and outcome.scenario.name else None,
         "status": outcome.status,
@@ -154,7 +158,7 @@ def _to_json(instance: Instance, outcome: ScenarioOutcome) -> dict[str, Any]:
         ],
         "states": outcome.states,
         "stopped_by": outcome.stopped_by,
-        "trace": JsonEncoder(instance).trace(outcome.trace),
+        "trace": None if outcome.trace is None else machine.show(outcome.trace).data(),
     }
 
 
@@ -169,6 +173,8 @@ def scenario(
     max_states: int | None = None,
     max_memory: int | None = None,
     time_limit: float | None = None,
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
 ) -> Scenarios:
     """Are these steps possible, in this order? If not, which guard forbids them?
 
@@ -177,30 +183,28 @@ def scenario(
 
     steps: as they are printed, `...` for any steps between, and `expect EXPR` for a condition; or
     the name of a scenario in the spec. By default all scenarios of the spec are checked.
+    config, library: for TLA+, as for `check`.
 
     Raises what `bind` does, and SpecErrors for errors in the steps.
     """
     started = time.perf_counter()
     arguments.check_numbers(1, max_states=max_states, max_memory=max_memory)
     limits = Limits(max_states, None, max_memory, time_limit)
-    model = model_of(spec)
     text = join_steps(steps)
-    declared = {s.name: s for s in model.scenarios}
-    if text and text.strip() not in declared:
-        from spectrace.language.load import parse_steps
-
-        bound, remaining = bind_within(model, instance, sizes, limits, faults)
-        extended, parsed = parse_steps(
-            replace(model, network=bound.model.network), text, bound.names
-        )
-        with locating_errors(extended, False):
-            bound = replace(bound, model=replace(bound.model, source=extended.source))
-            outcome = follow_scenario(bound, parsed, remaining)
-            return Scenarios([(bound, outcome)], time.perf_counter() - started)
-    chosen = [declared[text.strip()]] if text else list(declared.values())
-    if not chosen:
+    model = None if is_tla(spec) else model_of(spec)
+    declared = {s.name: s for s in model.scenarios} if model else {}
+    if not text and not declared:
         hint = 'for example: spectrace scenario SPEC "A1: Act" ... "B2: Other"'
-        raise UsageError(f"{model.name} has no scenario, and no steps are given", hint)
+        raise UsageError(
+            f"{model.name if model else spec} has no scenario, and no steps are given", hint
+        )
+    if model is None or config or library or (text and text.strip() not in declared):
+        machine, remaining = open_machine(
+            model or spec, instance, sizes, limits, config=config, library=library, faults=faults
+        )
+        outcome = machine.follow(text, remaining)
+        return Scenarios([(machine, outcome)], time.perf_counter() - started)
+    chosen = [declared[text.strip()]] if text else list(declared.values())
     outcomes = []
     for declaration in chosen:
         names = [instance] if instance or not declaration.instances else declaration.instances
@@ -209,7 +213,9 @@ def scenario(
                 _with_ghosts_of(declaration, model, name), name, sizes, limits, faults
             )
             with locating_errors(model, bool(sizes or instance)):
-                outcomes.append((bound, follow_scenario(bound, declaration, remaining)))
+                outcomes.append(
+                    (SpecMachine(bound), follow_scenario(bound, declaration, remaining))
+                )
     return Scenarios(outcomes, time.perf_counter() - started)
 
 

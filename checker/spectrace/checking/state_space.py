@@ -17,7 +17,8 @@ from spectrace.core.typed.model import Model
 from spectrace.core.typed.types import is_member
 from spectrace.engines.results import Limits, State, Step
 from spectrace.loading.api import bind_within
-from spectrace.report.diagrams.state_graph import StateGraph
+from spectrace.models.graph import StateGraph
+from spectrace.models.spec import SpecMachine
 from spectrace.report.named_values import TraceCopier
 from spectrace.report.names import TraceNamer
 from spectrace.sizing.transitions import MESSAGE_FAULTS, Key, TransitionSystem
@@ -175,7 +176,7 @@ class StateGraphWithEdges(StateGraph):
     """The drawing of a small instance, and its states and steps. `states` is their number."""
 
     def __init__(self, instance: Instance, every: bool = False) -> None:
-        super().__init__(instance, every)
+        super().__init__(SpecMachine(instance, compiled=True), every)
         self._instance = instance
 
     @cached_property

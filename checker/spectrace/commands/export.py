@@ -14,7 +14,7 @@ from spectrace.tools.export import export
 
 
 def command(
-    spec: options.Spec,
+    spec: options.SpecOrModule,
     to: Annotated[
         str,
         Option(
@@ -28,6 +28,8 @@ def command(
     ],
     instance: options.Instance = None,
     define: options.Defines = None,
+    config: options.Config = None,
+    library: options.Library = None,
     witness: options.Witness = None,
     every_state: Annotated[
         bool,
@@ -66,6 +68,8 @@ def command(
         unbounded=unbounded,
         time_limit=parse_duration(time_limit) if time_limit else None,
         output=output,
+        config=config,
+        library=library or (),
     )
     sys.stderr.writelines(f"warning: {warning}\n" for warning in result.warnings)
     return print_document(result, json)

@@ -13,7 +13,7 @@ from spectrace.language.settings import parse_definitions
 
 
 def command(
-    spec: options.Spec,
+    spec: options.SpecOrModule,
     steps: Annotated[
         list[str] | None,
         Argument(
@@ -27,6 +27,8 @@ def command(
     instance: options.Instance = None,
     define: options.Defines = None,
     faults: options.Faults = None,
+    config: options.Config = None,
+    library: options.Library = None,
     max_memory: options.MaxMemory = None,
     time_limit: options.TimeLimit = None,
     html: options.Html = None,
@@ -51,6 +53,8 @@ def command(
             faults=faults or "",
             max_memory=memory,
             time_limit=seconds,
+            config=config,
+            library=library or (),
         ),
         json,
         html,

@@ -16,7 +16,7 @@ def command(
         str,
         Argument(
             metavar="SPEC|TRACE",
-            help="A spec, or a trace (ITF, TLC); with --as also a record of `run`.",
+            help="A spec, a TLA+ module, or a trace (ITF, TLC); with --as also a record of `run`.",
         ),
     ],
     form: Annotated[
@@ -29,8 +29,9 @@ def command(
         bool,
         Option("--unused", help="List declarations that no instance needs (takes up to a minute)."),
     ] = False,
+    config: options.Config = None,
     output: options.Output = None,
     json: options.Json = False,
 ) -> int:
     """Show the structure of a spec, or the steps of a trace."""
-    return print_document(show(spec, form=form, unused=unused, output=output), json)
+    return print_document(show(spec, form=form, unused=unused, output=output, config=config), json)

@@ -79,7 +79,9 @@ def find_tla_options(
     module = Path(str(spec))
     if config and instance:
         raise UsageError("--config and --instance both select a configuration")
-    config = config or instance
+    if instance:
+        beside = module.parent / f"{instance}.cfg"
+        config = beside if os.path.isfile(beside) else instance
     if module.suffix.lower() == ".cfg":
         if config:
             raise UsageError(f"{spec} is a configuration", "name the module, which ends in .tla")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import field
 from typing import TYPE_CHECKING, Any
@@ -186,7 +186,7 @@ class CheckReport(SearchReport):
             yield from verdicts.describe_capacities(instance, result)
         if verbose:
             yield from (line.plain.strip() for line in text.format_witnesses(result))
-        if result.verdict is not Verdict.UNKNOWN and (verbose or self.problems):
+        if result.verdict is not Verdict.UNKNOWN and (verbose or self.has_failed or self.problems):
             yield from verdicts.describe_expectation(instance.expect, self.problems, result)
         if verbose or not self.has_failed:
             yield from verdicts.describe_disabled_actions(instance, result, verbose)
@@ -236,10 +236,10 @@ class CheckReport(SearchReport):
     def describe_walks(self) -> list[str]:
         return text.describe_walks(self.instance, self.result)
 
-    def itf(self, trace: Trace, description: str) -> dict[str, Any]:
+    def itf(self, trace: Trace, description: str, why: Sequence[str] = ()) -> dict[str, Any]:
         from spectrace.report.trace import to_itf  # slow to import
 
-        return to_itf(self.instance, trace, description)
+        return to_itf(self.instance, trace, description, why)
 
     def format_explanation(self) -> text.Lines:
         self.explain()
@@ -296,6 +296,12 @@ class CheckReport(SearchReport):
 
     # ── JSON ──
 
+    def sizes_data(self) -> dict[str, Any]:
+        from spectrace.report.trace import JsonEncoder  # slow to import
+
+        encoder = JsonEncoder(self.instance)
+        return {name: encoder.value(size) for name, size in self.instance.sizes.items()}
+
     def model_data(self) -> dict[str, Any]:
         from spectrace.report.trace import JsonEncoder  # slow to import
 
@@ -307,7 +313,6 @@ class CheckReport(SearchReport):
         is_comparable = instance.expect is not None and result.verdict is not Verdict.UNKNOWN
         return {
             "file": instance.model.source.name,
-            "sizes": {name: encoder.value(size) for name, size in instance.sizes.items()},
             "beyond_bound": "not checked" if result.cut or result.excluded else None,
             "needed": needed_sizes_data(instance, result.needed),
             "faults": text.format_faults(instance),

@@ -14,22 +14,22 @@ from spectrace.report.expectations import expectation_data
 from spectrace.report.explain import snippet
 
 Json = dict[str, Any]
+EMPTY_OUTLINE: Json = {
+    "doc": "",
+    "sorts": [],
+    "types": {},
+    "processes": [],
+    "network": "",
+    "messages": {},
+    "instances": [],
+}
 
 
 class Outline:
-    """The declarations of a spec. The text is rendered from the JSON, so both say the same."""
+    """The declarations of a spec. `format_outline` renders the JSON, so both say the same."""
 
     def __init__(self, model: Model) -> None:
         self.model = model
-
-    def lines(self) -> list[str]:
-        data = self.data()
-        lines = [f"{data['spec']}  ({data['file']})"]
-        lines += [f"    {line}" for line in data["doc"].splitlines()]
-        for heading, rows in _format_sections(data):
-            if rows:
-                lines += ["", heading, *(f"    {row}" for row in rows)]
-        return lines
 
     def data(self) -> Json:
         model = self.model
@@ -185,6 +185,21 @@ def _sent_messages(action: Action) -> set[str]:
 # ── the text ──
 
 
+def format_outline(data: Json) -> list[str]:
+    """The text for the JSON of an outline. That of a TLA+ module has fewer keys, and no types."""
+    data = EMPTY_OUTLINE | data
+    lines = [f"{data['spec']}  ({data['file']})"]
+    lines += [f"    {line}" for line in data["doc"].splitlines()]
+    for heading, rows in _format_sections(data):
+        if rows:
+            lines += ["", heading, *(f"    {row}" for row in rows)]
+    return lines
+
+
+def _format_typed(name: str, type_text: str | None) -> str:
+    return f"{name}: {type_text}" if type_text else name
+
+
 def _format_sections(data: Json) -> Iterator[tuple[str, list[str]]]:
     """Yields the heading and rows of each section."""
     yield "sorts", [", ".join(data["sorts"])] if data["sorts"] else []
@@ -205,25 +220,25 @@ def _format_sections(data: Json) -> Iterator[tuple[str, list[str]]]:
 
 def _format_param(name: str, param: Json) -> str:
     default = f" = {param['default']}" if param["default"] else ""
-    return f"{name}: {param['type']}{default}"
+    return _format_typed(name, param.get("type")) + default
 
 
 def _format_fields(fields: dict[str, str]) -> str:
-    return f"({', '.join(f'{name}: {t}' for name, t in fields.items())})" if fields else ""
+    return f"({', '.join(map(_format_typed, fields, fields.values()))})" if fields else ""
 
 
 def _format_variable(var: Json) -> str:
-    text = f"{var['kind']} {var['name']}: {var['type']}"
-    if var["initial"]:
+    text = f"{var['kind']} {_format_typed(var['name'], var.get('type'))}"
+    if var.get("initial"):
         text += f" {'in' if var['choice'] else '='} {var['initial']}"
     return text
 
 
 def _format_action(action: Json) -> str:
     text: str = action["name"]
-    if not action["receives"]:
+    if not action.get("receives"):
         text = f"action {text}{_format_fields(action['params'])}"
-    if action["sends"]:
+    if action.get("sends"):
         text += f"  sends {', '.join(action['sends'])}"
     return text
 

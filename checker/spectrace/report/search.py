@@ -8,7 +8,7 @@ verdict is always the second line, since programs read it there.
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import asdict
 from typing import TYPE_CHECKING, Any
 
@@ -105,11 +105,15 @@ class SearchReport(CommandResult, ABC):
         """What random walks without a failure have covered."""
 
     @abstractmethod
-    def itf(self, trace: Trace, description: str) -> dict[str, Any]:
+    def itf(self, trace: Trace, description: str, why: Sequence[str] = ()) -> dict[str, Any]:
         """A trace that the library returned for this model, as an ITF object."""
 
     @abstractmethod
     def picture(self) -> Diagram: ...
+
+    @abstractmethod
+    def sizes_data(self) -> dict[str, Any]:
+        """The sizes and parameters, or the constants, as JSON."""
 
     @abstractmethod
     def model_data(self) -> dict[str, Any]:
@@ -244,6 +248,7 @@ class SearchReport(CommandResult, ABC):
         return {
             "spec": spec,
             "instance": instance,
+            "sizes": self.sizes_data(),
             "verdict": result.verdict.value,
             "property": result.property,
             "message": result.message,

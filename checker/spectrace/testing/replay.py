@@ -82,9 +82,9 @@ def _find_trace(instance: Instance, source: Any) -> Trace:
 
 def _follow_scenario(instance: Instance, steps: str | Sequence[str]) -> Trace:
     from spectrace.checking.scenario_api import join_steps
-    from spectrace.checking.scenarios import follow_scenario
     from spectrace.engines.results import Limits
     from spectrace.language.load import parse_steps
+    from spectrace.models.spec_scenarios import follow_scenario
 
     text = join_steps(steps)
     declared = {scenario.name: scenario for scenario in instance.model.scenarios}

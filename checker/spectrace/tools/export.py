@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import time
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -14,13 +14,16 @@ import msgspec
 from spectrace.base import arguments, spec_files
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
-from spectrace.checking.api import explore
+from spectrace.checking.api import check, explore
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Model
-from spectrace.engines.results import Limits
+from spectrace.engines.results import Limits, Result
 from spectrace.engines.smt.lock import using_z3
 from spectrace.language.settings import Size
 from spectrace.loading.api import bind, load_for_proof
+from spectrace.loading.tla_options import find_tla_options
+from spectrace.models.graph import StateGraph
+from spectrace.models.opening import open_machine
 from spectrace.proving.api import (
     ProveArguments,
     instance_of,
@@ -28,10 +31,8 @@ from spectrace.proving.api import (
     reporting_too_large,
     settings_of,
 )
-from spectrace.report.check import CheckReport
-from spectrace.report.diagrams.state_graph import StateGraph
 from spectrace.report.document import TextDocument, file_of
-from spectrace.report.trace import to_itf
+from spectrace.report.search import SearchReport
 from spectrace.sizing.exploring import explore_with
 
 if TYPE_CHECKING:
@@ -45,14 +46,6 @@ QUERY_SECONDS = 10.0  # seconds for Z3 to answer one query
 # Limits the search for the recursion depth; a time limit would make the export depend on the
 # machine.
 DEPTH_SEARCH_LIMITS = Limits(max_states=1_000_000)
-
-
-def export_graph(instance: Instance, form: str, every_state: bool = False) -> Files:
-    """The state graph as dot, html or svg. Raises UsageError if it is too large to draw.
-
-    every_state: do not merge states.
-    """
-    return {f"{instance.model.name}.{form}": StateGraph(instance, every_state).draw(form)}
 
 
 def _deep_enough(instance: Instance) -> tuple[Instance, bool]:
@@ -96,27 +89,30 @@ def export_tla(instance: Instance, warnings: list[str] | None = None) -> Files:
     return files
 
 
-def export_itf(instance: Instance, witness: str | None = None) -> Files:
-    """The witness, the counterexample, or else a shortest trace to a deepest state."""
-    result = explore(instance, witnesses=[witness] if witness else (), deepest=True)
+def export_itf(result: Result, witness: str | None = None) -> Files:
+    """The witness, the counterexample, or else the trace that the search has returned."""
+    report = result.reporter and result.reporter(result)
+    assert isinstance(report, SearchReport)
+    spec, instance = report.names
+    name = f"{spec}, instance {instance}"
     description = "a shortest trace to a deepest state"
     trace = result.trace
-    name = f"{instance.model.name}, instance {instance.name}"
     if witness:
         trace = result.witness_traces.get(witness)
         description = f"a witness of {witness}"
         if trace is None:
             raise UsageError(f"{witness} was not reached")
-    elif result.stopped_by == "event":
+    elif report.has_failed:
         description = f"{result.verdict.value} {result.property or result.message}".strip()
     if trace is None:
-        raise UsageError(f"{name} has no trace to write: {result.message or result.verdict.value}")
-    why = []
-    if not witness:
-        why = [line.plain for line in CheckReport(instance, result).explain().why()[1:]]
-    data = to_itf(instance, trace, f"{name}: {description}", why)
+        raise UsageError(
+            f"{name} has no trace to write: {result.message or result.verdict.value}",
+            "`spectrace simulate SPEC -o FILE` writes random traces",
+        )
+    why = [] if witness else [line.plain for line in report.format_explanation()]
+    data = report.itf(trace, f"{name}: {description}", why)
     text = msgspec.json.format(msgspec.json.encode(data), indent=1).decode() + "\n"
-    return {f"{instance.model.name}.itf.json": text}
+    return {f"{spec}.itf.json": text}
 
 
 def export_queries(request: ProveArguments) -> dict[str, str]:
@@ -238,6 +234,8 @@ def export(
     unbounded: bool = False,
     time_limit: float | None = None,
     output: str | Path | None = None,
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
 ) -> Exported:
     """Exports an instance in the format of another tool.
 
@@ -253,6 +251,7 @@ def export(
     unbounded: export the proof for any size.
     time_limit: for "smt2", the seconds for encoding and solving.
     output: the file to write, or the folder if there are several.
+    config, library: for TLA+, as for `check`. Its graphs and counterexamples can be exported.
 
     Raises the same errors as `bind`, and UsageError if the format cannot represent the instance.
     """
@@ -277,12 +276,22 @@ def export(
             "-o FOLDER, for example `-o .`",
         )
     warnings: list[str] = []
-    if to == "smt2":
-        files = export_smt2(spec, instance, sizes, unbounded, seconds)
+    if to in GRAPHS:
+        machine, _ = open_machine(
+            spec, instance, sizes, config=config, library=library, compiled=True
+        )
+        files = {f"{machine.names[0]}.{to}": StateGraph(machine, every_state).draw(to)}
+    elif find_tla_options(spec, config=config, library=library, witnesses=witness):
+        if to != "itf":
+            raise UsageError(f"--to {to} does not work for TLA+", "graphs and ITF traces do")
+        files = export_itf(check(spec, instance, sizes, config=config, library=library))
     elif to == "itf":
-        files = export_itf(bind(spec, instance, sizes), witness)
-    elif to in GRAPHS:
-        files = export_graph(bind(spec, instance, sizes), to, every_state)
+        witnesses = [witness] if witness else []
+        files = export_itf(
+            explore(bind(spec, instance, sizes), witnesses=witnesses, deepest=True), witness
+        )
+    elif to == "smt2":
+        files = export_smt2(spec, instance, sizes, unbounded, seconds)
     else:
         files = export_tla(bind(spec, instance, sizes), warnings)
     written = spec_files.write_all(files, file) if file else []

@@ -24,7 +24,8 @@ CLI_PROGRAM = "from spectrace.cli import main; main()"
 INSTRUCTIONS = """Checks specs of distributed protocols.
 Call `guide` before you write one: the language is neither Python nor TLA+.
 
-- A `spec` is the path of a file, the name of a shipped protocol, or the whole text of a spec.
+- A `spec` is the path of a `.spec` or `.tla` file, the name of a shipped protocol, or the whole
+  text of a spec. For TLA+, `instance` is the name of a configuration.
 - The verdict `unknown` (exit code 20) means that a limit was hit. It says nothing about the
   protocol.
 - A property that `holds` may be vacuous. Give the spec an instance that `expect violates` it, and

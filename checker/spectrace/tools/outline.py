@@ -9,11 +9,11 @@ from spectrace.base import arguments, spec_files
 from spectrace.base.command_result import to_lines
 from spectrace.base.errors import UsageError
 from spectrace.core.typed.model import Model
-from spectrace.loading.api import model_of
+from spectrace.models.opening import load_outline
 from spectrace.report import text as report
 from spectrace.report import trace
 from spectrace.report.document import TextDocument, document_from_lines, file_of
-from spectrace.report.outline import Outline
+from spectrace.report.outline import format_outline
 
 if TYPE_CHECKING:
     from spectrace.report.diagrams.diagram import Diagram
@@ -26,6 +26,7 @@ def show(
     form: str | None = None,
     unused: bool = False,
     output: str | Path | None = None,
+    config: str | Path | None = None,
 ) -> TextDocument:
     """The structure of a spec, or the steps of a trace (ITF, TLC).
 
@@ -37,6 +38,7 @@ def show(
         diagram is the `text` of the result.
     unused: list the declarations that no instance needs.
     output: the file to write the diagram to.
+    config: for TLA+, as for `check`.
 
     Raises the same errors as `load`.
     """
@@ -69,14 +71,15 @@ def show(
             f"--as draws a trace, and {spec} is not one",
             "`spectrace check SPEC --html FILE` draws what it finds",
         )
-    outline = Outline(model_of(spec))
-    return document_from_lines(outline.lines(), outline.data())
+    outline = load_outline(spec, config)
+    return document_from_lines(format_outline(outline), outline)
 
 
 def _is_trace(path: Path) -> bool:
     if path.suffix == ".json":
         return True
-    return not spec_files.is_named_spec(path) and trace.is_trace(spec_files.load_bytes(path))
+    is_spec = spec_files.is_named_spec(path) or spec_files.is_tla(path)
+    return not is_spec and trace.is_trace(spec_files.load_bytes(path))
 
 
 def _list_unused(spec: str | Path | Model) -> TextDocument:

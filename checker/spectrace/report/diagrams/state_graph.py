@@ -4,10 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from spectrace.base.arguments import suggest_name
-from spectrace.base.command_result import embed_page
-from spectrace.base.errors import UsageError
-from spectrace.core.typed.instance import Instance
 from spectrace.report.diagrams.document import (
     html_document,
     print_css,
@@ -20,7 +16,7 @@ from spectrace.report.diagrams.graph_layout import MARGIN, Box, GraphLayout, Rou
 from spectrace.report.diagrams.lanes import coord
 from spectrace.report.diagrams.layout import CHAR_WIDTH, LINE_HEIGHT, SMALL_LINE_HEIGHT
 from spectrace.report.diagrams.text import display_width, escape_invisible, escape_markup
-from spectrace.report.graph import GraphDrawing, GraphNode, InstanceGraph, node_lines
+from spectrace.report.graph import GraphDrawing, GraphNode, node_lines
 
 FOOTER = """<footer><nav>
 <button id="back" title="back (←)">‹</button>
@@ -122,35 +118,3 @@ def _draw_node(index: int, node: GraphNode, box: Box) -> str:
 
 
 FORMATS = {"dot": GraphDrawing.dot, "html": render_graph_html, "svg": render_graph_svg}
-
-
-class StateGraph:
-    """The state graph of a small instance.
-
-    Args:
-        instance: The instance to explore.
-        every: Draw every state, even if there are so many that similar ones would be merged.
-    """
-
-    def __init__(self, instance: Instance, every: bool = False) -> None:
-        graph = InstanceGraph(instance)
-        self.states = len(graph.states)
-        self.drawing = graph.drawing(every)
-
-    def __repr__(self) -> str:
-        return f"<StateGraph {self.drawing.name}: {self.states:,} states>"
-
-    def draw(self, form: str = "html") -> str:
-        """Renders the graph as "html", "svg" or "dot". Raises UsageError if it is too large."""
-        if form not in FORMATS:
-            hint = suggest_name(str(form), FORMATS) or f"the formats are {', '.join(FORMATS)}"
-            raise UsageError(f"unknown format `{form}` for a state graph", hint)
-        return FORMATS[form](self.drawing)
-
-    def html(self) -> str:
-        """Renders a page on which one can walk from state to state."""
-        return self.draw("html")
-
-    def _repr_html_(self) -> str:
-        """The representation in notebooks."""
-        return embed_page(self.html())

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cached_property
@@ -304,9 +304,9 @@ class UntypedReport(SearchReport):
             details.append(f"not checked: {skipped} (that needs `spectrace check`)")
         return details
 
-    def itf(self, trace: Trace, description: str) -> dict[str, Any]:
+    def itf(self, trace: Trace, description: str, why: Sequence[str] = ()) -> dict[str, Any]:
         assert isinstance(trace.drawer, ShownBehaviour)
-        return trace.drawer.itf(description)
+        return trace.drawer.itf(description, why)
 
     # ── diagram ──
 
@@ -323,15 +323,17 @@ class UntypedReport(SearchReport):
 
     # ── JSON ──
 
+    def sizes_data(self) -> dict[str, Any]:
+        order = self.evaluator.order
+        return {name: to_json(value, order) for name, value in self.constants.items()}
+
     def model_data(self) -> dict[str, Any]:
         """The keys are those for any other spec, and `config`, `generated_states` and `printed`."""
         result = self.result
-        order = self.evaluator.order
         error = self.failure and self.failure.error
         return {
             "file": self.model.sources[0].name,
             "config": self.display.config_file,
-            "sizes": {name: to_json(value, order) for name, value in self.constants.items()},
             "generated_states": result.generated_states,
             "beyond_bound": "one step checked" if result.cut or result.excluded else None,
             "needed": {},

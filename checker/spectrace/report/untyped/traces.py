@@ -136,7 +136,7 @@ class ShownBehaviour:
     def _to_json(self, values: Values) -> dict[str, Any]:
         return {name: to_json(value, self.evaluator.order) for name, value in values.items()}
 
-    def itf(self, description: str = "") -> dict[str, Any]:
+    def itf(self, description: str = "", why: Sequence[str] = ()) -> dict[str, Any]:
         """The behaviour as an ITF object."""
         metas: list[dict[str, Any]] = [{"index": 0}]
         for call in self._calls:
@@ -146,12 +146,14 @@ class ShownBehaviour:
             {"#meta": meta, **{name: to_itf(value, order) for name, value in values.items()}}
             for meta, values in zip(metas, self._variables, strict=True)
         ]
-        meta = {
+        meta: dict[str, Any] = {
             "format": "ITF",
             "format-description": ITF_DESCRIPTION,
             "source": PurePath(self.model.sources[0].name).name,
             "description": description or self.model.name,
         }
+        if why:
+            meta["why"] = list(why)
         return {"#meta": meta, "params": [], "vars": list(self._variables[0]), "states": states}
 
     def trace(self, fault: str | None = None) -> results.Trace:

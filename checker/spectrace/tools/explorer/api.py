@@ -11,12 +11,11 @@ from spectrace.base.errors import UsageError
 from spectrace.base.spec_files import load_bytes
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Model
-from spectrace.engines.results import Limits, Trace
+from spectrace.engines.results import Trace
 from spectrace.language.settings import Size
-from spectrace.loading.api import bind_within
 from spectrace.loading.instances import locating_errors
-from spectrace.loading.tla_options import TlaOptions, find_tla_options
-from spectrace.report.named_values import strip_names
+from spectrace.models.opening import open_machine
+from spectrace.models.spec import SpecMachine
 from spectrace.report.trace import read_itf
 from spectrace.tools.explorer.session import Explorer
 
@@ -57,39 +56,25 @@ def explorer(
 
     Raises what `bind` does, and UsageError.
     """
-    tla = find_tla_options(
-        spec, instance, sizes, config=config, library=library, faults=faults, binding=binding
-    )
     if step is not None and (start is None or step < 0):
         raise UsageError(f"step={step!r}: it must be the number of a step or line of `start`")
-    if tla:
-        return _explore_module(tla, start, step)
-    bound, _ = bind_within(spec, instance, sizes, Limits(), faults)
+    machine, _ = open_machine(
+        spec, instance, sizes, config=config, library=library, faults=faults, binding=binding
+    )
     if start is None:
-        return Explorer(bound)
+        return Explorer(machine)
     if isinstance(start, Trace):
-        return _follow_trace(Explorer(bound), strip_names(start), step)
+        return _follow_trace(Explorer(machine), machine.read_trace(start), step)
     from spectrace.conformance.logs.lines import Log
     from spectrace.conformance.validation.itf import is_itf
 
-    if binding is None and is_itf(Log(str(start))):
-        return _follow_file(Explorer(bound), start, step)
+    if not isinstance(machine, SpecMachine) or (binding is None and is_itf(Log(str(start)))):
+        return _follow_file(Explorer(machine), start, step)
     from spectrace.tools.explorer.logs import explore_from_log
 
-    with locating_errors(bound.model, given=True):
-        return explore_from_log(bound.model, str(start), step, binding, instance)
-
-
-def _explore_module(
-    tla: TlaOptions, start: Trace | str | Path | None, step: int | None
-) -> Explorer:
-    from spectrace.loading.tla import OpenModel
-    from spectrace.tools.explorer.tla import TlaExplorer
-
-    run = TlaExplorer(OpenModel(tla))
-    if isinstance(start, Trace):
-        return _follow_trace(run, start, step)
-    return run if start is None else _follow_file(run, start, step)
+    model = machine.bound.model
+    with locating_errors(model, given=True):
+        return explore_from_log(model, str(start), step, binding, instance)
 
 
 def _follow_trace(run: Explorer, trace: Trace, step: int | None) -> Explorer:

@@ -23,6 +23,7 @@ from spectrace.core.typed.model import Model
 from spectrace.core.typed.subtyping import TypeMismatch
 from spectrace.core.typed.values import Bag, Map, Rec, Value
 from spectrace.engines.results import State
+from spectrace.models.spec import SpecMachine
 from spectrace.tools.explorer.session import Explorer
 
 MAX_PARAMETER = 64  # a larger parameter value is taken to mean "no limit"
@@ -56,7 +57,9 @@ def explore_from_log(
     rejected = result.stopped is not None
     states = [dict(config.state) for config in result.search.frontier]
     distinct = list({frozenset(state.items()): state for state in states}.values())
-    return Explorer(validation.instance, distinct, _describe_start(log, last_line, rejected))
+    return Explorer(
+        SpecMachine(validation.instance), distinct, _describe_start(log, last_line, rejected)
+    )
 
 
 def _describe_start(log: Log, last_line: int, rejected: bool) -> str:
@@ -91,7 +94,7 @@ def _explore_from_record(model: Model, log: Log, line: int | None) -> Explorer:
         name = None
     sizes = sizes_from_json(model, header.data["sizes"])
     instance, state = _shrink_instance(model, name, sizes, replay)
-    return Explorer(instance, [state], _describe_start(log, last_line, rejected))
+    return Explorer(SpecMachine(instance), [state], _describe_start(log, last_line, rejected))
 
 
 def _shrink_instance(

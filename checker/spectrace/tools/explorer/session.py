@@ -6,10 +6,9 @@ import time
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
-from functools import cached_property
 from itertools import islice
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 import msgspec
 
@@ -24,27 +23,13 @@ from spectrace.base.deadline import (
 )
 from spectrace.base.errors import Error, SpecErrors, UsageError
 from spectrace.base.thread_stack import deepen_methods
-from spectrace.checking.scenarios import follow_scenario
-from spectrace.core.semantics.bounds import is_within_bound
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import (
-    ActionOutcome,
-    EvaluationError,
-    EvaluationScope,
-    evaluate,
-)
-from spectrace.core.typed.instance import Instance, Transition
-from spectrace.core.typed.model import Property
-from spectrace.engines.replay import as_step, outcomes
+from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import Limits, State, Step, Trace
-from spectrace.language.load import parse_steps
-from spectrace.report.display import Display, StateChange
-from spectrace.report.explain import Explainer
-from spectrace.report.names import TraceNamer
-from spectrace.report.stuck import BlockedAction, StuckStateExplainer
-from spectrace.report.text import format_count, format_reason, format_sizes
-from spectrace.report.trace import JsonEncoder, states_from_itf, to_itf
-from spectrace.sizing.widening import with_unlimited_capacities
+from spectrace.models.machine import ModelError, Property, ShownTrace, StateMachine, Successor
+from spectrace.models.spec import SpecMachine
+from spectrace.report.display import StateChange
+from spectrace.report.stuck import BlockedAction
+from spectrace.report.text import format_count, format_reason
 
 if TYPE_CHECKING:
     from spectrace.report.diagrams.diagram import Diagram
@@ -101,19 +86,15 @@ class Explorer:
     """
 
     def __init__(
-        self, instance: Instance, starts: Sequence[State] | None = None, begin: str = "initially"
+        self, machine: StateMachine, starts: Sequence[State] | None = None, begin: str = "initially"
     ) -> None:
-        self.instance = with_unlimited_capacities(instance)
-        self.display = Display(self.instance)
+        self.machine = machine
         if starts is None:
-            starts = list(islice(initial_states(self.instance), MAX_LISTED))
-        self._open(starts, begin)
-
-    def _open(self, starts: Sequence[State], begin: str) -> None:
+            starts = list(islice(machine.iterate_initial(), MAX_LISTED))
         self.begin = begin
         self.starts = list(starts)
         if not self.starts:
-            raise UsageError(f"{self._title} has no initial state")
+            raise UsageError(f"{self.machine.title} has no initial state")
         self.choices: list[int] = [0]
         self._states = [self.starts[0]]
         self._steps: list[Step] = []
@@ -127,17 +108,17 @@ class Explorer:
     @property
     def state(self) -> State:
         """The values of all variables, with identities by their names."""
-        return self._namer.state(self._state)
+        return self.machine.name_state(self._state)
 
     @property
     def trace(self) -> Trace:
         """The trace so far, with identities by their names."""
-        return self._namer.trace(self._trace)
+        return self._shown.trace()
 
     @property
     def labels(self) -> list[str]:
         """The steps so far, as `spectrace scenario` takes them."""
-        return list(map(self.display.label, self._steps, self._states))
+        return self._shown.labels
 
     @property
     def _state(self) -> State:
@@ -150,15 +131,16 @@ class Explorer:
     @property
     def names(self) -> tuple[str, str]:
         """The names of the spec and of the instance."""
-        return self.instance.model.name, self.instance.name
+        return self.machine.names
 
     @property
-    def _title(self) -> str:
-        return " · ".join(self.names)
+    def instance(self) -> Instance:
+        """The instance, for a `.spec` file."""
+        return cast(SpecMachine, self.machine).instance
 
-    @cached_property
-    def _namer(self) -> TraceNamer:
-        return TraceNamer(self.instance)
+    @property
+    def _shown(self) -> ShownTrace:
+        return self.machine.show(self._trace)
 
     # ── next steps and properties ──
 
@@ -185,39 +167,28 @@ class Explorer:
             steps: list[EnabledStep] = []
             complete = False
             with stop_at_limits():
-                self._find_steps(steps)
+                successors = self.machine.iterate_successors(self._state, len(self) + 1)
+                for successor in islice(successors, MAX_LISTED):
+                    steps.append(self._describe_step(successor))
                 complete = len(steps) < MAX_LISTED
             self._enabled_cache[key] = (steps, complete)
         return self._enabled_cache[key]
 
-    def _find_steps(self, steps: list[EnabledStep]) -> None:
-        """Appends to a list, which is of use even if a limit interrupts this."""
-        for action, outcome in islice(outcomes(self.instance, self._state), MAX_LISTED):
-            steps.append(self._describe_step(action, outcome))
-
-    def _describe_step(self, action: Transition, outcome: ActionOutcome) -> EnabledStep:
-        before = self._state
-        if outcome.state is None:
-            assert outcome.fault
-            effects = (outcome.choices, outcome.received, outcome.sent)
-            step = Step(action.name, action.kind, action.process, *effects, before)
-            return EnabledStep(self.display.label(step, before), fault=outcome.fault.text)
-        step = as_step(action, outcome)
-        changes: Iterable[StateChange] = ()
-        sends: Iterable[str] = ()
-        if action.kind not in ("loss", "duplication"):  # their labels say it all
-            changes = self.display.changes(before, outcome.state)
-            if action.kind != "byzantine":
-                sends = map(self.display.sent, outcome.sent)
-        label = self.display.label(step, before)
-        beyond = not is_within_bound(self.instance, outcome.state)
+    def _describe_step(self, successor: Successor) -> EnabledStep:
+        label, step, error, beyond = successor
+        if step is None:
+            assert error
+            return EnabledStep(label, fault=error.message)
+        is_plain = step.kind not in ("loss", "duplication")  # their labels say it all
+        changes = self.machine.list_changes(self._state, step.state) if is_plain else []
+        sends = self.machine.list_sends(step)
         return EnabledStep(label, tuple(changes), tuple(sends), step, beyond=beyond)
 
     @property
     def blocked(self) -> list[BlockedAction]:
         """For each disabled action, the first guard that is false."""
         with stop_at_limits():
-            return StuckStateExplainer(self.instance).blocked(self._state)
+            return self.machine.list_blocked(self._state, len(self) + 1)
         return []
 
     @property
@@ -226,7 +197,8 @@ class Explorer:
 
         `step` properties refer to the last step.
         """
-        properties = [p for p in self.instance.properties if p.kind != "step" or self._steps]
+        skipped = "initial" if self._steps else "step"
+        properties = [p for p in self.machine.properties if p.kind != skipped]
         values = []
         with stop_at_limits():
             for prop in properties:
@@ -238,15 +210,12 @@ class Explorer:
         return values
 
     def _evaluate_property(self, prop: Property) -> PropertyValue:
-        if prop.kind == "step":
-            world = EvaluationScope(self.instance, self._states[-2], self._state)
-        else:
-            world = EvaluationScope(self.instance, self._state)
+        before = self._states[-2] if prop.kind == "step" else None
         try:
-            holds = bool(evaluate(prop.expr, {}, world))
-        except EvaluationError as error:
-            return PropertyValue(prop.kind, prop.name, None, (error.text,))
-        reason = None if holds else Explainer(self.instance).property(prop.name, self._trace)
+            holds = self.machine.holds(prop, self._state, len(self) + 1, before)
+        except ModelError as error:
+            return PropertyValue(prop.kind, prop.name, None, (error.message,))
+        reason = None if holds else self.machine.explain(prop, self._trace)
         why = tuple(line.plain for line in format_reason(reason)) if reason else ()
         return PropertyValue(prop.kind, prop.name, holds, why)
 
@@ -254,10 +223,8 @@ class Explorer:
         if self.moves or not self.complete:
             return False
         try:
-            return not evaluate(
-                self.instance.terminal, {}, EvaluationScope(self.instance, self._state)
-            )
-        except EvaluationError:
+            return not self.machine.may_stop(self._state)
+        except ModelError:
             return False
 
     # ── taking steps ──
@@ -336,31 +303,29 @@ class Explorer:
         and at the time limit UsageError.
         """
         text = f"...\nexpect {condition}"
-        _, scenario = parse_steps(self.instance.model, text, self.instance.names)
-        limits = Limits(time_limit=time_limit)
-        outcome = follow_scenario(self.instance, scenario, limits, self._state)
+        outcome = self.machine.follow(
+            text, Limits(time_limit=time_limit), self._state, len(self) + 1
+        )
         if outcome.status == "unknown":
             raise UsageError(f"no path was found: {outcome.message}")
         if outcome.trace is None or outcome.status != "possible":
             return False
-        for step in outcome.trace.steps:
-            self._follow(step.state, self.display.label(step, self._state))
+        labels = self.machine.show(outcome.trace).labels
+        for step, label in zip(outcome.trace.steps, labels, strict=True):
+            self._follow(step.state, label)
         return True
 
     @arguments.validate_arguments
     def replay(self, data: dict[str, Any]) -> Explorer:
         """Takes the steps of an ITF object. Raises UsageError if the instance has no such trace."""
         arguments.convert_argument('data["states"]', data.get("states"), list[dict[str, Any]])
-        states = self._read_states(data)
+        states = self.machine.read_states(data)
         self._begin(states[0] if states else {})
         for state, encoded in zip(states[1:], data["states"][1:], strict=True):
             meta = encoded.get("#meta")
             label = meta.get("label") if isinstance(meta, dict) else None
             self._follow(state, label if isinstance(label, str) else None)
         return self
-
-    def _read_states(self, data: dict[str, Any]) -> list[State]:
-        return states_from_itf(self.instance, data)
 
     def _follow(self, values: State, label: str | None) -> None:
         """Takes a step to a state with these values, preferably one with this label."""
@@ -394,33 +359,22 @@ class Explorer:
 
     def _find_unlisted_start(self, wanted: State) -> None:
         """Adds the first initial state with these values to `starts`."""
-        matches = (s for s in initial_states(self.instance) if _has_values(s, wanted))
+        matches = (s for s in self.machine.iterate_initial() if _has_values(s, wanted))
         self.starts.extend(islice(matches, 1))
 
     # ── output ──
 
     def sizes_text(self) -> str:
         """`RM = 3, max_ballot = 2`"""
-        return format_sizes(self.instance)
+        return self.machine.format_sizes()
 
     def diagram(self, **fields: Any) -> Diagram:
         """The diagram of the trace so far. `fields` are further fields of the `Diagram`."""
-        from spectrace.report.diagrams.diagram import diagram_from_trace
-
-        return diagram_from_trace(self.instance, self._trace, **fields)
+        return self._shown.diagram(**fields)
 
     def network(self) -> list[tuple[str, str]]:
         """The messages in transit and the budgets of faults, as text."""
-        return list(self.display.hidden(self._state))
-
-    def _format_state(self) -> list[tuple[str, str]]:
-        return list(self.display.state(self._state))
-
-    def _state_data(self) -> dict[str, Any]:
-        return JsonEncoder(self.instance).state(self._state)
-
-    def _itf_data(self) -> dict[str, Any]:
-        return to_itf(self.instance, self._trace)
+        return self.machine.format_network(self._state)
 
     @arguments.validate_arguments
     def save(self, file: str | Path) -> None:
@@ -431,7 +385,7 @@ class Explorer:
 
     def itf(self) -> str:
         """The trace as the text of an ITF file."""
-        encoded = msgspec.json.encode(self._itf_data())
+        encoded = msgspec.json.encode(self._shown.itf())
         return msgspec.json.format(encoded, indent=1).decode() + "\n"
 
     def data(self) -> dict[str, Any]:
@@ -442,7 +396,7 @@ class Explorer:
             "instance": instance,
             "choices": self.choices,
             "steps": self.labels,
-            "state": self._state_data(),
+            "state": self.machine.encode_state(self._state),
             "next": [
                 {
                     "step": index,
@@ -464,9 +418,9 @@ class Explorer:
     def lines(self) -> list[str]:
         """The state, its violations, the enabled steps, and why the other actions are disabled."""
         sizes = self.sizes_text()
-        lines = [f"{self._title} ({sizes})" if sizes else self._title]
+        lines = [f"{self.machine.title} ({sizes})" if sizes else self.machine.title]
         lines.append(f"after {format_count(len(self), 'step')}" if self._steps else self.begin)
-        for name, value in (*self._format_state(), *self.network()):
+        for name, value in (*self.machine.format_state(self._state), *self.network()):
             lines.append(f"    {name}: {value}")
 
         violated = [p for p in self.properties if p.kind != "reachable" and not p.holds]
@@ -490,13 +444,13 @@ class Explorer:
         """A page that shows the trace so far."""
         from spectrace.report.diagrams.page import render_html
 
-        return render_html(self.diagram(title=self._title))
+        return render_html(self.diagram(title=self.machine.title))
 
     def __str__(self) -> str:
         return "\n".join(self.lines())
 
     def __repr__(self) -> str:
-        return f"<Explorer of {self._title} after {format_count(len(self), 'step')}>"
+        return f"<Explorer of {self.machine.title} after {format_count(len(self), 'step')}>"
 
     def _repr_html_(self) -> str:
         """The representation in notebooks."""

@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
 from spectrace.base import cache
 from spectrace.base.arguments import MAX_THREADS, suggest_name
 from spectrace.base.errors import UsageError
-from spectrace.checking.api import explore
+from spectrace.base.spec_files import is_tla
+from spectrace.checking.api import check
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Model
-from spectrace.engines.results import Limits, Result
-from spectrace.loading.api import bind_within
+from spectrace.engines.results import Result
 from spectrace.loading.instances import with_faults
+from spectrace.report.search import SearchReport
 from spectrace.report.trace import JsonEncoder
 from spectrace.tools.sweeps.costs import measure_costs, measure_walk_costs
 from spectrace.tools.sweeps.kind import (
@@ -44,6 +46,14 @@ def sizes_of(instance: Instance) -> Row:
     return {name: encoder.value(value) for name, value in instance.sizes.items()}
 
 
+def _list_sizes(report: SearchReport, run: SweepRun) -> Row:
+    """A constant of TLA+ that is a set or a function appears only if it is given, as its text."""
+    sizes = report.sizes_data()
+    if not is_tla(run.spec):
+        return sizes
+    return {name: x for name, x in sizes.items() if isinstance(x, int | str)} | run.sizes
+
+
 def _limit_hit(result: Result) -> str | None:
     """The limit that stopped a search; None if it finished or found a violation."""
     return None if result.stopped_by == "event" else result.stopped_by
@@ -61,22 +71,25 @@ def choose_default(key: str, value: int) -> Callable[[dict[str, list[Any]], set[
 # ── check ──
 
 
-def _measure_check(model: Model, run: SweepRun) -> Row:
+def _measure_check(model: Model | Path, run: SweepRun) -> Row:
     settings = dict(run.settings)
-    limits = Limits(
-        settings.pop("max_states", None),
-        settings.pop("max_depth", None),
-        run.max_memory,
-        run.time_limit,
-    )
-    instance, remaining_limits = bind_within(
-        model, run.instance, run.sizes, limits, settings.pop("faults", "")
-    )
     witness = settings.pop("witness", None)
     writes_before = cache.count_writes()
-    result = explore(instance, remaining_limits, witnesses=[witness] if witness else (), **settings)
+    result = check(
+        model,
+        run.instance,
+        run.sizes,
+        max_memory=run.max_memory,
+        time_limit=run.time_limit,
+        witnesses=[witness] if witness else (),
+        swarm=False,
+        **settings,
+    )
+    report = result.reporter and result.reporter(result)
     was_compiled = cache.count_writes() > writes_before
     used_symmetry = settings.get("symmetry", True) and result.engine == "native"
+    if isinstance(model, Path):  # it is up to the configuration
+        used_symmetry = result.symmetry
     count_figure = "orbits" if used_symmetry else "states"
     setup_figure = "compile_seconds" if was_compiled else "load_seconds"
     figures = {
@@ -85,7 +98,7 @@ def _measure_check(model: Model, run: SweepRun) -> Row:
         "message": result.message or None,
         "stopped_by": _limit_hit(result),
         "exit": int(result.exit),
-        "sizes": sizes_of(instance),
+        "sizes": _list_sizes(report, run) if isinstance(report, SearchReport) else {},
         count_figure: result.distinct_states,
         "transitions": result.transitions,
         "depth": result.depth,
@@ -223,10 +236,9 @@ PROVE = RunKind(
 MESSAGE_FIGURES = ("messages", "most_messages", "delays")
 
 
-def _measure_simulate(model: Model, run: SweepRun) -> Row:
+def _measure_simulate(model: Model | Path, run: SweepRun) -> Row:
     from spectrace.checking.simulation import simulate
     from spectrace.checking.weights import parse_weights
-    from spectrace.report.check import CheckReport
 
     settings = {
         **run.settings,
@@ -241,7 +253,6 @@ def _measure_simulate(model: Model, run: SweepRun) -> Row:
         max_memory=run.max_memory,
         **settings,
     )
-    assert isinstance(outcome.report, CheckReport)
     result = outcome.result
     return {
         "verdict": outcome.verdict,
@@ -249,7 +260,7 @@ def _measure_simulate(model: Model, run: SweepRun) -> Row:
         "message": result.message or None,
         "stopped_by": _limit_hit(result),
         "exit": int(outcome.exit),
-        "sizes": sizes_of(outcome.report.instance),
+        "sizes": _list_sizes(outcome.report, run),
         "walks": len(outcome.traces),
         "steps": outcome.steps,
         "length": len(result.trace) if result.trace else None,

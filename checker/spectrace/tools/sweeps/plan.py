@@ -6,6 +6,7 @@ import hashlib
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
+from functools import partial
 from importlib import import_module
 from itertools import product
 from math import prod
@@ -16,7 +17,7 @@ import msgspec
 
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import Error, UsageError
-from spectrace.base.spec_files import run_file
+from spectrace.base.spec_files import is_tla, run_file
 from spectrace.conformance.events.toml_file import TomlFile, read_toml
 from spectrace.core.typed.model import Model
 from spectrace.language.settings import validate_instance_name, validate_sizes
@@ -36,6 +37,7 @@ from spectrace.tools.sweeps.kind import (
     read_seconds,
     read_size,
 )
+from spectrace.tools.sweeps.modules import SweptModule, SweptSpec
 from spectrace.tools.sweeps.registry import MEASURED
 
 MAX_RUNS = 100_000
@@ -83,7 +85,7 @@ class SweepPlan:
     measure: tuple[str, ...] = ()
     runs: dict[str, SweepRun] = field(default_factory=dict)
     plots: list[Plot] = field(default_factory=list)
-    models: dict[str, Model] = field(default_factory=dict)
+    models: dict[str, SweptSpec] = field(default_factory=dict)
     """Keyed by a hash of the spec's text and the texts it depends on (see `_collect_texts`)."""
 
 
@@ -135,7 +137,7 @@ class PlanReader:
         self.errors = errors
         self.folder = folder
         # The hash and model of each spec by its name in the file; None if it has errors.
-        self.loaded: dict[str, tuple[str, Model] | None] = {}
+        self.loaded: dict[str, tuple[str, SweptSpec] | None] = {}
         # The columns that plots may use, as an ordered set.
         self.columns: dict[str, None] = dict.fromkeys(LEADING_COLUMNS)
 
@@ -267,11 +269,11 @@ class PlanReader:
         self,
         path: KeyPath,
         fits: Callable[[Model, Any], object] | None,
-        model: Model,
+        model: SweptSpec,
         values: list[Any],
     ) -> None:
         """Reports the values that are invalid for this spec."""
-        if fits is None:
+        if fits is None or isinstance(model, SweptModule):  # then each run reports a misfit
             return
         for value in values:
             try:
@@ -284,40 +286,47 @@ class PlanReader:
         sibling = self.folder / spec
         return str(sibling) if sibling.is_file() else spec
 
-    def _load(self, path: KeyPath, spec: str) -> tuple[str, Model] | None:
+    def _load(self, path: KeyPath, spec: str) -> tuple[str, SweptSpec] | None:
         """The hash of a spec's texts, and its model; None if it cannot be loaded."""
         if spec not in self.loaded:
             self.loaded[spec] = None
             try:
                 if spec == "-":
                     raise UsageError("a sweep reads specs from files")
-                model = load(self._resolve_spec(spec))
+                file = self._resolve_spec(spec)
+                model = SweptModule(file) if is_tla(file) else load(file)
                 self.loaded[spec] = hash_spec(model), model
             except Error as error:
                 hint = f"`spectrace check {spec}` shows them" if error.kind == "spec" else None
                 self.errors.note(path, error.text, error.hint or hint)
         return self.loaded[spec]
 
-    def _read_instances(self, path: KeyPath, given: Any, model: Model) -> list[str | None]:
+    def _read_instances(self, path: KeyPath, given: Any, model: SweptSpec) -> list[str | None]:
         """The named instances; by default the first."""
         if given == "*":
             return list(model.instances) or [None]
         if given is None:
             return [next(iter(model.instances), None)]
+        if isinstance(model, SweptModule):
+            return self._read_axis(path, given, lambda name: model.find_config(read_name(name)))
         return self._read_axis(
             path, given, lambda name: validate_instance_name(model, read_name(name))
         )
 
-    def _read_sizes(self, path: KeyPath, given: Any, model: Model) -> dict[str, list[Any]]:
+    def _read_sizes(self, path: KeyPath, given: Any, model: SweptSpec) -> dict[str, list[Any]]:
         if not isinstance(given, Mapping):
             self.errors.note(
                 path, f"{quote_value(given)} is not a table", "for example sizes = { N = 3 }"
             )
             return {}
+
+        def read(name: str, value: Any) -> Any:
+            if isinstance(model, SweptModule):
+                return model.validate_constant(name, value)
+            return validate_sizes(model, {name: value})[name]
+
         return {
-            name: self._read_axis(
-                (*path, name), value, lambda v, name=name: validate_sizes(model, {name: v})[name]
-            )
+            name: self._read_axis((*path, name), value, partial(read, name))
             for name, value in given.items()
         }
 
@@ -455,14 +464,16 @@ class PlanReader:
         return [name for name in names if name in allowed]
 
 
-def hash_spec(model: Model, release: str | None = None) -> str:
+def hash_spec(model: SweptSpec, release: str | None = None) -> str:
     """A hash of all texts of a spec. release: with the shipped specs of that release."""
     texts = "\0".join(_collect_texts(model, release))
     return hashlib.sha256(texts.encode()).hexdigest()[:16]
 
 
-def _collect_texts(model: Model, release: str | None) -> list[str]:
+def _collect_texts(model: SweptSpec, release: str | None) -> list[str]:
     """The texts of a spec, its imported modules, its run file, and the specs that it refines."""
+    if isinstance(model, SweptModule):
+        return model.texts
     if release and (text := find_released_text(model, release)):
         texts = [text]
     else:

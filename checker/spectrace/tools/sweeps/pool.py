@@ -18,9 +18,9 @@ import msgspec
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.base.python_process import python_command
-from spectrace.core.typed.model import Model
 from spectrace.engines.native.searching.memory import available_memory
 from spectrace.tools.sweeps.kind import Row, SweepRun
+from spectrace.tools.sweeps.modules import SweptSpec
 
 # A worker imports modules from the sys.path of this process, never from the working directory.
 WORKER = """
@@ -70,7 +70,7 @@ class WorkerProcess:
 class WorkerPool:
     """Runs tasks in `jobs` worker processes."""
 
-    def __init__(self, jobs: int, models: Mapping[str, Model]) -> None:
+    def __init__(self, jobs: int, models: Mapping[str, SweptSpec]) -> None:
         self.jobs = jobs
         self.models = models
         self.memory = int(available_memory() * MEMORY_SHARE / jobs)

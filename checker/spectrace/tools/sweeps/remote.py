@@ -13,6 +13,7 @@ from spectrace.checking.distributed.serialization import deserialize, serialize
 from spectrace.core.typed.model import Model
 from spectrace.engines.native.searching.memory import available_memory
 from spectrace.tools.sweeps.kind import Row, SweepRun
+from spectrace.tools.sweeps.modules import SweptSpec
 from spectrace.tools.sweeps.pool import MEMORY_SHARE, Task, make_failure_row
 from spectrace.tools.sweeps.store import describe_machine
 from spectrace.tools.sweeps.worker import measure_run
@@ -21,11 +22,14 @@ from spectrace.tools.sweeps.worker import measure_run
 class RemotePool:
     """Runs tasks on a cluster. jobs: how many at a time (default: one for each processor)."""
 
-    def __init__(self, cluster: RayCluster, models: Mapping[str, Model], jobs: int | None) -> None:
+    def __init__(
+        self, cluster: RayCluster, models: Mapping[str, SweptSpec], jobs: int | None
+    ) -> None:
         self.cluster = cluster
         self.jobs = jobs
         self.models = {
-            source: cluster.ray.put(serialize(model)) for source, model in models.items()
+            source: cluster.ray.put(serialize(model if isinstance(model, Model) else model.path))
+            for source, model in models.items()
         }
 
     def run(self, tasks: Iterable[Task]) -> Generator[tuple[str, SweepRun, Row]]:

@@ -22,6 +22,7 @@ import msgspec
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.base.errors import AssumptionFails
 from spectrace.base.source import Source
+from spectrace.base.spec_files import is_tla
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.core.typed.model import Model
 from spectrace.language.model_cache import model_of
@@ -42,12 +43,14 @@ def main() -> None:
         Path("/proc/self/oom_score_adj").write_text("500", encoding="ascii")
     requests: queue.SimpleQueue[bytes] = queue.SimpleQueue()
     threading.Thread(target=_listen, args=(requests,), daemon=True).start()
-    models: dict[str, Model] = {}
+    models: dict[str, Model | Path] = {}
     os.write(replies, b"\n")  # ready
     while True:
         request = msgspec.json.decode(requests.get())
         if "text" in request:
-            models[request["source"]] = model_of(Source(request["name"], request["text"]))
+            name = request["name"]
+            spec = Path(name) if is_tla(name) else model_of(Source(name, request["text"]))
+            models[request["source"]] = spec
             continue
         run = msgspec.convert(request, SweepRun)
         row = with_deep_stack(measure_run)(models[run.source], run)
@@ -62,7 +65,7 @@ def _listen(requests: queue.SimpleQueue[bytes]) -> None:
     os._exit(0)
 
 
-def measure_run(model: Model, run: SweepRun) -> Row:
+def measure_run(model: Model | Path, run: SweepRun) -> Row:
     """Executes a run and returns its figures. An exception becomes a verdict."""
     started = time.perf_counter()
     when = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())

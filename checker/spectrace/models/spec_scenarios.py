@@ -14,7 +14,6 @@ from itertools import islice
 from typing import Any
 
 from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
-from spectrace.checking.violations import Violation, find_violations
 from spectrace.core.instantiate.scenario import (
     LINES,
     ScenarioLine,
@@ -27,6 +26,8 @@ from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Scenario
 from spectrace.engines.python.explore import ReferenceSearch
 from spectrace.engines.results import Limits, Result, State, Step, Trace, Verdict
+from spectrace.models.outcomes import ScenarioOutcome
+from spectrace.models.spec_violations import find_violations
 from spectrace.report.explain import snippet
 from spectrace.report.scenario_diagnosis import ScenarioDiagnosis, StepObstacle
 from spectrace.report.units import format_count
@@ -44,54 +45,6 @@ COMPILED_FROM = 300  # the Python engine explores this many states before compil
 MAX_DIAGNOSED_STATES = 20_000  # examined to explain why a line cannot be followed
 EXPLAIN_SECONDS = 1.0  # for that explanation
 FALLBACK_SECONDS = 20.0  # for the Python engine, after an evaluation error in the native search
-
-
-@dataclass(frozen=True)
-class ScenarioOutcome:
-    """Whether a scenario can be followed, and if not, where and why it is blocked."""
-
-    scenario: Scenario
-    status: str
-    """One of "possible", "impossible" and "unknown" (a limit was hit, or nothing is initial)."""
-    trace: Trace | None = None
-    """A trace that follows the scenario, or its longest possible prefix."""
-    at: int = 0
-    """The index of the first line that cannot be followed."""
-    text: str = ""
-    """That line, or why the status is unknown."""
-    why: str = ""
-    """The guard that blocks the line."""
-    loose: bool = False
-    """Whether other steps may come before the line."""
-    cut: bool = False
-    """Whether the instance's bound excluded some states."""
-    states: int = 0
-    """The number of states that were explored."""
-    stopped_by: str | None = None
-    """The limit that was hit, as in `Result`."""
-    violations: tuple[Violation, ...] = ()
-    """The properties that fail along the trace."""
-
-    @property
-    def expected(self) -> bool:
-        """Whether the status is the one that the scenario declares."""
-        return self.status == ("possible" if self.scenario.possible else "impossible")
-
-    @property
-    def message(self) -> str:
-        """The outcome in one line."""
-        if self.status == "possible":
-            return "these steps are possible"
-        if self.status == "unknown":
-            return self.text
-        if self.text.startswith("expect "):
-            claim = "never becomes true" if self.loose else "is false then"
-        else:
-            claim = "never becomes possible" if self.loose else "is not possible then"
-        message = f"`{self.text.removeprefix('expect ')}` {claim}"
-        if self.cut:
-            message += " within the bound"
-        return f"{message}: {self.why}" if self.why else message
 
 
 def check_scenarios(instance: Instance, result: Result, limits: Limits) -> Result:

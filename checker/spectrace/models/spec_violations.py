@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 
 from spectrace.core.semantics.bounds import describes_cut
 from spectrace.core.semantics.interpreter import EvaluationError, State, evaluate
@@ -12,18 +11,7 @@ from spectrace.core.typed.instance import BoundRefinement, Instance
 from spectrace.core.typed.model import Property
 from spectrace.engines.replay import evaluate_property
 from spectrace.engines.results import Trace
-
-
-@dataclass(frozen=True)
-class Violation:
-    """A property that fails along a trace."""
-
-    property: str
-    step: int
-    """The number of steps up to its first failure."""
-    message: str
-    is_fault: bool = False
-    """Whether it fails with an evaluation error, rather than being false."""
+from spectrace.models.outcomes import Violation
 
 
 def find_violations(instance: Instance, trace: Trace) -> tuple[Violation, ...]:

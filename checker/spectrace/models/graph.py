@@ -1,0 +1,212 @@
+"""The state graph of a small model: a node for each state, an edge for each step.
+
+The first node shows its whole state, and the others their differences from it. Violations and
+deadlocks are marked, and so is a shortest path to one. In a large graph, states are merged if they
+agree on all variables that the properties read.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Hashable
+from contextlib import suppress
+from functools import cached_property
+
+from spectrace.base.arguments import suggest_name
+from spectrace.base.command_result import embed_page
+from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
+from spectrace.base.errors import UsageError
+from spectrace.engines.results import State
+from spectrace.models.machine import StateMachine
+from spectrace.report.diagrams.state_graph import FORMATS
+from spectrace.report.graph import GraphDrawing, GraphEdge, GraphNode
+
+MAX_STATES = 20_000
+MAX_UNMERGED_STATES = 200
+FAST_COUNT_FROM = 2_000  # at this many states, a faster engine checks if there are too many
+CHECK_SECONDS = 10.0  # the time limit for checking the properties
+
+EdgeId = tuple[int, int]  # the numbers of the source and the target
+
+
+class ExploredGraph:
+    """All states and steps of a model. States are numbered in breadth-first order.
+
+    Raises UsageError if there are too many states, and at an evaluation error.
+    """
+
+    def __init__(self, machine: StateMachine) -> None:
+        self.machine = machine
+        self.states: list[State] = []
+        self.levels: list[int] = []
+        self.numbers: dict[Hashable, int] = {}
+        self.edges: dict[EdgeId, dict[str, None]] = {}  # with the labels of their steps
+        self.parents: dict[int, int] = {}
+        self.without_successors: set[int] = set()
+        self.bad_states: dict[int, str] = {}  # with their violations
+        self.bad_edges: dict[EdgeId, str] = {}
+        self.checked = False
+        self._explore()
+        self._check_properties()
+
+    # ── exploration ──
+
+    def _explore(self) -> None:
+        for state in filter(self.machine.is_within_bound, self.machine.iterate_initial()):
+            self._add(state, None)
+        for source, state in enumerate(self.states):
+            self.without_successors.add(source)
+            for successor in self.machine.iterate_successors(state, self.levels[source]):
+                if successor.error:
+                    raise successor.error
+                self.without_successors.discard(source)
+                if successor.step and not successor.beyond:
+                    target = self._add(successor.step.state, source)
+                    self.edges.setdefault((source, target), {})[successor.label] = None
+
+    def _add(self, state: State, parent: int | None) -> int:
+        """Adds a state if it is new, and returns its number."""
+        count = len(self.states)
+        number = self.numbers.setdefault(self.machine.key(state), count)
+        if number < count:
+            return number
+        if count == MAX_STATES or (count == FAST_COUNT_FROM and self.machine.exceeds(MAX_STATES)):
+            raise UsageError(
+                f"{self.machine.title} has more than {MAX_STATES:,} states, too many to draw",
+                "use a smaller instance (-i) or smaller sizes (-D)",
+            )
+        self.states.append(state)
+        self.levels.append(1 if parent is None else self.levels[parent] + 1)
+        if parent is not None:
+            self.parents[number] = parent
+        return number
+
+    # ── violations ──
+
+    def _check_properties(self) -> None:
+        """Checks all states and edges, or as many as CHECK_SECONDS allow."""
+        with suppress(TimeLimitExceeded), enforce_deadline(time.perf_counter() + CHECK_SECONDS):
+            for n, state in enumerate(self.states):
+                kinds = ["invariant", "lemma"] + ([] if n in self.parents else ["initial"])
+                if violation := self._describe_violation(kinds, state, self.levels[n], None):
+                    self.bad_states[n] = violation
+                if n in self.without_successors and not self.machine.may_stop(state):
+                    self.bad_states.setdefault(n, "deadlock")
+            for source, target in self.edges:
+                after = self.states[target]
+                level = self.levels[source] + 1
+                if violation := self._describe_violation(
+                    ["step"], after, level, self.states[source]
+                ):
+                    self.bad_edges[source, target] = violation
+            self.checked = True
+
+    def _describe_violation(
+        self, kinds: list[str], state: State, level: int, before: State | None
+    ) -> str:
+        properties = [p for p in self.machine.properties if p.kind in kinds]
+        violated = [p.name for p in properties if not self.machine.holds(p, state, level, before)]
+        return f"violates {', '.join(dict.fromkeys(violated))}" if violated else ""
+
+    def _shortest_path_to_violation(self) -> set[EdgeId]:
+        paths = [self._path_to(n) for n in self.bad_states]
+        paths += [self._path_to(edge[0]) | {edge} for edge in self.bad_edges]
+        return min(paths, key=len, default=set())
+
+    def _path_to(self, n: int) -> set[EdgeId]:
+        path = set()
+        while n in self.parents:
+            path.add((self.parents[n], n))
+            n = self.parents[n]
+        return path
+
+    # ── drawing ──
+
+    def drawing(self, whole: bool = False) -> GraphDrawing:
+        """The nodes and edges to draw. With `whole`, states are never merged."""
+        states = self.states
+        merge = not whole and len(states) > MAX_UNMERGED_STATES and bool(self._observed)
+        node_of = self._merge_states(states) if merge else list(range(len(states)))
+
+        members: dict[int, list[int]] = {}
+        for n, node in enumerate(node_of):
+            members.setdefault(node, []).append(n)
+        nodes = []
+        for group in members.values():
+            violations = dict.fromkeys(self.bad_states[n] for n in group if n in self.bad_states)
+            lines = self._describe_state(states[group[0]], states[0], merge)
+            is_initial = group[0] not in self.parents
+            nodes.append(GraphNode(lines, is_initial, ", ".join(violations), len(group)))
+
+        path = self._shortest_path_to_violation()
+        edges: dict[EdgeId, GraphEdge] = {}
+        for step, labels in self.edges.items():
+            source, target = (node_of[n] for n in step)
+            violation = self.bad_edges.get(step, "")
+            if merge and source == target and not violation:
+                continue  # it changes nothing that is shown
+            edge = edges.setdefault((source, target), GraphEdge(source, target))
+            edge.labels |= labels
+            edge.wrong = edge.wrong or violation
+            edge.marked = edge.marked or step in path
+        merged = len(states) if merge else 0
+        return GraphDrawing(self.machine.title, nodes, list(edges.values()), merged, self.checked)
+
+    def _merge_states(self, states: list[State]) -> list[int]:
+        """For each state, the number of the node that it is merged into."""
+        variables = sorted(self._observed)
+        nodes: dict[tuple[object, ...], int] = {}
+        projections = (tuple(state[name] for name in variables) for state in states)
+        return [nodes.setdefault(projection, len(nodes)) for projection in projections]
+
+    @cached_property
+    def _observed(self) -> set[str]:
+        return self.machine.find_observed()
+
+    def _describe_state(self, state: State, first: State, merge: bool) -> tuple[str, ...]:
+        """The values in a node. With `merge`, only those that the properties read."""
+        machine = self.machine
+        only = self._observed if merge else None
+        if state is first:
+            lines = [f"{name} = {value}" for name, value in machine.format_state(state, only)]
+        else:
+            lines = [
+                f"{change.path} = {change.new}"
+                for change in machine.list_changes(first, state)
+                if only is None or change.path.partition("[")[0].partition(".")[0] in only
+            ]
+        unchanged = [] if merge else machine.format_network(first)
+        network = [row for row in machine.format_network(state, only) if row not in unchanged]
+        return (*lines, *(f"{name}: {value}" for name, value in network))
+
+
+class StateGraph:
+    """The state graph of a small model.
+
+    Args:
+        machine: The model to explore.
+        every: Draw every state, even if there are so many that similar ones would be merged.
+    """
+
+    def __init__(self, machine: StateMachine, every: bool = False) -> None:
+        graph = ExploredGraph(machine)
+        self.states = len(graph.states)
+        self.drawing = graph.drawing(every)
+
+    def __repr__(self) -> str:
+        return f"<StateGraph {self.drawing.name}: {self.states:,} states>"
+
+    def draw(self, form: str = "html") -> str:
+        """Renders the graph as "html", "svg" or "dot". Raises UsageError if it is too large."""
+        if form not in FORMATS:
+            hint = suggest_name(str(form), FORMATS) or f"the formats are {', '.join(FORMATS)}"
+            raise UsageError(f"unknown format `{form}` for a state graph", hint)
+        return FORMATS[form](self.drawing)
+
+    def html(self) -> str:
+        """Renders a page on which one can walk from state to state."""
+        return self.draw("html")
+
+    def _repr_html_(self) -> str:
+        """The representation in notebooks."""
+        return embed_page(self.html())

@@ -1,0 +1,68 @@
+"""The outcome of following a scenario."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from spectrace.core.typed.model import Scenario
+from spectrace.engines.results import Trace
+
+
+@dataclass(frozen=True)
+class Violation:
+    """A property that fails along a trace."""
+
+    property: str
+    step: int
+    """The number of steps up to its first failure."""
+    message: str
+    is_fault: bool = False
+    """Whether it fails with an evaluation error, rather than being false."""
+
+
+@dataclass(frozen=True)
+class ScenarioOutcome:
+    """Whether a scenario can be followed, and if not, where and why it is blocked."""
+
+    scenario: Scenario
+    status: str
+    """One of "possible", "impossible" and "unknown" (a limit was hit, or nothing is initial)."""
+    trace: Trace | None = None
+    """A trace that follows the scenario, or its longest possible prefix."""
+    at: int = 0
+    """The index of the first line that cannot be followed."""
+    text: str = ""
+    """That line, or why the status is unknown."""
+    why: str = ""
+    """The guard that blocks the line."""
+    loose: bool = False
+    """Whether other steps may come before the line."""
+    cut: bool = False
+    """Whether the instance's bound excluded some states."""
+    states: int = 0
+    """The number of states that were explored."""
+    stopped_by: str | None = None
+    """The limit that was hit, as in `Result`."""
+    violations: tuple[Violation, ...] = ()
+    """The properties that fail along the trace."""
+
+    @property
+    def expected(self) -> bool:
+        """Whether the status is the one that the scenario declares."""
+        return self.status == ("possible" if self.scenario.possible else "impossible")
+
+    @property
+    def message(self) -> str:
+        """The outcome in one line."""
+        if self.status == "possible":
+            return "these steps are possible"
+        if self.status == "unknown":
+            return self.text
+        if self.text.startswith("expect "):
+            claim = "never becomes true" if self.loose else "is false then"
+        else:
+            claim = "never becomes possible" if self.loose else "is not possible then"
+        message = f"`{self.text.removeprefix('expect ')}` {claim}"
+        if self.cut:
+            message += " within the bound"
+        return f"{message}: {self.why}" if self.why else message
