@@ -24,6 +24,8 @@ class Audit(msgspec.Struct, forbid_unknown_fields=True):
     complete: bool
     liveness: bool
     stopped_by: str | None
+    spliced: int
+    rechecked: int
 
 
 class Check(msgspec.Struct, forbid_unknown_fields=True):

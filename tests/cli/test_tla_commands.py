@@ -8,14 +8,16 @@ from dataclasses import replace
 from pathlib import Path
 from types import SimpleNamespace
 
+import numpy as np
 import pytest
 from called import HERE, REPO, Command
 from code_blocks import read_blocks
 
 import spectrace
-from spectrace.auditing.untyped import UntypedAudit
+from spectrace.auditing.search import SearchAudit
 from spectrace.core.semantics.meter import Meter
 from spectrace.engines.native.ids.run import IdExploration
+from spectrace.engines.native.ids.search import IdSearch
 from spectrace.loading.tla import OpenModel
 from spectrace.loading.tla_options import TlaOptions
 from spectrace.testing import Driver, action
@@ -286,7 +288,7 @@ def test_a_native_holds_is_audited() -> None:
 
 
 def test_the_audit_notices_a_missing_state(cli: Command, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(IdExploration, "contains", lambda self, state, level: state[1] < 2)
+    monkeypatch.setattr(IdSearch, "contains", lambda self, rows: np.arange(len(rows)) < 2)
     outcome = cli("check", "Lock.tla", "--engine", "compiled")
     assert outcome.code == 71
     assert "has not explored" in outcome.err and "spectrace check Lock.tla" in outcome.err
@@ -303,7 +305,7 @@ def test_the_audit_notices_a_missed_violation(
 
     monkeypatch.setattr(IdExploration, "__init__", start_without_invariants)
     if sampled:
-        monkeypatch.setattr(UntypedAudit, "_search", lambda self, initial: None)
+        monkeypatch.setattr(SearchAudit, "_search_breadth_first", lambda self: None)
     outcome = cli("check", "LockCareless.cfg", "--engine", "compiled")
     assert outcome.code == 71 and "Exclusive is violated" in outcome.err
 

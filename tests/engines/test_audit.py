@@ -10,7 +10,7 @@ import numpy as np
 import pytest
 
 import spectrace
-from spectrace.auditing import search as audit_search
+from spectrace.auditing import spec_engine
 from spectrace.auditing.budget import Budget, parse_budget
 from spectrace.cli import run as run_command
 from spectrace.engines.native import run
@@ -98,7 +98,7 @@ def test_the_budget_can_be_raised_or_switched_off():
 
 def test_a_long_search_gets_a_longer_audit(monkeypatch):
     short = spectrace.check("two_phase_commit", sizes={"RM": 5}).audit
-    monkeypatch.setattr(audit_search, "SECONDS_PER_TRANSITION", 2e-3)
+    monkeypatch.setattr(spec_engine, "SECONDS_PER_TRANSITION", 2e-3)
     assert spectrace.check("two_phase_commit", sizes={"RM": 5}).audit.states > 2 * short.states
 
 

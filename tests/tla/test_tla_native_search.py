@@ -153,7 +153,8 @@ def test_a_search_continues_from_disk(run: Run, tmp_path: Path, threads: int, mo
     assert counts(resumed) == counts(in_memory)
     assert resumed.states[-1:] == in_memory.states[-1:]
     assert len(resumed.states) == len(in_memory.states)
-    assert all(exploration.contains(state) for state, _ in exploration.sample(5))
+    sample = map(exploration.machine.decode_row, exploration.search.sample(5))
+    assert all(map(exploration.contains, sample))
 
 
 def test_the_heap_counts_for_the_memory_limit(run: Run, tmp_path: Path) -> None:

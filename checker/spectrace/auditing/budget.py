@@ -17,6 +17,7 @@ from spectrace.language import settings
 DEFAULT_SECONDS = 0.05
 DEFAULT_SHARE = 0.05  # of the audited search or proof, if that is more than DEFAULT_SECONDS
 UNITS_PER_SECOND = 1_000_000  # what the reference interpreter does on an ordinary machine
+FINISHING_FACTOR = 2  # the budget is stretched by this much if that completes a comparison
 
 # A single operator can be very slow, such as one that lists all subsets. The clock ends such an
 # audit.

@@ -1,4 +1,4 @@
-"""The error that ends a command when an audit refutes `holds`."""
+"""The error that ends a command when an audit refutes a verdict."""
 
 from __future__ import annotations
 
@@ -7,36 +7,43 @@ from collections.abc import Iterable, Mapping, Sequence
 from importlib import import_module
 from typing import TYPE_CHECKING
 
+from spectrace.auditing.interface import Path, Refuted
 from spectrace.base.errors import AuditError
+from spectrace.engines.results import Trace
 
 if TYPE_CHECKING:
-    from spectrace.auditing.reference import Refuted
     from spectrace.core.typed.instance import Instance
+    from spectrace.report.text import Lines
 
 
-def disagreement(instance: Instance, refuted: Refuted, engine: str) -> AuditError:
-    """The error for a refutation, with its trace.
-
-    `engine` names what said `holds`, such as "the search".
-    """
-    from spectrace.report import text as report
-
+def report_bug(title: str, engine: str, finding: str, trace: Lines) -> AuditError:
+    """The error for a refutation. `engine` names what gave the verdict, such as "the search"."""
     version = import_module("spectrace").__version__
     lines = [
-        f"the audit refutes `holds`, which is a bug in spectrace {version}",
-        f"  {report.format_title(instance).plain}",
-        f"  {engine} found nothing wrong, but for the reference interpreter {refuted.finding}",
+        f"the audit refutes the verdict, which is a bug in spectrace {version}",
+        f"  {title}",
+        f"  {engine} did not find it, but for the reference interpreter {finding}",
     ]
-    if refuted.trace is not None:
-        head = None if refuted.from_start else "from this stored state"
-        lines += [
-            "",
-            *(line.plain.rstrip() for line in report.format_trace(instance, refuted.trace, head)),
-            "",
-        ]
+    if trace:
+        lines += ["", *(line.plain.rstrip() for line in trace), ""]
     return AuditError(
         "\n".join(lines), "please report it with the spec; the same request gives the same result"
     )
+
+
+def disagreement(instance: Instance, refuted: Refuted, engine: str) -> AuditError:
+    """`report_bug` for an instance of a `.spec` file."""
+    from spectrace.engines.replay import as_step
+    from spectrace.report import text as report
+
+    trace = refuted.trace
+    head = None
+    if isinstance(trace, Path):
+        head = None if trace.from_start else "from this stored state"
+        first, steps = trace.unwind()
+        trace = Trace(first, tuple(as_step(*step) for step in steps))
+    lines = [] if trace is None else report.format_trace(instance, trace, head)
+    return report_bug(report.format_title(instance).plain, engine, refuted.finding, lines)
 
 
 def add_reproducer(error: AuditError, words: Iterable[str]) -> None:

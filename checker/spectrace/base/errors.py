@@ -233,10 +233,20 @@ class NoReplyError(Error):
 
 
 class AuditError(Error):
-    """The reference interpreter refutes a `holds`: a bug in spectrace. The text has the trace."""
+    """The reference interpreter contradicts the answer of an engine: a bug in spectrace."""
 
     exit = Exit.DISAGREE
     kind = "disagreement"
 
     reproducer: str | None = None
     """The command that reproduces the error."""
+
+
+class Disagreement(AuditError, AssertionError):
+    """The reference interpreter does not confirm a failure that an engine has found."""
+
+    def __init__(self, finding: str) -> None:
+        super().__init__(
+            f"the reference interpreter refutes a failure, which is a bug in spectrace: {finding}",
+            "please report it, with the spec and the command",
+        )

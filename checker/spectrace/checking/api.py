@@ -113,7 +113,7 @@ def check(
     - on_print: Called with each line that a TLA+ module prints.
 
     Raises what `bind` does, UnsupportedError if the engine cannot represent the instance, and
-    AuditError if the audit refutes `holds`.
+    AuditError if the reference interpreter refutes the verdict.
     """
     options = SearchOptions(
         symmetry=symmetry,

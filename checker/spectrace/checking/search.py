@@ -281,10 +281,11 @@ class NativeSearch:
             if name in result.witnesses
         }
         result = check_graph(exploration, result, limits)
-        if options.audit and result.verdict == "holds":
-            from spectrace.auditing.search import audit_search
+        is_unreached = result.verdict is Verdict.VIOLATED and result.trace is None
+        if options.audit and (result.verdict is Verdict.HOLDS or is_unreached):
+            from spectrace.auditing.spec_engine import audit_instance
 
-            result = audit_search(instance, exploration, result, options.audit, limits)
+            result = audit_instance(instance, exploration, result, options.audit, limits)
         if options.profile and not widening.has_overflowed(result):
             from spectrace.engines.native.profiling import measure_profile
 

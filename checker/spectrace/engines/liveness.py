@@ -2,19 +2,24 @@
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Callable, Iterable
+from contextlib import suppress
 from dataclasses import replace
 
+from spectrace.core.semantics.bounds import is_within_bound
 from spectrace.core.semantics.formulas import is_fair_cycle, is_violated_on_lasso
-from spectrace.core.semantics.interpreter import State
+from spectrace.core.semantics.interpreter import EvaluationScope, State, evaluate
 from spectrace.core.semantics.lasso import Lasso
 from spectrace.core.semantics.liveness import FairnessCondition, conditions_met
+from spectrace.core.semantics.meter import Meter, WorkLimitExceeded
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Temporal
-from spectrace.engines.replay import Disagreement, as_step, format_state, outcomes
+from spectrace.engines.replay import Disagreement, as_step, confirm_trace, format_state, outcomes
 from spectrace.engines.results import Limits, Result, Step, Trace, Verdict
 
 MIN_TIME_LIMIT = 0.001  # seconds
+RECOVERY_UNITS = 50_000  # of work, in which the interpreter looks for a way back: about 50 ms
 
 
 def remaining_limits(result: Result, limits: Limits | None) -> Limits:
@@ -36,8 +41,13 @@ def report_liveness_violation(
     instance: Instance, result: Result, prop: Temporal, trace: Trace
 ) -> Result:
     """Updates a result without violations with this counterexample. Raises Disagreement."""
-    if trace.loop is not None:
-        _confirm_lasso(instance, prop, trace.states, trace.loop)
+    confirm_trace(instance, trace)
+    if trace.loop is None:
+        _confirm_no_way_back(instance, prop, trace.states[-1])
+    else:
+        positions = confirm_fair_lasso(instance, prop.name, trace)
+        if not is_violated_on_lasso(instance, prop, positions, trace.loop):
+            raise Disagreement(f"{prop.name} is true of its counterexample")
     message = "there is no way back" if prop.kind == "recoverable" else ""
     return result.with_(
         verdict=Verdict.VIOLATED,
@@ -48,15 +58,34 @@ def report_liveness_violation(
     )
 
 
-def _confirm_lasso(instance: Instance, prop: Temporal, states: list[State], loop: int) -> None:
-    """Evaluates the fairness and the property on a lasso, by their definitions."""
-    if states[-1] != states[loop]:
-        raise Disagreement(f"the counterexample to {prop.name} does not return to its cycle")
-    positions = states if loop == len(states) - 1 else states[:-1]
-    if not is_fair_cycle(instance, positions[loop:]):
-        raise Disagreement(f"the counterexample to {prop.name} is not fair")
-    if not is_violated_on_lasso(instance, prop, positions, loop):
-        raise Disagreement(f"{prop.name} is true of its counterexample")
+def confirm_fair_lasso(instance: Instance, name: str, trace: Trace) -> list[State]:
+    """The state at each position of a lasso. Raises Disagreement unless it is closed and fair."""
+    assert trace.loop is not None
+    states = trace.states
+    if states[-1] != states[trace.loop]:
+        raise Disagreement(f"the counterexample to {name} does not return to its cycle")
+    positions = states if trace.loop == len(states) - 1 else states[:-1]
+    if not is_fair_cycle(instance, positions[trace.loop :]):
+        raise Disagreement(f"the counterexample to {name} is not fair")
+    return positions
+
+
+def _confirm_no_way_back(instance: Instance, prop: Temporal, start: State) -> None:
+    """Raises Disagreement if a short search without faults finds that `start` can recover."""
+    seen = {frozenset(start.items())}
+    queue = deque([start])
+    with suppress(WorkLimitExceeded), Meter(RECOVERY_UNITS).running():
+        while queue:
+            state = queue.popleft()
+            is_cut = not is_within_bound(instance, state)  # the way back may lead through it
+            if is_cut or evaluate(prop.first, {}, EvaluationScope(instance, state)):
+                raise Disagreement(f"{prop.name} can be recovered from {format_state(start)}")
+            for action, outcome in outcomes(instance, state):
+                if outcome.state is None or action.kind not in ("action", "handler"):
+                    continue
+                if (key := frozenset(outcome.state.items())) not in seen:
+                    seen.add(key)
+                    queue.append(outcome.state)
 
 
 def replay_lasso(instance: Instance, lasso: Lasso, state: Callable[[int], State]) -> Trace:

@@ -6,12 +6,12 @@ from collections.abc import Callable, Iterable
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.core.semantics.bounds import is_within_bound
-from spectrace.core.semantics.refinement import is_abstract_step, map_state
+from spectrace.core.semantics.refinement import find_broken_fairness, is_abstract_step, map_state
 from spectrace.core.typed.capacities import OVERFLOW_TEXT, CapacityExceeded
 from spectrace.core.typed.instance import BoundRefinement, Instance
 from spectrace.core.typed.ir import ErrorKind
-from spectrace.engines.liveness import mark_unfinished
-from spectrace.engines.replay import Disagreement, as_step, outcomes
+from spectrace.engines.liveness import confirm_fair_lasso, mark_unfinished
+from spectrace.engines.replay import Disagreement, as_step, confirm_trace, outcomes
 from spectrace.engines.results import Result, Trace, Verdict
 
 
@@ -65,9 +65,12 @@ def run_refinement_check(
 
 
 def report_refinement_violation(
-    result: Result, refinement: BoundRefinement, trace: Trace
+    instance: Instance, result: Result, refinement: BoundRefinement, trace: Trace
 ) -> Result:
-    """Updates the result with this counterexample to a refinement."""
+    """Updates the result with this counterexample to a refinement. Raises Disagreement."""
+    confirm_trace(instance, trace)
+    if not _is_violation(instance, refinement, trace):
+        raise Disagreement(f"{refinement.name} allows its counterexample")
     return result.with_(
         verdict=Verdict.VIOLATED,
         property=refinement.name,
@@ -75,6 +78,16 @@ def report_refinement_violation(
         stopped_by="event",
         exhaustive=False,
     )
+
+
+def _is_violation(instance: Instance, refinement: BoundRefinement, trace: Trace) -> bool:
+    """Does the abstract spec forbid the cycle of a trace, its last step, or its only state?"""
+    states = trace.states
+    if trace.loop is not None:
+        confirm_fair_lasso(instance, refinement.name, trace)
+        return bool(find_broken_fairness(instance, refinement, states[trace.loop :]))
+    before = map_state(instance, refinement, states[-2]) if trace.steps else None
+    return not is_abstract_step(refinement, before, map_state(instance, refinement, states[-1]))
 
 
 def append_wrong_step(instance: Instance, refinement: BoundRefinement, trace: Trace) -> Trace:

@@ -7,8 +7,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from spectrace.core.semantics.bounds import restore_oversized
-from spectrace.core.semantics.initial import initial_states
+from spectrace.base.errors import Disagreement
+from spectrace.core.semantics.bounds import is_within_bound, restore_oversized
+from spectrace.core.semantics.initial import initial_states, is_initial_state
 from spectrace.core.semantics.interpreter import (
     ActionOutcome,
     EvaluationError,
@@ -21,9 +22,7 @@ from spectrace.core.typed.instance import Instance, Transition
 from spectrace.core.typed.model import Property
 from spectrace.engines.results import LocatedError, State, Step, Trace
 
-
-class Disagreement(AssertionError):
-    """An engine and the reference interpreter disagree: a bug in one of them."""
+MAX_INITIAL = 10_000  # the most initial states that the reference interpreter enumerates
 
 
 def outcomes(instance: Instance, state: State) -> Iterator[tuple[Transition, ActionOutcome]]:
@@ -82,6 +81,22 @@ def replay_steps(
     return Trace(states[0], tuple(steps))
 
 
+def can_list_initial_values(instance: Instance) -> bool:
+    """Can the reference interpreter list the initial values of each variable in a moment?"""
+    from spectrace.core.instantiate.binder import estimate_work  # a cached `holds` needs no binder
+
+    return sum(estimate_work(variable.init) for variable in instance.vars.values()) < MAX_INITIAL
+
+
+def confirm_trace(instance: Instance, trace: Trace) -> None:
+    """Raises Disagreement unless replayed steps begin in an initial state and keep to the bound."""
+    if can_list_initial_values(instance) and not is_initial_state(instance, trace.initial):
+        raise Disagreement(f"the instance does not start in {format_state(trace.initial)}")
+    for state in trace.states:
+        if not is_within_bound(instance, state):
+            raise Disagreement(f"the bound cuts the state {format_state(state)}")
+
+
 def format_state(state: State) -> str:
     return ", ".join(f"{n} = {render(v)}" for n, v in state.items())
 
@@ -131,6 +146,8 @@ def is_deadlock(instance: Instance, state: State) -> bool:
 __all__ = [
     "Disagreement",
     "as_step",
+    "can_list_initial_values",
+    "confirm_trace",
     "evaluate_property",
     "find_errors",
     "format_state",

@@ -149,7 +149,7 @@ class LazilyReported(CommandResult):
 
 @dataclass(frozen=True)
 class AuditSummary:
-    """What the reference interpreter checked without finding anything against `holds`."""
+    """What the reference interpreter checked without finding anything against the verdict."""
 
     states: int
     """The number of different states, without symmetry."""
@@ -165,6 +165,10 @@ class AuditSummary:
     """Were the verdicts on liveness and fairness compared, too?"""
     stopped_by: str | None = None
     """"time" or "memory" if a limit ended the audit before its budget was spent."""
+    spliced: int = 0
+    """The states, made of parts of stored ones, in which the properties were compared."""
+    rechecked: int = 0
+    """The stored states in which machine code without memos has evaluated the properties again."""
 
 
 @dataclass(frozen=True)

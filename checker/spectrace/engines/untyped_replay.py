@@ -251,7 +251,21 @@ class Inspector:
 
     def _check_end(self, states: Sequence[State]) -> Failure | None:
         behaviour = self.replay(states)
-        return self.check_state(behaviour) or self.expand(behaviour).failure
+        cut = self._find_cut(states)
+        if cut is not None and cut < len(states) - 1:
+            raise ReplayError(f"a constraint excludes its state {cut + 1}")
+        # A state outside the constraints must satisfy the invariants, but it has no steps.
+        failure = self.check_state(behaviour)
+        return failure or (self.expand(behaviour).failure if cut is None else None)
+
+    def _find_cut(self, states: Sequence[State]) -> int | None:
+        """The position of the first state that the constraints exclude."""
+        if not (self.model.bounds and self.is_repeatable()):
+            return None
+        if not self.allows_state(states[0], 1):
+            return 0
+        steps = enumerate(pairwise(states), 1)
+        return next((level for level, step in steps if not self.allows_step(*step, level)), None)
 
     def _check_start(self) -> Failure | None:
         try:

@@ -14,7 +14,9 @@ from random import Random
 
 from spectrace.auditing.budget import Budget, deadline
 from spectrace.auditing.disagreement import disagreement
-from spectrace.auditing.reference import Path, ReferenceSearch, Refuted
+from spectrace.auditing.interface import Refuted
+from spectrace.auditing.reference import ReferenceSearch
+from spectrace.auditing.spec import SpecReference
 from spectrace.base.deadline import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
@@ -22,11 +24,9 @@ from spectrace.base.deadline import (
     memory_limit,
 )
 from spectrace.core.semantics.initial import NoInitialValue
-from spectrace.core.semantics.interpreter import EvaluationError
 from spectrace.core.semantics.meter import Meter, WorkLimitExceeded
 from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
-from spectrace.core.typed.instance import Instance, Transition
-from spectrace.core.typed.ir import ErrorKind
+from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Model
 from spectrace.engines.results import AuditSummary
 from spectrace.engines.smt.plan import STEP_BOUND
@@ -126,7 +126,11 @@ class ClaimSearch(ReferenceSearch):
     """The search of one instance: breadth first, then along random walks."""
 
     def __init__(self, instance: Instance, claim: Claim, units: float) -> None:
-        super().__init__(instance, Meter(units), claim.deadlock, claim.max_depth)
+        meter = Meter(units)
+        # A proof for any size says that it ignores the capacity of the network.
+        reference = SpecReference(instance, meter, claim.deadlock, claim.any_size)
+        super().__init__(reference, meter, claim.max_depth)
+        self.instance = instance
         self.claim = claim
         self.walks = 0
 
@@ -161,11 +165,6 @@ class ClaimSearch(ReferenceSearch):
                 and following.state != path.state
             ]
             path = random.choice(choices) if choices else None
-
-    def on_error(self, path: Path, action: Transition, error: EvaluationError) -> None:
-        # A proof for any size says that it ignores the capacity of the network.
-        if not (self.claim.any_size and error.kind is ErrorKind.NETWORK_FULL):
-            super().on_error(path, action, error)
 
 
 def _plan_searches(claim: Claim, units: float) -> Iterator[ClaimSearch]:

@@ -12,6 +12,8 @@ def format_audit(audit: AuditSummary, has_liveness: bool) -> str:
     if not audit.states:
         return f"not audited: no state fits into the budget, which --audit raises{limit}"
     coverage = _format_coverage(audit) + _format_liveness(audit, has_liveness)
+    if audit.rechecked:
+        coverage += f"; {format_count(audit.rechecked, 'state')} rechecked without memos"
     return f"audited: the reference interpreter agrees on {coverage}{limit}"
 
 
@@ -23,7 +25,8 @@ def _format_coverage(audit: AuditSummary) -> str:
         sources.append(format_count(audit.walks, "random walk"))
     if audit.sampled:
         sources.append(f"from {format_count(audit.sampled, 'stored state')}")
-    return f"{format_count(audit.states, 'state')} ({', '.join(sources)})"
+    spliced = f" and {audit.spliced:,} spliced" if audit.spliced else ""
+    return f"{format_count(audit.states, 'state')} ({', '.join(sources)}){spliced}"
 
 
 def _format_liveness(audit: AuditSummary, has_liveness: bool) -> str:

@@ -140,10 +140,6 @@ def _from_bug(error: BaseException) -> CommandFailure:
 
         traceback.print_exception(error)
     message = f"a bug in spectrace: {type(error).__name__}: {error}".split("\n")[0]
-    # The class is recognised by its name, because its module is slow to import.
-    if any(base.__name__ == "Disagreement" for base in type(error).__mro__):
-        hint = "please report it, with the spec and the command"
-        return CommandFailure(Exit.DISAGREE, "disagreement", message, hint)
     hint = "please report it, with the spec; SPECTRACE_DEBUG=1 shows where it happened"
     return CommandFailure(Exit.BUG, "internal", message, hint)
 

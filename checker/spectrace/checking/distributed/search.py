@@ -37,6 +37,7 @@ from spectrace.engines.native.searching.states import StateStore
 OWN_MEMORY = 64 << 20  # bytes for the kernels that the coordinator calls; it stores no states
 ATTEMPTS = 3  # retries of a level in which shares are lost
 CHECKPOINT_SHARE = 0.08  # fraction of the time that may be spent on checkpoints
+MAX_FETCHED = 1 << 20  # states that `thin_out` takes from the workers
 
 
 class ShareLost(Exception):
@@ -366,6 +367,10 @@ class DistributedSearch(StateStore):
 
     def sample(self, count: int) -> Rows:
         return sample_rows(self._query("sample", count), self.kernel.words, count)
+
+    def thin_out(self, stride: int) -> Iterator[Rows]:
+        """A sample, since fetching all states would take long."""
+        yield self.sample(min(MAX_FETCHED, -(-sum(self.level_sizes) // stride)))
 
     def states(self) -> Iterator[Rows]:
         for owner in range(self.shares.count):

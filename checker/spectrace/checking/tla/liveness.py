@@ -1,14 +1,27 @@
-"""Adds the verdict on temporal properties to that of a complete search."""
+"""Adds the verdict on temporal properties to that of a complete search, and audits it."""
 
 from __future__ import annotations
 
 import time
+from contextlib import suppress
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from spectrace.auditing.budget import FINISHING_FACTOR, deadline
+from spectrace.auditing.disagreement import report_bug
+from spectrace.auditing.interface import Refuted
+from spectrace.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    enforce_limits,
+    memory_limit,
+)
+from spectrace.base.errors import Disagreement
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.tla.conclusion import Conclusion
+from spectrace.core.semantics.meter import Meter, WorkLimitExceeded
 from spectrace.core.untyped.evaluator import Evaluator
+from spectrace.engines.results import AuditSummary
 from spectrace.engines.untyped_replay import Inspector, ReplayError, rehearse
 
 if TYPE_CHECKING:
@@ -36,13 +49,51 @@ def check_liveness(
             may_compile = options.engine != "python"
             outcome = check_temporal(evaluator, searched, limits, options.threads, may_compile)
     except ReplayError as error:
-        from spectrace.auditing.untyped import report_bug
-
-        inspector = Inspector(evaluator.model, evaluator)
-        raise report_bug(inspector, f"a lasso is wrong: {error}", None) from None
+        raise Disagreement(f"a lasso is wrong: {error}") from None
     conclusion.failure = outcome.failure
     conclusion.caveats = outcome.caveats
     conclusion.fairness = outcome.reasons
     if outcome.stopped_by:
         conclusion.stop(outcome.stopped_by)
         conclusion.result.message = "while checking temporal properties"
+
+
+def confirm_liveness(evaluator: Evaluator, searched: UntypedSearchResult | None = None) -> bool:
+    """Whether plain Python finds that the temporal properties hold. Raises Refuted.
+
+    A VIEW changes their meaning, so they are not compared then.
+    """
+    if not evaluator.model.temporal_properties or evaluator.model.view:
+        return False
+    from spectrace.checking.tla.temporal import confirm_temporal
+
+    return confirm_temporal(evaluator, searched)
+
+
+def audit_liveness(
+    evaluator: Evaluator,
+    searched: UntypedSearchResult,
+    conclusion: Conclusion,
+    options: SearchOptions,
+    end: float | None,
+) -> None:
+    """Audits what was machine code after a reference search: the search for fair cycles."""
+    if not (options.audit and conclusion.holds and evaluator.model.temporal_properties):
+        return
+    if not Inspector(evaluator.model, evaluator).is_repeatable():
+        return
+    units = FINISHING_FACTOR * options.audit.units()
+    try:
+        with (
+            conclusion.catch_limits(),
+            suppress(WorkLimitExceeded, TimeLimitExceeded, MemoryLimitExceeded),
+            enforce_limits(deadline(units, end), memory_limit(options.limits.max_memory)),
+            rehearse(evaluator),
+            Meter(units).running(),
+        ):
+            if confirm_liveness(evaluator, searched):
+                conclusion.result.audit = AuditSummary(
+                    searched.distinct, searched.depth, 0, 0, complete=True, liveness=True
+                )
+    except Refuted as refuted:
+        raise report_bug(evaluator.model.name, "the search", refuted.finding, []) from None

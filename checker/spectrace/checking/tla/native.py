@@ -6,13 +6,15 @@ from collections import Counter
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 
-from spectrace.auditing.untyped import UntypedAudit, report_bug
+from spectrace.auditing.tla import TlaReference
+from spectrace.auditing.tla_engine import audit_model
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, seconds_left
-from spectrace.base.errors import UsageError
+from spectrace.base.errors import Disagreement, UsageError
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.tla.conclusion import Conclusion
-from spectrace.checking.tla.liveness import check_liveness
+from spectrace.checking.tla.liveness import check_liveness, confirm_liveness
 from spectrace.core.untyped.errors import EvaluationError
 from spectrace.engines.native.ids.run import IdExploration, IdOutcome
 from spectrace.engines.native.ids.run import NotCompilable as NotCompilable
@@ -137,9 +139,11 @@ class NativeModelSearch:
             check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
         budget = self.options.audit
         if conclusion.holds and budget and self.inspector.is_repeatable():
-            audit = UntypedAudit(self.inspector, exploration, conclusion.result, budget)
-            with conclusion.catch_limits(), rehearse(self.evaluator):
-                conclusion.result.audit = audit.run(self.end)
+            reference = TlaReference(self.inspector, partial(confirm_liveness, self.evaluator))
+            with conclusion.catch_limits():
+                conclusion.result = audit_model(
+                    reference, exploration, conclusion.result, budget, self.options.limits
+                )
 
     def _replay(self, outcome: IdOutcome) -> Failure:
         try:
@@ -148,5 +152,4 @@ class NativeModelSearch:
         except ReplayError as error:
             if not self.inspector.is_repeatable():
                 raise NotCompilable("its counterexample depends on registers or chance") from None
-            problem = f"the machine code has found a counterexample, but {error}"
-            raise report_bug(self.inspector, problem, None) from None
+            raise Disagreement(f"the search has found a counterexample, but {error}") from None

@@ -17,7 +17,7 @@ from spectrace.checking.options import SearchOptions
 from spectrace.checking.saving import join_settings, open_folders
 from spectrace.checking.tla.conclusion import Conclusion
 from spectrace.checking.tla.discoveries import confirm_walk, describe_for_walks
-from spectrace.checking.tla.liveness import check_liveness
+from spectrace.checking.tla.liveness import audit_liveness, check_liveness
 from spectrace.core.semantics.meter import Meter, WorkLimitExceeded
 from spectrace.core.untyped.context import Statistics
 from spectrace.core.untyped.errors import EvaluationError
@@ -180,6 +180,7 @@ class ModelSearch:
             self._record(conclusion, found)
         if conclusion.holds:
             check_liveness(self.evaluator, found, conclusion, self.options, self.end)
+            audit_liveness(self.evaluator, found, conclusion, self.options, self.end)
         conclusion.result.seconds = {"explore": time.perf_counter() - started}
         conclusion.result.cpu_seconds = time.process_time() - cpu_started
         return conclusion

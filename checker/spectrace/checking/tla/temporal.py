@@ -14,6 +14,8 @@ from contextlib import AbstractContextManager, ExitStack, suppress
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
+from spectrace.auditing.interface import Refuted
+from spectrace.auditing.temporal import BehaviourSearch, Edge
 from spectrace.base.deadline import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
@@ -31,6 +33,7 @@ from spectrace.checking.tla.graphs import (
     UndefinedAtom,
 )
 from spectrace.core.semantics.lasso import Lasso
+from spectrace.core.semantics.meter import active_meter
 from spectrace.core.temporal.evaluation import holds_on_lasso
 from spectrace.core.temporal.formulas import And, Atom, Fair, Formula, operands_of
 from spectrace.core.temporal.tableau import name_formula
@@ -110,6 +113,18 @@ def check_temporal(
     return replace(outcome, caveats=(*check.caveats, *outcome.caveats))
 
 
+def confirm_temporal(evaluator: Evaluator, searched: UntypedSearchResult | None) -> bool:
+    """Checks the temporal properties again without machine code, on the active meter.
+
+    Returns whether they were decided. Raises Refuted if one is violated.
+    """
+    check = _TemporalCheck(evaluator, Limits(), threads=1)
+    # The first check may not have needed an atom in a state in which it has no value.
+    with suppress(EvaluationError), check.evaluator.session():
+        return check.confirm(searched)
+    return False
+
+
 class _SearchStopped(Exception):
     """The second search did not find all states."""
 
@@ -160,10 +175,7 @@ class _TemporalCheck:
     def run(
         self, searched: UntypedSearchResult | IdExploration, may_compile: bool
     ) -> TemporalOutcome:
-        model = self.model
-        fairness = And(tuple(map(self._translate, model.fairness)))
-        properties = [(each, self._translate(each)) for each in model.temporal_properties]
-        self.current = None
+        fairness, properties = self._translate_all()
         is_native = True
         if isinstance(searched, UntypedSearchResult):
             most_states = searched.distinct * self.max_orbit
@@ -174,6 +186,38 @@ class _TemporalCheck:
             with suppress(NotCompilable):
                 return self._check_all(self._build_native_graph(searched), fairness, properties)
         return self._check_all(self._build_reference_graph(searched), fairness, properties)
+
+    def confirm(self, searched: UntypedSearchResult | None) -> bool:
+        fairness, properties = self._translate_all()
+        if searched is None or self.has_symmetry:
+            searched = search(self.evaluator, UntypedSearchOptions(keep_graph=True))
+        if searched.stopped_by == "interrupt":
+            raise KeyboardInterrupt
+        if searched.outcome != "complete":
+            return False
+        graph = ReferenceGraph(searched, self.translator)
+
+        def truth(atom: Atom, edge: Edge) -> bool:
+            source, target = edge
+            following = searched.states[target] if atom.is_action else None
+            term = self.translator.term_of(atom)
+            return self.evaluator.holds(term, graph.state(source), following)
+
+        meter = active_meter()
+        assert meter
+        targets = [list({target for target, _ in steps}) for steps in searched.edges]
+        behaviours = BehaviourSearch(searched.initial, targets, truth, meter)
+        for each, formula in properties:
+            if behaviours.is_violated(formula, fairness):
+                raise Refuted(f"{each.name} is violated")
+        return True
+
+    def _translate_all(self) -> tuple[Formula, list[tuple[untyped.Formula, Formula]]]:
+        """The fairness, and each property with its formula."""
+        fairness = And(tuple(map(self._translate, self.model.fairness)))
+        properties = [(each, self._translate(each)) for each in self.model.temporal_properties]
+        self.current = None
+        return fairness, properties
 
     def _check_all(
         self,

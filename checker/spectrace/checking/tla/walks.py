@@ -13,6 +13,7 @@ from spectrace.base.deadline import (
     enforce_limits,
     memory_limit,
 )
+from spectrace.base.errors import Disagreement
 from spectrace.checking.simulation_result import Simulation, Walks
 from spectrace.checking.tla.conclusion import Conclusion
 from spectrace.checking.walk_options import WalkOptions
@@ -99,10 +100,7 @@ def _walk_natively(inspector: Inspector, options: WalkOptions, end: float | None
             with rehearse(evaluator):
                 conclusion.failure = inspector.find_failure(states)
         except ReplayError as error:
-            from spectrace.auditing.untyped import report_bug
-
-            problem = f"a random walk has found a counterexample, but {error}"
-            raise report_bug(inspector, problem, None) from None
+            raise Disagreement(f"a random walk has found a counterexample, but {error}") from None
 
     def get_walk(number: int) -> Behaviour:
         with rehearse(evaluator):

@@ -60,6 +60,16 @@ def initial_states(instance: Instance, pick: Pick | None = None) -> Iterator[Sta
             yield {name: state[name] for name in instance.vars}
 
 
+def is_initial_state(instance: Instance, state: State) -> bool:
+    """Decides this without listing the other initial states. Raises BindError."""
+
+    def keep_own(v: Var, me: Value, possible: list[Value]) -> list[Value]:
+        value = state[v.name] if me is None else state[v.name][me]
+        return [value] if value in possible else []
+
+    return next(initial_states(instance, keep_own), None) is not None
+
+
 def _possible_values(
     instance: Instance,
     v: Var,
@@ -108,4 +118,10 @@ def initial_value_error(
     return error
 
 
-__all__ = ["InitialOverflowError", "NoInitialValue", "initial_states", "initial_value_error"]
+__all__ = [
+    "InitialOverflowError",
+    "NoInitialValue",
+    "initial_states",
+    "initial_value_error",
+    "is_initial_state",
+]

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import field
+from typing import TypeVar
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.semantics.bounds import is_within_bound
@@ -25,6 +26,7 @@ from spectrace.core.typed.ir import Expr
 from spectrace.core.typed.model import Temporal
 from spectrace.core.typed.values import Value
 
+T = TypeVar("T")
 Env = dict[str, Value]
 
 
@@ -71,6 +73,10 @@ class ReferenceGraph:
     states: list[State] = field(default_factory=list)
     initial: list[int] = field(default_factory=list)
     steps: list[list[Edge]] = field(default_factory=list)
+
+    def list_targets(self, at: int) -> list[int]:
+        """The successors of a state within the bound."""
+        return [target for target, _, _ in self.steps[at] if target is not None]
 
     def possible(self, at: int) -> frozenset[FairnessCondition]:
         """The fairness conditions for which a step is enabled in a state."""
@@ -171,7 +177,7 @@ SHAPES = {
 # fair cycles
 
 
-def reachable_from(start: Iterable[int], following: Callable[[int], Iterable[int]]) -> set[int]:
+def reachable_from(start: Iterable[T], following: Callable[[T], Iterable[T]]) -> set[T]:
     """All nodes that can be reached from `start`."""
     reached = set(start)
     todo = list(reached)
@@ -182,12 +188,12 @@ def reachable_from(start: Iterable[int], following: Callable[[int], Iterable[int
     return reached
 
 
-def strong_components(nodes: set[int], graph: ReferenceGraph) -> Iterator[set[int]]:
+def strong_components(
+    nodes: set[int], list_targets: Callable[[int], Iterable[int]]
+) -> Iterator[set[int]]:
     """The strongly connected components of the subgraph with these nodes (Kosaraju's algorithm)."""
     before: dict[int, set[int]] = {n: set() for n in nodes}
-    after: dict[int, set[int]] = {
-        n: {t for t, _, _ in graph.steps[n] if t in nodes and t is not None} for n in nodes
-    }
+    after = {n: nodes.intersection(list_targets(n)) for n in nodes}
     for n in nodes:
         for t in after[n]:
             before[t].add(n)
@@ -222,7 +228,7 @@ def fair_components(nodes: set[int], graph: ReferenceGraph, visits: set[int]) ->
     """
     todo = [nodes]
     while todo:
-        for part in strong_components(todo.pop(), graph):
+        for part in strong_components(todo.pop(), graph.list_targets):
             if not part & visits:
                 continue
             possible = [graph.possible(n) for n in part]

@@ -8,11 +8,10 @@ stuttering. If both have fair actions, each fair behaviour must map to a fair on
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from functools import partial
 from itertools import pairwise
 
 from spectrace.base.fast_dataclass import dataclass, replace
-from spectrace.core.semantics.initial import initial_states
+from spectrace.core.semantics.initial import is_initial_state
 from spectrace.core.semantics.interpreter import (
     ActionOutcome,
     EvaluationScope,
@@ -28,7 +27,7 @@ from spectrace.core.semantics.liveness import (
     fair_components,
 )
 from spectrace.core.typed.capacities import CapacityExceeded
-from spectrace.core.typed.instance import BoundRefinement, Instance, Transition, Var
+from spectrace.core.typed.instance import BoundRefinement, Instance, Transition
 from spectrace.core.typed.model import Model
 from spectrace.core.typed.traversal import without_assignments
 from spectrace.core.typed.values import Value
@@ -62,8 +61,7 @@ def is_abstract_step(r: BoundRefinement, before: State | None, after: State) -> 
     If `before` is None: is `after` an initial state?
     """
     if before is None:
-        matching = initial_states(r.abstract, partial(_restrict_to_state, after))
-        return next(matching, None) is not None
+        return is_initial_state(r.abstract, after)
     if before == after:
         return True
     return any(outcome.state == after for _, outcome in _outcomes(r, r.abstract.actions, before))
@@ -84,12 +82,6 @@ def _outcomes(
             yield action, outcome
     if needs:
         raise CapacityExceeded(needs)
-
-
-def _restrict_to_state(state: State, v: Var, me: Value, possible: list[Value]) -> list[Value]:
-    """Restricts the possible values of a variable to its value in `state`."""
-    value = state[v.name] if me is None else state[v.name][me]
-    return [value] if value in possible else []
 
 
 def find_violation(instance: Instance, r: BoundRefinement) -> list[State] | None:

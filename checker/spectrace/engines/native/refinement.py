@@ -73,7 +73,7 @@ def _check_all(exploration: Exploration, result: Result) -> Result:
                 raise
             continue  # after a limit, the mapping may be undefined in a state that was not stored
         if trace is not None and comes_first(trace, result):
-            return report_refinement_violation(result, refinement, trace)
+            return report_refinement_violation(exploration.instance, result, refinement, trace)
         if not checker.steps and result.exhaustive:
             result.warnings.append(
                 f"refinement {refinement.name} holds vacuously: no step changes the abstract state"

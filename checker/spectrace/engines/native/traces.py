@@ -20,10 +20,15 @@ from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.renaming import rename_identities
 from spectrace.core.typed.symmetry import display_names
 from spectrace.core.typed.types import MapOf, Type, children, is_sparse
-from spectrace.engines.replay import as_step, outcomes
+from spectrace.engines.replay import (
+    MAX_INITIAL,
+    Disagreement,
+    as_step,
+    can_list_initial_values,
+    format_state,
+    outcomes,
+)
 from spectrace.engines.results import Step, Trace
-
-MAX_INITIAL = 10_000  # the most initial states that the reference interpreter enumerates
 
 Pack = Callable[[State], bytes]  # returns the row under which the search stores a state
 
@@ -35,7 +40,7 @@ def unpack_row(layout: StateLayout, row: NDArray[np.uint64]) -> State:
 def replay_rows(
     instance: Instance, layout: StateLayout, rows: Sequence[bytes], pack: Pack
 ) -> Trace:
-    """The trace through these rows, the first of which is an initial state."""
+    """The trace through these rows, the first of which is initial. Raises Disagreement."""
     start = _find_initial_state(instance, layout, rows[0], pack)
     state = start
     steps: list[Step] = []
@@ -46,9 +51,7 @@ def replay_rows(
                 state = outcome.state
                 break
         else:
-            raise AssertionError(
-                "the native engine and the reference interpreter disagree about a step"
-            )
+            raise Disagreement(f"no action takes step {len(steps) + 1}, from {format_state(state)}")
     return Trace(start, tuple(steps))
 
 
@@ -57,12 +60,9 @@ def _find_initial_state(instance: Instance, layout: StateLayout, row: bytes, pac
 
     If enumerating the initial states would take too long, the row is unpacked instead.
     """
-    from spectrace.core.instantiate.binder import estimate_work  # a cached `holds` needs no binder
-
     candidates = initial_states(instance)
     if not any(map(_has_sparse_map, layout.types.values())):
-        work = sum(estimate_work(variable.init) for variable in instance.vars.values())
-        candidates = islice(candidates, MAX_INITIAL if work < MAX_INITIAL else 0)
+        candidates = islice(candidates, MAX_INITIAL if can_list_initial_values(instance) else 0)
     for state in candidates:
         if pack(state) == row:
             return state

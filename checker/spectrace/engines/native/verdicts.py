@@ -1,13 +1,15 @@
 """Turns the events of a native search into a verdict with a counterexample.
 
 An event names a state and what the machine code saw there: a violated property, an evaluation error
-or a deadlock. The reference interpreter supplies the details, such as the values in a message.
+or a deadlock. The reference interpreter confirms it, and supplies details such as the values in a
+message. Every native search and walk reports its failures here.
 """
 
 from __future__ import annotations
 
 from collections import deque
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from itertools import islice
 
 import numpy as np
@@ -27,8 +29,19 @@ from spectrace.core.typed.model import Property
 from spectrace.core.typed.ranks import BOUND_RANK, STEP_RANK
 from spectrace.engines.native.jit.compiled import MachineCode
 from spectrace.engines.native.searching.search import SearchEvent
-from spectrace.engines.native.traces import MAX_INITIAL, unpack_row
-from spectrace.engines.replay import as_step, evaluate_property, find_errors, outcomes
+from spectrace.engines.native.traces import unpack_row
+from spectrace.engines.replay import (
+    MAX_INITIAL,
+    Disagreement,
+    as_step,
+    can_list_initial_values,
+    confirm_trace,
+    evaluate_property,
+    find_errors,
+    format_state,
+    is_deadlock,
+    outcomes,
+)
 from spectrace.engines.results import Finding, LocatedError, Result, Trace, Verdict
 
 RANKS = Finding.RANKS
@@ -64,7 +77,7 @@ class EventReporter:
     def report(self, result: Result, events: Sequence[SearchEvent]) -> Result:
         """The result with the verdict of the most important event.
 
-        Raises BindError for an evaluation error in an initial value.
+        Raises BindError for an evaluation error in an initial value, and Disagreement.
         """
         for event in events:
             if event.state_id < 0:
@@ -114,11 +127,17 @@ class EventReporter:
                 trace=Trace(unpack_row(self.code.layout, self.get_row(finding.state))),
             )
         trace = self.trace_to(finding.state)
+        confirm_trace(self.instance, trace)
+        last = trace.states[-1]
         if finding.rank == RANKS["deadlock"]:
+            if not is_deadlock(self.instance, last):
+                raise Disagreement(f"there is no deadlock in {format_state(last)}")
             return result.with_(verdict=Verdict.DEADLOCK, trace=trace)
         if finding.rank == RANKS["invariant"]:
-            name = self._state_property(finding.index).name
-            return result.with_(verdict=Verdict.VIOLATED, property=name, trace=trace)
+            prop = self._state_property(finding.index)
+            if evaluate_property(self.instance, prop, last) is not False:
+                raise Disagreement(f"{prop.name} is not false in {format_state(last)}")
+            return result.with_(verdict=Verdict.VIOLATED, property=prop.name, trace=trace)
         if finding.rank == RANKS["step"]:
             return result.with_(
                 verdict=Verdict.VIOLATED,
@@ -140,9 +159,7 @@ class EventReporter:
                 continue
             if evaluate_property(self.instance, prop, last, outcome.state) is False:
                 return Trace(trace.initial, (*trace.steps, as_step(action, outcome)))
-        raise AssertionError(
-            "the native engine and the reference interpreter disagree about a step property"
-        )
+        raise Disagreement(f"no step violates {prop.name} in {format_state(last)}")
 
     def _reproduce_error(self, trace: Trace, finding: Finding) -> LocatedError:
         """The evaluation error in the reference interpreter's words, which show the values."""
@@ -151,16 +168,20 @@ class EventReporter:
             errors = find_errors(self.instance, last)
         elif STEP_RANK <= finding.index < BOUND_RANK:
             prop = self._step_property(finding.index - STEP_RANK)
-            errors = find_errors(self.instance, last, prop)
+            # The site may be in a definition that actions and other step properties call, too.
+            callers = [prop, None, *(p for p in self.instance.properties if p.kind == "step")]
+            errors = next(filter(None, (find_errors(self.instance, last, p) for p in callers)), [])
         else:
             errors = find_errors(self.instance, last, self._state_property(finding.index))
+        if not errors:
+            raise Disagreement(f"there is no error `{finding.text}` in {format_state(last)}")
         overflows = [error for error in errors if error.kind is ErrorKind.OVERFLOW]
         same_location = [error for error in errors if error.place == finding.place]
-        fallback = LocatedError(finding.text, finding.place, finding.error_kind)
-        return (overflows or same_location or errors or [fallback])[0]
+        return (overflows or same_location or errors)[0]
 
     def _report_initial_error(self, result: Result, site: ErrorSite) -> Result:
         if site.kind is not ErrorKind.OVERFLOW:
+            self._confirm_initial_error(site)
             raise self._blame_variable(site)
         return result.with_(
             verdict=Verdict.SPEC_FAULT,
@@ -168,6 +189,14 @@ class EventReporter:
             error_kind=site.kind,
             growing=self._find_initial_overflows(),
         )
+
+    def _confirm_initial_error(self, site: ErrorSite) -> None:
+        """Raises Disagreement if all initial states can be listed without an error."""
+        if not can_list_initial_values(self.instance):
+            return
+        with suppress(BindError):
+            if sum(1 for _ in islice(initial_states(self.instance), MAX_INITIAL)) < MAX_INITIAL:
+                raise Disagreement(f"no initial value has the error `{site.text}`")
 
     def _blame_variable(self, site: ErrorSite) -> BindError:
         """The error in an initial value, for the last variable declared up to the site's line."""

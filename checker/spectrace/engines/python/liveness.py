@@ -63,10 +63,6 @@ def _check_properties(instance: Instance, result: Result) -> Result:
     return conclude_liveness(result)
 
 
-def _list_targets(graph: liveness.ReferenceGraph, node: int) -> list[int]:
-    return [target for target, _, _ in graph.steps[node] if target is not None]
-
-
 def _list_steps(graph: liveness.ReferenceGraph, node: int) -> list[tuple[int | None, Conditions]]:
     return [(target, conditions) for target, conditions, _ in graph.steps[node]]
 
@@ -78,7 +74,7 @@ def _find_unrecoverable_trace(
     unrecoverable = set(liveness.find_unrecoverable_states(instance, graph, prop))
     if not unrecoverable:
         return None
-    paths = shortest_paths(graph.initial, partial(_list_targets, graph), unrecoverable.__contains__)
+    paths = shortest_paths(graph.initial, graph.list_targets, unrecoverable.__contains__)
     return replay_trace(instance, [graph.states[node] for node in next(paths)])
 
 
@@ -111,9 +107,7 @@ def find_counterexample(
 
     ends = set[int]().union(*components)
     early_ends = ends if liveness.SHAPES[prop.kind].may_begin_in_cycle else set()
-    early_stems = shortest_paths(
-        graph.initial, partial(_list_targets, graph), early_ends.__contains__
-    )
+    early_stems = shortest_paths(graph.initial, graph.list_targets, early_ends.__contains__)
     return find_shortest_lasso(
         find_stems(graph.initial, begins, stays, ends, list_steps),
         search_cycle,

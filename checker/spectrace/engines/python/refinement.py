@@ -32,7 +32,7 @@ def check_refinement(instance: Instance, result: Result, limits: Limits | None =
         for refinement in refinements_to_check(instance, result):
             states = find_violation(instance, refinement)
             if states and comes_first(trace := replay.replay_trace(instance, states), result):
-                return report_refinement_violation(result, refinement, trace)
+                return report_refinement_violation(instance, result, refinement, trace)
         return result
 
     return _within_limits(instance, result, limits, check)
@@ -49,7 +49,7 @@ def check_abstract_fairness(
             if violation:
                 lasso = find_unfair_lasso(violation)
                 trace = liveness.replay_lasso(instance, lasso, violation.whole.states.__getitem__)
-                return report_refinement_violation(result, refinement, trace)
+                return report_refinement_violation(instance, result, refinement, trace)
         return conclude_liveness(result)
 
     return _within_limits(instance, result, limits, check)

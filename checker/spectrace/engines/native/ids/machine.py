@@ -93,7 +93,8 @@ class Machine:
         self.has_level = self._rewriter.uses_level
         self.sets_registers = self._rewriter.sets_registers or for_init.sets_registers
         self.has_effects = any(term.has_effects for term in self._roots.values())
-        self._group = Canonicalizer(evaluator).permutations
+        self.canonicalizer = Canonicalizer(evaluator)
+        self._group = self.canonicalizer.permutations
         self.layout = plan_layout(
             len(model.variables), self._roots.get(h.VIEW), bool(self._group), self.has_level
         )
@@ -263,9 +264,13 @@ class Machine:
         try:
             return self._idle.pop()
         except IndexError:
-            context = Context(self.heap, self.state_words, self._counters, self._memo_bytes)
-            self.fallback.contexts[context.address] = context
-            return context
+            return self.make_context()
+
+    def make_context(self, has_memos: bool = True) -> Context:
+        """A new context. Without space for memos, it evaluates each unit every time."""
+        context = Context(self.heap, self.state_words, self._counters, self._memo_bytes * has_memos)
+        self.fallback.contexts[context.address] = context
+        return context
 
     @contextmanager
     def borrow(self) -> Iterator[Context]:

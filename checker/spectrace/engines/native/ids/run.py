@@ -22,7 +22,7 @@ from spectrace.core.untyped.model import Model
 from spectrace.core.untyped.terms import Term
 from spectrace.core.untyped.values import State
 from spectrace.engines.native.ids.graph import IdGraph
-from spectrace.engines.native.ids.heap import STEPS
+from spectrace.engines.native.ids.heap import STEPS, Context
 from spectrace.engines.native.ids.heap import NotCompilable as NotCompilable
 from spectrace.engines.native.ids.machine import Machine, Tuning
 from spectrace.engines.native.ids.saving import FolderWithHeap
@@ -32,9 +32,10 @@ from spectrace.engines.native.search_runner import SearchRunner, seconds_until
 from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.native.searching.findings import SearchEvent
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import Kernel, first_cap
+from spectrace.engines.native.searching.partition import Kernel, Rows
 from spectrace.engines.native.searching.search import MemorySearch, SearchOutcome, memory_budget
 
+FIRST_SUCCESSORS = 64  # the room for those of one state
 _KINDS = {"predicate": "invariant", "step": "step", "fault": "error", "deadlock": "deadlock"}
 
 
@@ -233,16 +234,6 @@ class IdExploration(SearchRunner):
         for block in self.search.states():
             yield from map(self.machine.decode_row, block)
 
-    def sample(self, count: int) -> list[tuple[State, int]]:
-        """Up to `count` stored states, each with its depth; that is 0 for states on disk."""
-        search = self.search
-        assert search
-        sampled = []
-        for row in search.sample(count):
-            depth = search.depth_of(search.find(row) or 0) if isinstance(search, IdSearch) else 0
-            sampled.append((self.machine.decode_row(row), depth))
-        return sampled
-
     def contains(self, state: State, level: int = 1) -> bool:
         """Is a state stored, or one with the same view or in the same orbit?
 
@@ -259,14 +250,20 @@ class IdExploration(SearchRunner):
         """
         machine = self.machine
         row = machine.encode_row(state, level)
-        count = first_cap(machine.words) + 1
-        out = np.zeros((0, machine.words), np.uint64)
-        while row is not None and count > len(out):
-            out = np.zeros((count, machine.words), np.uint64)
-            with machine.borrow() as context:
-                count = STEPS.list_steps(context.address, address_of(row), address_of(out), count)
-            machine.raise_error()
-        return None if row is None or count < 0 else list(map(machine.decode_row, out[:count]))
+        with machine.borrow() as context:
+            rows = None if row is None else self.expand_row(row, context)
+        return None if rows is None else list(map(machine.decode_row, rows))
+
+    def expand_row(self, row: Rows, context: Context) -> Rows | None:
+        """As `successors`, but for rows, and with the memos of a given context."""
+        words = self.machine.words
+        count = FIRST_SUCCESSORS
+        out = np.zeros((0, words), np.uint64)
+        while count > len(out):
+            out = np.zeros((count, words), np.uint64)
+            count = STEPS.list_steps(context.address, address_of(row), address_of(out), count)
+            self.machine.raise_error()
+        return None if count < 0 else out[:count].copy()
 
     @with_deep_stack
     def build_graph(self, state_atoms: Sequence[Term], action_atoms: Sequence[Term]) -> IdGraph:

@@ -50,7 +50,7 @@ def check_abstract_fairness(
                     continue
                 trace = AbstractFairnessChecker(edges, refinement).counterexample()
                 if trace is not None:
-                    return report_refinement_violation(result, refinement, trace)
+                    return report_refinement_violation(plain.instance, result, refinement, trace)
         return conclude_liveness(result)
 
     try:

@@ -76,5 +76,9 @@ class CanonicalPlan:
     def __call__(self, row: NDArray[np.uint64]) -> NDArray[np.uint64]:
         """The canonical form of one row, as a new array."""
         form = np.array(row, np.uint64)
-        get_kernels("canon").canonical(address_of(form), address_of(form), self.address)
+        self.apply_at(address_of(form))
         return form
+
+    def apply_at(self, address: int) -> None:
+        """Replaces the row at an address by its canonical form."""
+        get_kernels("canon").canonical(address, address, self.address)

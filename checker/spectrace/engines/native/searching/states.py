@@ -7,19 +7,21 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import AbstractContextManager
+from contextlib import AbstractContextManager, contextmanager
 from itertools import accumulate, pairwise
 
 import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
+from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.searching.halt import HaltFlag
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import (
     FORGET_KERNELS,
     KERNELS,
     TABLE_KERNELS,
+    Cells,
     Kernel,
     Partition,
     Rows,
@@ -32,6 +34,12 @@ Upgrade = Callable[[float, float], Kernel | None]
 """Returns a faster kernel if one is ready. A search calls it between rounds, with the seconds that
 each thread has spent, and a guess of those that remain.
 """
+
+
+def _list_addresses(rows: Rows) -> range:
+    """The address of each of these contiguous rows."""
+    first = address_of(rows)
+    return range(first, first + rows.nbytes, 8 * rows.shape[1])
 
 
 class StateStore:
@@ -86,11 +94,10 @@ class StateStore:
     def contains(self, rows: Rows) -> NDArray[np.bool_]:
         """For each of these canonical rows, whether it is stored."""
         rows = np.ascontiguousarray(rows)
-        addresses = range(address_of(rows), address_of(rows) + rows.nbytes, rows.strides[0])
         return np.array(
             [
                 any(TABLE_KERNELS.lookup(part.p, at) >= 0 for part in self._parts)
-                for at in addresses
+                for at in _list_addresses(rows)
             ],
             np.bool_,
         )
@@ -98,6 +105,13 @@ class StateStore:
     def sample(self, count: int) -> Rows:
         """Up to `count` stored states, the same for any number of threads and from disk."""
         return sample_rows(self.states(), self.kernel.words, count)
+
+    def thin_out(self, stride: int) -> Iterator[Rows]:
+        """One in every `stride` stored states, in blocks."""
+        offset = 0
+        for block in self.states():
+            yield block[offset::stride]
+            offset = (offset - len(block)) % stride
 
     def states(self) -> Iterator[Rows]:
         """All stored states, as one view (n, words) per partition, each in breadth-first order."""
@@ -122,6 +136,18 @@ class StateStore:
                 raise TimeLimitExceeded
         return hit
 
+    def sweep_rows(self, check_address: int, want: int, rows: Rows) -> int:
+        """As `sweep`, but for any contiguous rows. Call it in a block that can be halted."""
+        return KERNELS.sweep(self.describe_rows(rows), check_address, want, 0, len(rows))
+
+    def describe_rows(self, rows: Rows) -> Cells:
+        """The fields of a partition that has only these contiguous rows, for kernels that read."""
+        fields = np.zeros(len(k.FIELDS), np.int64)
+        fields[k.ARENA] = address_of(rows)
+        fields[k.WORDS] = self.kernel.words
+        fields[k.HALT] = address_of(self._halt.cell)
+        return fields
+
     def has_deadlock(self, terminal_address: int, depth: int | None) -> bool:
         """Does an expanded state up to this depth have only stuttering steps and is not terminal?
 
@@ -143,18 +169,19 @@ class StateStore:
                     return True
         return False
 
-    def canonical(self, row: Rows) -> Rows:
-        """The row under which the search stores this one, after symmetry and reduction."""
-        return np.asarray(self._canonical(row.reshape(1, -1))[0])
+    def canonical(self, rows: Rows) -> Rows:
+        """How the search stores a row, or each of several: after symmetry and reduction."""
+        return self._canonical(rows.reshape(-1, self.kernel.words)).reshape(rows.shape)
 
     def _canonical(self, rows: Rows) -> Rows:
         if not self.kernel.merges:
             return rows
-        canonical = np.array(rows, np.uint64)
-        for i, row in enumerate(rows):
+        canonical = np.array(rows, np.uint64, order="C")
+        plan = self._parts[0].plan
+        for address in _list_addresses(canonical):
             if self._halt.cell[0]:
                 break
-            canonical[i] = self._parts[0].plan(row)
+            plan.apply_at(address)
         return canonical
 
     def _upgrade_if_due(self) -> None:
@@ -219,6 +246,16 @@ class StateStore:
     def halting(self) -> AbstractContextManager[object]:
         """A block in which loops are halted at the time limit, or by Ctrl-C."""
         return self._halt(self._end)
+
+    @contextmanager
+    def halting_at(self, end: float | None) -> Iterator[None]:
+        """As `halting`, but with a time limit that is only for this block."""
+        try:
+            with self._halt(end):
+                yield
+        finally:
+            self._halt.clear()
+        self.check_halt(True)
 
     def halt_with(self, cells: Iterable[int]) -> None:
         """Adds the halt flags of more compiled functions."""
