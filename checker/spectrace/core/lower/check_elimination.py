@@ -7,6 +7,10 @@ check are reduced to a contradiction. A check that cannot be proved remains in t
 
 Invariant: True means proved. Integers are unbounded, as in the reference interpreter. A `Fit` is
 treated as its operand, because its range is checked before the value is used.
+
+The checks in a definition are first tried for all arguments, or each level of nested calls would
+repeat those below it. LLVM cannot do this work: it sees only bit fields. The reference interpreter
+does not use this pass, so the tests can compare it with the engines that do.
 """
 
 from __future__ import annotations

@@ -4,6 +4,10 @@ A value of at most 64 bits is narrow: it lies within one word. A larger one is w
 word of its own, and none of its narrow parts spans two words. Integers are stored relative to the
 lower bound of their type. A set is a mask with one bit for each possible element, or, if that is
 smaller, a count and sorted elements, like a bag. A state is the product of its variables.
+
+A set network has one bit for each possible message of a small type; larger types share a list. An
+optional scalar takes one extra value, not an extra bit. Arithmetic is exact: interval analysis
+gives each expression a register of 64 to 4,096 bits, and one that may need more is rejected.
 """
 
 from __future__ import annotations

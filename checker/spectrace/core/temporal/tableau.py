@@ -8,6 +8,9 @@ the state graph itself and not in the product, and no lasso has to unroll its cy
 
 The choice of subformulas follows J. Esparza, J. Křetínský and S. Sickert, One theorem to rule them
 all: a unified translation of LTL into ω-automata, 2018.
+
+Neither language has a "next" operator, which this relies on. Fairness conditions add no nodes and
+no choices; the choices can be exponential in the number of other temporal operators.
 """
 
 from __future__ import annotations

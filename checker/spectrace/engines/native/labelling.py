@@ -3,6 +3,8 @@
 The machine code of a spec writes only states. Here every action also assigns its number, its
 parameters, choices and branches to extra variables, and sends each message a second time, into an
 extra network. All of these are zero before a step.
+
+Few of these bit patterns differ, so each is decoded once.
 """
 
 from __future__ import annotations

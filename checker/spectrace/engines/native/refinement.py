@@ -3,6 +3,10 @@
 The refinement mapping is compiled to a function that appends the abstract state to a concrete one.
 Abstract steps are computed only from the abstract states that occur. With symmetry, the steps from
 one state of each orbit suffice, because the mapping commutes with permutations.
+
+A product with the abstract spec would put the abstract state into every stored one, and change the
+counts. The mapping must define every abstract variable, so each state has one abstract state.
+Abstract fairness is checked only if the protocol has fair actions: otherwise it fails trivially.
 """
 
 from __future__ import annotations

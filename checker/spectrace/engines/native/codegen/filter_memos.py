@@ -3,6 +3,8 @@
 The bits that a receiver's verdict depends on are the index into its table, so entries have no keys
 and are never replaced. A look-up has no branch that depends on the elements. If a verdict is still
 unknown, or `%memo` is null, a second function evaluates the condition and fills the entries.
+
+Lists of messages are not used as keys: their tables would not fit the processor's cache.
 """
 
 from __future__ import annotations

@@ -9,6 +9,9 @@ value of that part, and the code selects among the results.
 Invariant: with n lanes, only the low n bits of a mask can be set. A lane in which the condition is
 undefined has an arbitrary bit, never LLVM's `poison`, and is masked out. Constant masks are in the
 normal form of `signed`.
+
+This form is used where it is shorter than branches. Step properties keep theirs, since most of
+their code disappears for the variables that an action leaves unchanged.
 """
 
 from __future__ import annotations

@@ -3,6 +3,9 @@
 Each thread of a search has a memo, with a direct-mapped cache for each memoised guard, and a larger
 one for properties. A key has all the bits that the result depends on, so a hit is exact. Word 0 of
 the memo is not part of a table (../searching/partition.py).
+
+Keys have at most 63 bits, because larger ones rarely repeat. The table for properties is the
+largest, since a miss evaluates all of them; short ones are cheaper to evaluate than to look up.
 """
 
 from __future__ import annotations

@@ -14,4 +14,39 @@ compile, and whatever looks like an error, it leaves to the reference evaluator.
 - fallback.py: the calls from machine code to the reference evaluator.
 - machine.py: all of these for one model.
 - search.py, saving.py, run.py: the search. graph.py: its graph, for temporal properties.
+
+Most TLA+ specs do not fit fixed types: they mix kinds of values, or keep bags as functions.
+
+- Sets are stored in TLC's order. Inserting needs a few deep comparisons, but loops, `CHOOSE` and
+  folds then have TLC's order without sorting, whichever ids the threads happened to assign.
+- Machine code handles only the usual case. An operand of an unexpected kind sets a flag and gives a
+  harmless value. At the end of the enclosing *unit*, which is a term with a function of its own,
+  the reference evaluator evaluates that term again. If it fails too, it gets the enclosing units,
+  and finally all steps of the state. Operators without machine code take the same way. So only the
+  reference evaluator decides what is an error, and the machine code only says where.
+- A costly term has a memo, keyed by the ids of the paths that it reads, such as `log[i]`. A
+  quantifier that begins with `m.type = "vote"` reads only those elements of its set. That part of a
+  set of messages has far fewer values than the set, which has about as many as there are states.
+- Memos are sized by measurement. A sample of the misses is timed, and leaves fingerprints that show
+  whether a larger table would have had them. A table grows only if that saves more than the slower
+  lookups cost, and a memo with too few hits rests for a while. Reading main memory takes longer
+  than most operators, so the caches of operators are small too. None of this affects a result.
+- Shortcuts are taken where the code is written, and not by changing terms. Guards that do not
+  depend on a quantified name are tested before its loop, and guards on `SUBSET S` become a filter
+  with a memo. If such code fails where TLC would not, the reference evaluator still gets the
+  original term. Only an `EXCEPT` with several clauses is rewritten, so that it interns once.
+- There are two tiers. At first each operator is one call of a precompiled kernel, which LLVM
+  translates quickly. Units that have run often are compiled again with the short kernels inlined.
+  The code holds addresses and is not cached.
+- With `SYMMETRY` or `VIEW`, a row has a key and the state as it was found, as in TLC. That doubles
+  the row, but gives TLC's counts also for specs that are not quite symmetric, and every path is a
+  behaviour. The search from disk compares whole rows, so it is not available then. Without
+  symmetry, a view that only lists variables needs no key: these come first in the row.
+
+The heap only grows, and stays in memory when the states go to disk. `--save` appends it to the file
+`values`, whose length and checksum are in the checkpoint.
+
+Types that are inferred or observed were rejected: new shapes of values appear late in a search, and
+each would restart it. A table of whole steps by the variables that they read was rejected too: for
+specs with messages nearly every lookup misses.
 """

@@ -5,6 +5,17 @@ light effort, and last full effort. All versions compute the same functions.
 
 If the search ends first, or was too busy, the cache keeps a note. The next search then starts to
 optimise at once. If it ends first too, later ones do not try before they have run twice as long.
+
+For most instances LLVM would take longer than the search, so the first build has no optimisation,
+no memos, and only short loops unrolled. The efforts after it are:
+
+- quick: the same passes, on code that is generated again with unrolled loops and memos
+- light: with the optimising back end. The time of `-O2` grows faster than the module does.
+- full: the pipeline of `-O2`
+
+A subprocess starts only if a core is idle or much of the search remains. Unlike a call into LLVM in
+a thread, it can be ended. The IR is generated in the main thread, since Python's lock would stall
+the search anyway.
 """
 
 from __future__ import annotations
