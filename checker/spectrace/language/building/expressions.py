@@ -113,7 +113,7 @@ class ExpressionRules(Children):
         return s.Slice(span_over(c), c[0], low, high)
 
     def prime(self, c: list[Any]) -> s.Expr:
-        return s.Prime(span_over(c), c[0])
+        return s.Prime(span_over(c), c[0], _has_bracketed_index(c[0]))
 
     def name(self, c: list[Any]) -> s.Expr:
         t = c[0]
@@ -230,6 +230,17 @@ class ExpressionRules(Children):
             after(c, "to"),
             after(c, "from"),
         )
+
+
+def _has_bracketed_index(e: s.Expr) -> bool:
+    """Do brackets enclose an index of a chain such as `x[i].f[j]`?"""
+    in_brackets = False
+    while isinstance(e, s.Index | s.Member):
+        in_brackets |= e.inside is not None
+        if in_brackets and isinstance(e, s.Index):
+            return True
+        e = e.base
+    return False
 
 
 def precedence_warnings(items: list[Any]) -> list[tuple[str, Span, str]]:

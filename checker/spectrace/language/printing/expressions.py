@@ -331,6 +331,11 @@ def _format_index(e: s.Index, open_ended: int) -> list[Doc]:
     return [*format_expr(e.base, POSTFIX), *bracket("[", [format_expr(e.index)], "]", span)]
 
 
+def _format_prime(e: s.Prime, open_ended: int) -> list[Doc]:
+    base = _parenthesise(e.base) if e.bracketed else format_expr(e.base, POSTFIX)
+    return [*base, Text("'", inner_span(e).end_line)]
+
+
 def _format_slice(e: s.Slice, open_ended: int) -> list[Doc]:
     docs = format_expr(e.base, POSTFIX)
     if e.low:
@@ -356,7 +361,7 @@ RULES: dict[type[s.Expr], Callable[[Any, int], list[Doc]]] = {
     s.Member: lambda e, _: [*format_expr(e.base, POSTFIX), word(f".{e.name.name}", e.name)],
     s.Index: _format_index,
     s.Slice: _format_slice,
-    s.Prime: lambda e, _: [*format_expr(e.base, POSTFIX), Text("'", inner_span(e).end_line)],
+    s.Prime: _format_prime,
     s.Keyword: lambda e, _: [word(f"{e.name.name} = ", e), *format_expr(e.value, TERNARY, NO_WITH)],
     s.Call: _format_call,
     s.TupleOf: lambda e, _: _format_items("(", e, ")"),

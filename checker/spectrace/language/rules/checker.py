@@ -12,6 +12,7 @@ from spectrace.core.typed import ir
 from spectrace.core.typed.operators import TABLE
 from spectrace.core.typed.subtyping import TypeMismatch
 from spectrace.core.typed.types import (
+    BOOL,
     BagOf,
     Bool,
     Int,
@@ -45,7 +46,6 @@ class TypeChecker(ABC):
         self.types = types
         self.scope = scope
         self.report = names.report
-        self.primed: s.Expr | None = None  # the name to which a prime applies
         self.updates: dict[int, s.With] = {}  # id of an update's value → its `with` expression
 
     @abstractmethod
@@ -67,6 +67,8 @@ class TypeChecker(ABC):
                 "E305", f"{what} is {value_of_type(value.type)}", e.span, "a bool", hint
             )
             return self.placeholder(e.span)
+        if isinstance(value.type, Unknown) and isinstance(value, ir.Apply):  # as in `last([])`
+            return ir.Fit(BOOL, value, span=value.span)
         return value
 
     def expr_as(self, e: s.Expr, t: Type, what: str) -> ir.Expr:
@@ -133,7 +135,10 @@ class TypeChecker(ABC):
         return local
 
     def stands_for(self, name: s.Ident, value: ir.Expr, what: str) -> None:
-        """Binds a name to an expression, which replaces each use of the name."""
+        """Binds a name to an expression, which replaces each use of the name.
+
+        Where primes are allowed, the expression must read no variable: a prime would reach it.
+        """
         self._check_shadowing(name, what)
         self.names.uses.bound[name.span] = Bound(what, value.type)
         if name.name != "_":

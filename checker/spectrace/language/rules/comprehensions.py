@@ -171,7 +171,8 @@ def _make_loop(
     if isinstance(collection.type, types.Seq):
         sequence = collection
         name = ""
-        if not is_simple(collection):
+        # A prime in the body must not reach the sequence through the name of its element.
+        if not is_simple(collection) or checker.scope.where == "step":
             name = checker.names.fresh("s")
             sequence = ir.Local(collection.type, name, span=collection.span)
         indices = ir.Apply(types.Set(types.INT), "indices", (sequence,), span=collection.span)

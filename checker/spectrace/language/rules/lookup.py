@@ -1,4 +1,4 @@
-"""Typing rules for names, fields and primes."""
+"""Typing rules for names and fields."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ from spectrace.base.source import Span
 from spectrace.core.typed import ir
 from spectrace.core.typed.operators import CALLS
 from spectrace.core.typed.subtyping import variants
-from spectrace.core.typed.traversal import map_parts
 from spectrace.core.typed.types import BOOL, INT, Int, Option, Record, Set, Type, Union, Unknown
 from spectrace.language import syntax as s
 from spectrace.language.names import Process, Variable, nearest
@@ -184,9 +183,8 @@ def _read_variable(checker: TypeChecker, v: Variable, e: s.Expr) -> ir.Expr:
     """Reads a variable. Inside its own process, that is only the value of `self`."""
     v.read = True
     checker.names.uses.refer(e.name.span if isinstance(e, s.Member) else e.place, v.decl.name.span)
-    primed = checker.primed is e
     checker.scope.footprint.reads.setdefault(v.key, e.span)
-    whole = ir.Read(v.type, v.key, primed, span=e.span)
+    whole = ir.Read(v.type, v.key, span=e.span)
     if not may_read(checker, v, e.span):
         return checker.placeholder(e.span)
     if v.process is None or v.process is not checker.scope.process or not v.keyed:
@@ -284,55 +282,6 @@ def _check_process_member(checker: TypeChecker, p: Process, e: s.Member) -> ir.E
         "E203", "variable", e.name, [*p.vars, *p.defs], f"a variable of {p.name}", p.name
     )
     return checker.placeholder(e.span)
-
-
-def check_prime(checker: TypeChecker, e: s.Prime) -> ir.Expr:
-    root = e.base
-    while isinstance(root, s.Member | s.Index) and not is_process_member(checker, root):
-        root = root.base
-    if checker.scope.where != "step":
-        checker.report.error(
-            "E408",
-            "a prime outside a step property",
-            e.span,
-            "no prime: in actions a read after a write sees the new value",
-            "`step NAME: …` compares `x` with `x'`",
-        )
-        checker.expr(e.base)
-        return checker.placeholder(e.span)
-    if not is_variable(checker, root):
-        errors = len(checker.report.errors)
-        plain = checker.expr(e.base)
-        primed = _add_primes(checker, plain, e)
-        has_error = isinstance(primed.type, Unknown) or len(checker.report.errors) > errors
-        if primed == plain and not has_error:
-            expected = "a prime on a variable, or on an expression that reads one"
-            checker.report.error(
-                "E408", f"`{checker.text(root)}` is not a variable", root.span, expected
-            )
-        return replace(primed, span=e.span)
-    before = checker.primed
-    checker.primed = root
-    primed = checker.expr(e.base)
-    checker.primed = before
-    return replace(primed, span=e.span)
-
-
-def _add_primes(checker: TypeChecker, x: ir.Expr, e: s.Prime) -> ir.Expr:
-    """Primes every variable in an expression and in the definitions that it calls."""
-    if isinstance(x, ir.Read | ir.Sent | ir.InFlight | ir.Enabled | ir.Byzantine | ir.Call):
-        if x.primed:
-            checker.report.error(
-                "E408",
-                "a prime inside a primed expression",
-                e.span,
-                "one prime, on the whole or on its parts",
-            )
-            return x
-        x = replace(x, primed=True)
-    if isinstance(x, ir.Call):
-        return replace(x, args=tuple(_add_primes(checker, a, e) for a in x.args))
-    return map_parts(x, lambda part: _add_primes(checker, part, e))
 
 
 def is_variable(checker: TypeChecker, e: s.Expr) -> bool:

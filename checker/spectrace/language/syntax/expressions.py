@@ -186,6 +186,7 @@ class Slice(Expr):
 @dataclass(slots=True)
 class Prime(Expr):
     base: Expr
+    bracketed: bool = False  # brackets enclose an index of `base`, as in `(x[i])'`
 
 
 @dataclass(slots=True)
