@@ -35,17 +35,17 @@ process P
         {word} t != term or p in acks{end}
         acks += {{p}}
 reachable All: exists p: P. len(acks[p]) == 1
-instance two: P = 2
+instance two: P = 2{faults}
 """
 LARGE = "(t: 1..2, pad: 0..100000)"
 
 
-def states(word: str, end: str = "", large: bool = False) -> ReferenceSearch:
+def states(word: str, end: str = "", large: bool = False, faults: str = "") -> ReferenceSearch:
     """Explores SPEC with both engines, asserts that they agree, and returns the reference engine.
     `word`, `end`: the text before and after the condition of each handler.  `large`: gives the
     messages a large extra field.
     """
-    text = SPEC.format(word=word, end=end, capacity=" capacity 6" if large else "")
+    text = SPEC.format(word=word, end=end, faults=faults, capacity=" capacity 6" if large else "")
     if large:  # too many possible contents for a bit mask: the message types share one variable
         text = text.replace("Term(t: 1..2)", "Term" + LARGE).replace("Ack(t: 1..2)", "Ack" + LARGE)
         text = (
@@ -78,10 +78,33 @@ def test_processes_reach_the_same_states(large: bool) -> None:
     assert len(discarded.states) < len(kept.states)
 
 
-def test_no_message_is_left_that_every_process_discards() -> None:
-    for _, _, s in states("discard").states.values():
+@pytest.mark.parametrize("faults", ["", ", fault byzantine(P) <= 1"])
+def test_no_message_is_left_that_every_process_discards(faults: str) -> None:
+    for _, _, s in states("discard", faults=faults).states.values():
         term = s["term"]
         for m in s["sent Ack"]:
             assert m.values[0] >= term[m.values[1]]
         for m in s["sent Term"]:
             assert any(p != m.values[1] and m.values[0] >= term[p] for p in term)
+
+
+@pytest.mark.parametrize("address", ["", " to 0"])
+def test_a_forgery_that_is_discarded_hides_no_deadlock(address: str) -> None:
+    text = f"""protocol forged
+type Server = 0..1
+message Claim(n: 0..1)
+single process Client
+    action Never
+        require false
+        send Claim(0){address}
+process Server
+    var served: bool = false
+    on Claim(_)
+        discard served
+        served := true
+terminal: not byzantine(Client)
+instance i: fault byzantine(Client) <= 1
+"""
+    instance = bind(load_model(Source("forged.spec", text)))
+    assert ReferenceSearch(instance, Limits()).run().verdict == "deadlock"
+    assert native(instance).verdict == "deadlock"

@@ -20,7 +20,7 @@ from spectrace.core.instantiate.recursion import Unfolding, inline_call
 from spectrace.core.instantiate.subsets import premise, sized_subsets
 from spectrace.core.semantics.interpreter import EvaluationError, evaluate
 from spectrace.core.typed import ir, types
-from spectrace.core.typed.build import build, elem, elem_type, fit
+from spectrace.core.typed.build import build, elem, elem_type, fit, keep_errors
 from spectrace.core.typed.capacities import (
     CapacityExceeded,
     OpenSize,
@@ -186,9 +186,9 @@ class Binder:
             case ir.Fit():
                 return fit(self.expr(e.value, env), self.type(e.type), e.what, e.span)
             case ir.Quant():
-                domain = self._domain(e.domain, env)
+                domain = self.expr(e.domain, env)
                 if _is_untyped_empty(domain):
-                    return TRUE if e.kind == "forall" else FALSE
+                    return keep_errors(TRUE if e.kind == "forall" else FALSE, domain)
                 body = self.expr(e.body, {**env, e.name: elem(domain)})
                 condition = premise(body) if e.kind == "forall" else body
                 domain = sized_subsets(domain, e.name, condition)
@@ -231,6 +231,10 @@ class Binder:
         args = []
         for a in e.args:  # a comprehension would be one more frame for each level of nesting
             args.append(self.expr(a, env))
+        if type(e.type) in STAND_INS and any(type(a.type) is types.Unknown for a in args):
+            return keep_errors(STAND_INS[type(e.type)], *args)  # such as `last([]) + 1`
+        if e.op == "indices" and _is_untyped_empty(args[0]):  # so that no loop reads an element
+            return keep_errors(ir.Const(EMPTY_SET_TYPE, frozenset()), *args)
         attr = self.type(e.attr) if isinstance(e.attr, types.Type) else e.attr
         if e.op == "all":
             self.check_enumerable(attr, e)
@@ -266,10 +270,6 @@ class Binder:
     def _constant(self, t: types.Type, v: Value) -> ir.Const:
         return ir.Const(types.Int(v, v) if isinstance(t, types.Int) else t, v)
 
-    def _domain(self, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
-        domain = self.expr(e, env)
-        return ir.Const(EMPTY_SET_TYPE, frozenset()) if _is_untyped_empty(domain) else domain
-
     def _call(self, e: ir.Call, env: dict[str, types.Type]) -> ir.Expr:
         definition = self.model.defs[e.name]
         if e.name in self.unfolding.names:
@@ -303,9 +303,9 @@ class Binder:
         return body
 
     def _set_of(self, e: ir.SetOf, env: dict[str, types.Type]) -> ir.Expr:
-        domain = self._domain(e.domain, env)
+        domain = self.expr(e.domain, env)
         if _is_untyped_empty(domain):
-            return ir.Const(EMPTY_SET_TYPE, frozenset())
+            return keep_errors(ir.Const(EMPTY_SET_TYPE, frozenset()), domain)
         inner = {**env, e.name: elem(domain)}
         where = self.expr(e.where, inner)
         body = self.expr(e.body, inner)
@@ -319,18 +319,21 @@ class Binder:
         )
 
     def _fold_node(self, e: ir.Fold, env: dict[str, types.Type]) -> ir.Expr:
-        domain = self._domain(e.domain, env)
+        domain = self.expr(e.domain, env)
         if e.kind in ("union", "concat"):
             return self._collecting_fold(e, domain, env)
         if _is_untyped_empty(domain):
             if e.kind == "sum":
-                return number(0)
+                return keep_errors(number(0), domain)
             zero = number(0)
             nothing = ir.Const(types.Set(zero.type), frozenset())
-            return replace(e, type=zero.type, domain=nothing, where=TRUE, body=zero)
+            failure = replace(e, type=zero.type, domain=nothing, where=TRUE, body=zero)
+            return keep_errors(failure, domain)
         inner = {**env, e.name: elem(domain)}
         where = self.expr(e.where, inner)
         body = self.expr(e.body, inner)
+        if isinstance(body.type, types.Unknown):
+            body = keep_errors(number(0), body)
         domain = sized_subsets(domain, e.name, where)
         t = body.type
         if (
@@ -353,12 +356,13 @@ class Binder:
         else:
             empty = ir.Const(types.Seq(types.Unknown(), 0), ())
         if _is_untyped_empty(domain):
-            return empty
+            return keep_errors(empty, domain)
         inner = {**env, e.name: elem(domain)}
         where = self.expr(e.where, inner)
         body = self.expr(e.body, inner)
-        if isinstance(elem(body), types.Unknown):
-            return empty
+        if _is_untyped_empty(body):
+            iteration = ir.If(types.BOOL, where, keep_errors(TRUE, body), TRUE)
+            return keep_errors(empty, ir.Quant(types.BOOL, "forall", e.name, domain, iteration))
         t: types.Type
         if e.kind == "union":
             t = result_set_type(elem(body), max_elements(domain.type) * max_elements(body.type))
@@ -394,7 +398,8 @@ class Binder:
                     return e
         if isinstance(e, ir.Sent) or is_all(e) or (not inner and not isinstance(e, ir.Apply)):
             return e
-        if not is_closed_term(e) or estimate_work(e) > FOLD_LIMIT:
+        is_literal = type(e) is ir.Apply and e.op in ("set", "seq") and not any(map(is_all, inner))
+        if not is_literal and (not is_closed_term(e) or estimate_work(e) > FOLD_LIMIT):
             return e
         try:
             v = evaluate(e, {})
@@ -450,9 +455,9 @@ class Binder:
                     env[s.name] = v.type
                     out.append(replace(s, value=v))
                 case ir.Choose():
-                    d = self._domain(s.domain, env)
+                    d = self.expr(s.domain, env)
                     if _is_untyped_empty(d):
-                        return (*out, ir.Require(FALSE, span=s.span))
+                        return (*out, ir.Require(keep_errors(FALSE, d), span=s.span))
                     env[s.name] = elem(d)
                     where = self.expr(s.where, env)
                     domain = sized_subsets(d, s.name, where)
@@ -467,8 +472,9 @@ class Binder:
                     orelse = self.block(s.orelse, env)
                     out.append(replace(s, cond=cond, then=then, orelse=orelse))
                 case ir.ForAll():
-                    d = self._domain(s.domain, env)
+                    d = self.expr(s.domain, env)
                     if _is_untyped_empty(d):
+                        out.append(ir.IfStmt(keep_errors(FALSE, d), (), (), span=s.span))
                         continue
                     inner = self.block(s.body, {**env, s.name: elem(d)})
                     out.append(replace(s, domain=d, body=inner))
@@ -511,10 +517,17 @@ EMPTY: dict[type, types.Type] = {
     frozenset: EMPTY_SET_TYPE,
     Bag: types.BagOf(types.Unknown(), 0),
 }
+# An operand without a type has no value, so any constant can stand for the result.
+STAND_INS: dict[type, ir.Expr] = {
+    types.Bool: FALSE,
+    types.Int: number(0),
+    types.Set: ir.Const(EMPTY_SET_TYPE, frozenset()),
+    types.Seq: ir.Const(EMPTY[tuple], ()),
+}
 
 
 def _is_untyped_empty(d: ir.Expr) -> bool:
-    """Is it an empty set whose elements have no type?"""
+    """Is it an empty collection whose elements have no type?"""
     return isinstance(elem(d), types.Unknown)
 
 

@@ -22,7 +22,7 @@ from spectrace.core.lower.check_elimination import KnownFacts
 from spectrace.core.lower.total import TotalExpressions
 from spectrace.core.semantics.bounds import BEYOND, OVERSIZED, UNFINISHED
 from spectrace.core.typed import ir, types
-from spectrace.core.typed.build import build, elem, fit
+from spectrace.core.typed.build import build, elem, fit, keep_errors
 from spectrace.core.typed.capacities import with_capacities_of
 from spectrace.core.typed.instance import Instance, Transition, hidden_var
 from spectrace.core.typed.model import InstanceDecl, Property
@@ -88,7 +88,7 @@ class _StateBefore:
         """An unprimed `sent` as a read of the network variable, which can be saved."""
         if isinstance(e, ir.Sent) and not e.primed:
             # Expanded operators would list all positions that a channel can have.
-            return TotalExpressions(self.instance, expand=False).sent(e)
+            return keep_errors(TotalExpressions(self.instance, expand=False).sent(e), *parts(e))
         return e
 
     def _resolve_read(self, e: ir.Expr) -> ir.Expr:

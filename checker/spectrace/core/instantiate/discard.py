@@ -7,11 +7,11 @@ removes such messages. Invariant: no state has a message that all its receivers 
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass, replace
 from spectrace.core.typed import ir
-from spectrace.core.typed.build import elem
+from spectrace.core.typed.build import elem, keep_errors
+from spectrace.core.typed.instance import Transition
 from spectrace.core.typed.operators.table import FALSE, apply, both, either, fresh_name
 from spectrace.core.typed.traversal import assigned_variables, reads, rewrite, statements, subst
 from spectrace.core.typed.types import BOOL, Record, Union
@@ -57,16 +57,35 @@ def _inline_simple_let(e: ir.Expr) -> ir.Expr:
         isinstance(e.value, ir.Const | ir.Local)
         or (isinstance(e.value, ir.Apply) and e.value.op == "field")
     ):
-        return subst(e.body, {e.name: e.value})
+        return keep_errors(subst(e.body, {e.name: e.value}), e.value)
     return e
 
 
-def add_discards(actions: Iterable[Any], discards: list[DiscardRule]) -> list[Any]:
+def add_discards(actions: Iterable[Transition], discards: list[DiscardRule]) -> list[Transition]:
     """Appends the removal of useless messages to each transition that can cause any."""
     discards = [d for d in discards if d.useless != FALSE]
     # the statement that removes these messages, shared by all actions
     removals: dict[tuple[str, ...], ir.Stmt] = {}
-    return [replace(a, body=(*a.body, *_removals(a.body, discards, removals))) for a in actions]
+    return [
+        _guard_forgery(a, discards)
+        if a.kind == "byzantine"
+        else replace(a, body=(*a.body, *_removals(a.body, discards, removals)))
+        for a in actions
+    ]
+
+
+def _guard_forgery(forgery: Transition, discards: list[DiscardRule]) -> Transition:
+    """Forging a useless message is no step: as a self-loop it would hide every deadlock."""
+    send = forgery.body[-1]
+    for rule in discards:
+        if isinstance(send, ir.Send) and send.message == rule.message:
+            fields = (*send.args, *filter(None, (send.to, send.sender)))
+            # It needs a name: in the fields `self` is the sender, and in the rule the receiver.
+            message = ir.Local(rule.record, fresh_name("forged"))
+            let = ir.LetStmt(message.name, apply("record", *fields, attr=rule.record))
+            guard = ir.Require(apply("not", rule.of(message)))
+            return replace(forgery, body=(*forgery.body[:-1], let, guard, send))
+    return forgery
 
 
 def _removals(

@@ -14,7 +14,7 @@ from typing import Any
 from spectrace.base.errors import BindError
 from spectrace.base.fast_dataclass import replace
 from spectrace.core.typed import ir, types
-from spectrace.core.typed.build import build, elem, fit
+from spectrace.core.typed.build import build, elem, fit, keep_errors
 from spectrace.core.typed.instance import MessageType
 from spectrace.core.typed.model import Action, Model
 from spectrace.core.typed.operators.table import (
@@ -44,7 +44,8 @@ def enabling_condition(binder: Any, e: ir.Enabled, args: list[ir.Expr | None]) -
     for action in reversed(actions_named(binder.model, e)):
         enabled = GuardBuilder(binder, e, action).condition(args)
         result = enabled if result == FALSE else either(enabled, result)
-    return result
+    # The condition may compare an argument only with messages, of which there may be none.
+    return keep_errors(result, *filter(None, args))
 
 
 def actions_named(model: Model, e: ir.Enabled) -> list[Action]:

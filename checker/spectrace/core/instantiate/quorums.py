@@ -9,10 +9,14 @@ from dataclasses import dataclass, replace
 from itertools import chain, takewhile
 from typing import Any
 
+from spectrace.core.instantiate.recursion import find_recursive_definitions
 from spectrace.core.instantiate.subsets import conjuncts, least_size
 from spectrace.core.typed import ir, types
+from spectrace.core.typed.build import is_partial, keep_errors
+from spectrace.core.typed.model import Model
 from spectrace.core.typed.operators.table import FALSE, TRUE, fresh_name
 from spectrace.core.typed.traversal import free_names, subst
+from spectrace.core.typed.uses import walk_with_definitions
 
 MAX_LISTED_IDENTITIES = 10
 
@@ -27,7 +31,8 @@ def count_quorums(binder: Any, e: ir.Expr) -> ir.Expr:
         case ir.Quant(domain=ir.Call(name=name)):
             if size := least_quorum_size(binder, name):
                 sort = types.Sort(binder.model.quorums[name].sort)
-                return _Counter(e.name, sort, size).rewrite(e.body, e.kind == "exists") or e
+                counter = _Counter(binder.model, e.name, sort, size)
+                return counter.rewrite(e.body, e.kind == "exists") or e
     return e
 
 
@@ -114,6 +119,7 @@ class _Counter:
     A set of identities contains such a quorum exactly if it is as large as the smallest one.
     """
 
+    model: Model
     quorum: str  # the bound name
     sort: types.Sort
     size: int  # of the smallest quorums
@@ -148,16 +154,31 @@ class _Counter:
         if self._is_used_in(e.then) or self._is_used_in(e.orelse):
             return None
         if e.orelse == FALSE or e.then == TRUE:  # `and`, `or`
-            cond = self.rewrite(e.cond, exists)
+            cond_exists = exists
         elif e.orelse == TRUE:  # `implies` negates its left operand
-            cond = self.rewrite(e.cond, not exists)
+            cond_exists = not exists
         else:
             return None
-        return None if cond is None else replace(e, cond=cond)
-
-    def _count(self, test: ir.Quant, exists: bool) -> ir.Expr | None:
-        if (test.kind == "forall") != exists:
+        cond = self.rewrite(e.cond, cond_exists)
+        if cond is None:
             return None
+        result = replace(e, cond=cond)
+        if not self._can_fail(e.orelse if cond_exists else e.then):
+            return result
+        # One quorum is enough to make this branch fail, but `result` takes it only if all do.
+        dual = self.rewrite(e.cond, not cond_exists)
+        return None if dual is None else keep_errors(result, replace(e, cond=dual))
+
+    def _can_fail(self, e: ir.Expr) -> bool:
+        recursive = find_recursive_definitions(self.model.defs)
+        return any(
+            is_partial(x) or (isinstance(x, ir.Call) and x.name in recursive)
+            for x in walk_with_definitions(self.model, e)
+        )
+
+    def _count(self, test: ir.Quant, exists: bool) -> ir.Expr:
+        if (test.kind == "forall") != exists:  # every identity is a member of some quorum
+            return replace(test, domain=_everyone(self.sort))
         # Some quorum has only members with P if enough identities have P. Every quorum has a
         # member with P if too few identities lack P.
         counted = test.body if exists else ir.Apply(types.BOOL, "not", (test.body,))

@@ -23,7 +23,7 @@ from spectrace.core.typed.operators.table import (
     with_named_arguments,
 )
 from spectrace.core.typed.subtyping import is_subtype
-from spectrace.core.typed.traversal import LEAVES, map_parts
+from spectrace.core.typed.traversal import LEAVES, free_names, map_parts
 from spectrace.core.typed.types import BOOL, MapOf, Record, Set, Type
 
 
@@ -61,6 +61,8 @@ class TotalExpressions:
     def _total(self, e: ir.Expr) -> ir.Expr:
         if isinstance(e, ir.Sent):
             return self.total(self.sent(e))
+        if isinstance(e, ir.Let) and e.name not in free_names(e.body):
+            return self.total(e.body)  # only the checks of its value matter
         e = map_parts(e, self.total)
         if not isinstance(e, ir.Apply) or not self.expand or (expand := TABLE[e.op].expand) is None:
             return e

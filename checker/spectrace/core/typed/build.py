@@ -2,6 +2,8 @@
 
 Some operators need arguments of a common type: both sides of an equality, the sets of a union.
 `build` converts them with Fit.
+
+A simplification that leaves out an operand must pass it to `keep_errors`.
 """
 
 from __future__ import annotations
@@ -11,7 +13,7 @@ from typing import Any
 from spectrace.base.source import Span
 from spectrace.core.typed import ir, types
 from spectrace.core.typed.operators import TABLE
-from spectrace.core.typed.operators.table import FALSE, number, types_of
+from spectrace.core.typed.operators.table import FALSE, fresh_name, number, types_of
 from spectrace.core.typed.subtyping import (
     TypeMismatch,
     check_keys,
@@ -20,6 +22,7 @@ from spectrace.core.typed.subtyping import (
     join,
     with_sizes_from,
 )
+from spectrace.core.typed.traversal import parts
 from spectrace.core.typed.values import Bag, Value
 
 
@@ -31,6 +34,36 @@ def elem_type(t: types.Type) -> types.Type:
 def elem(domain: ir.Expr) -> types.Type:
     """The element type of a domain."""
     return elem_type(domain.type)
+
+
+def keep_errors(result: ir.Expr, *omitted: ir.Expr) -> ir.Expr:
+    """`result`, but an evaluation error wherever one of the omitted operands has one.
+
+    A Let is strict. Lowering keeps only its checks, so machine code does not compute the value.
+    """
+    for operand in reversed(omitted):
+        if can_fail(operand):
+            result = ir.Let(result.type, fresh_name("omitted"), operand, result, span=result.span)
+    return result
+
+
+def can_fail(e: ir.Expr) -> bool:
+    """May the expression have an evaluation error? False is certain."""
+    return isinstance(e, ir.Call) or is_partial(e) or any(map(can_fail, parts(e)))
+
+
+def is_partial(e: ir.Node) -> bool:
+    """May this node fail although its parts have values? Calls are not considered."""
+    match e:
+        case ir.Apply(op="index" | "with_index") if isinstance(e.args[0].type, types.MapOf):
+            return False
+        case ir.Apply():
+            return TABLE[e.op].defined is not None
+        case ir.Fit():
+            return e.type != e.value.type
+        case ir.Fold():
+            return e.kind in ("min", "max", "only")
+    return isinstance(e, ir.Enabled)
 
 
 def build(
@@ -87,7 +120,9 @@ def _build_element_op(op: str, args: tuple[ir.Expr, ...], span: Span | None) -> 
     element_type = elem(collection)
     if_absent = FALSE if is_membership else number(0)
     if isinstance(element_type, types.Unknown):
-        return collection if op == "bag_remove" else if_absent
+        if op == "bag_remove":  # fails, as the bag is empty
+            return build(op, (fit(collection, types.BagOf(x.type, 1)), x), None, span)
+        return keep_errors(if_absent, *args)
     if isinstance(x.type, types.Int) and isinstance(element_type, types.Int):
         return apply_to(x)
     if is_subtype(x.type, element_type):
@@ -98,7 +133,8 @@ def _build_element_op(op: str, args: tuple[ir.Expr, ...], span: Span | None) -> 
     check_keys(x.type, element_type, span)
     can_be_element = ir.Apply(types.BOOL, "fits", (x,), element_type, span=span)
     lookup = apply_to(ir.Fit(element_type, x, "", span=span))
-    return ir.If(lookup.type, can_be_element, lookup, if_absent, span=span)
+    absent = keep_errors(if_absent, collection)
+    return ir.If(lookup.type, can_be_element, lookup, absent, span=span)
 
 
 def fit(e: ir.Expr, t: types.Type, what: str = "", span: Span | None = None) -> ir.Expr:

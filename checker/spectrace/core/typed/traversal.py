@@ -117,7 +117,7 @@ def _compute_free_names(e: ir.Expr) -> frozenset[str]:
     if type(e) is ir.Local:
         return frozenset((e.name,))
     inner = NO_NAMES
-    for part in parts(e):
+    for part in e.args if type(e) is ir.Call else parts(e):
         names = free_names(part)
         if not names <= inner:  # most nodes share the set of a part
             inner = inner | names if inner else names

@@ -8,6 +8,7 @@ from __future__ import annotations
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.semantics.functions import LazyFunction
 from spectrace.core.typed import ir, types
+from spectrace.core.typed.build import can_fail
 from spectrace.core.typed.operators.table import FALSE, TRUE
 from spectrace.core.typed.subtyping import is_subtype
 from spectrace.core.typed.traversal import LEAVES, free_names
@@ -304,6 +305,8 @@ class ExpressionWriter(FunctionWriter):
             case ir.Apply(op="indices", args=(sequence,)):
                 text = self.atom(self.expr(element))
                 return f"(0 <= {text} < len({self.expr(sequence)}))"
+            case ir.SetOf() if can_fail(element):
+                pass  # a loop over an empty domain would not evaluate the element
             case ir.SetOf() if self._nest.find_level(collection) is None:  # it would be used once
                 matches: ir.Expr = ir.Apply(e.type, "eq", (collection.body, element))
                 if collection.where != TRUE:

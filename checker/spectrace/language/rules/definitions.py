@@ -7,6 +7,7 @@ checked at each call, in the scope of the caller.
 from __future__ import annotations
 
 from spectrace.core.typed import ir
+from spectrace.core.typed.build import keep_errors
 from spectrace.language import syntax as s
 from spectrace.language.names import Definition
 from spectrace.language.rules.access import check_reads
@@ -36,13 +37,14 @@ def call_definition(checker: TypeChecker, d: Definition, args: list[s.Expr], e: 
         checker.expr_as(a, t, f"the argument `{n.written}` of `{d.name}`")
         for a, (n, t) in zip(args, params, strict=True)
     ]
+    omitted = []
     if d.process and d.process.ident is not None:
         if inside and d.footprint.uses_self:
             typed_args.insert(0, ir.Local(d.process.ident, "self", span=e.span))
         elif not inside and not d.footprint.uses_self:
-            del typed_args[0]
+            omitted.append(typed_args.pop(0))
     check_reads(checker, d, e.span)
-    return ir.Call(d.type, d.key, tuple(typed_args), span=e.span)
+    return keep_errors(ir.Call(d.type, d.key, tuple(typed_args), span=e.span), *omitted)
 
 
 def check_arity(
