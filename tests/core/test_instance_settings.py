@@ -9,6 +9,7 @@ import pytest
 from written import check_both, summarize, write
 
 import spectrace
+from spectrace import cli
 from spectrace.base.errors import SpecErrors
 
 VOTES = """
@@ -116,3 +117,52 @@ def test_fairness_of_steps_in_the_instance(
     assert [a.fair for a in spectrace.bind(changed).actions] == [
         a.fair for a in spectrace.bind(plain).actions
     ]
+
+
+@pytest.mark.parametrize(
+    ("items", "expected"),
+    [
+        (("fair Voter", "unfair Cast"), set()),
+        (("unfair Voter", "fair Cast"), {(False, False)}),
+        (("strongly fair Voter", "fair Cast"), {(False, False)}),
+        (("fair Voter", "jointly strongly fair Cast"), {(False, False), (True, True)}),
+    ],
+)
+def test_the_more_specific_fairness_wins_in_any_order(
+    tmp_path: Path, items: tuple[str, ...], expected: set[tuple[bool, bool]]
+) -> None:
+    for order in permutations(items):
+        file = write(tmp_path, f"{VOTES}instance i: Voter = 1, {', '.join(order)}\n")
+        assert {(f.strong, f.joint) for f in spectrace.bind(file).actions[0].fair} == expected
+
+
+@pytest.mark.parametrize("item", ["asks Counted", "expect violates Unseen"])
+def test_a_named_property_cannot_be_hidden(tmp_path: Path, item: str) -> None:
+    ghost = "ghost seen: bool = false\nrecoverable Counted: seen\ninvariant Unseen: not seen\n"
+    file = write(tmp_path, f"{VOTES}{ghost}instance i: Voter = 1, hide seen, {item}\n")
+    with pytest.raises(spectrace.BindError, match="hides a ghost that it reads"):
+        spectrace.bind(file)
+
+
+def test_repeated_faults_flags_add_up(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    file = write(tmp_path, f"{VOTES}instance i: Voter = 1\n")
+    command = ["check", str(file), "--engine", "python", "--faults", "crash(Voter) <= 2"]
+    assert cli.run([*command, "--faults", "stop(Clerk)"]) == 0
+    assert "crash(Voter)" in capsys.readouterr().out
+    assert cli.run([*command, "--faults", "crash(Voter) <= 1"]) == 1
+    assert "given twice" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(("guard", "verdict"), [("t != me", "holds"), ("true", "spec_fault")])
+def test_a_step_may_assign_only_the_counters_of_others(
+    tmp_path: Path, guard: str, verdict: str
+) -> None:
+    text = f"""sort Thread
+steps at(me: Thread)
+    action Kill(t: Thread)
+        require {guard}
+        at[t] := Done
+terminal: true
+instance i: Thread = 2
+"""
+    assert check_both(write(tmp_path, text)).verdict == verdict

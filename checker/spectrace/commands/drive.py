@@ -83,7 +83,7 @@ def command(
             instance,
             parse_definitions(define or ()),
             command=command or None,
-            faults=faults or "",
+            faults=", ".join(faults or ()),
             seed=seed,
             steps=steps,
             depth=depth,

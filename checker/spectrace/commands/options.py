@@ -54,7 +54,7 @@ Binding = Annotated[
     ),
 ]
 Faults = Annotated[
-    str | None,
+    list[str] | None,
     Option(
         "--faults",
         metavar="LIST",

@@ -122,7 +122,7 @@ def command(
             time_limit=seconds,
             deadlock=not no_deadlock,
             show=show,  # type: ignore[arg-type]
-            faults=faults or "",
+            faults=", ".join(faults or ()),
             progress=progress,
             audit=True if audit is None else audit,
         ),

@@ -23,6 +23,8 @@ FAULTS = (*PROCESS_FAULTS, "loss", "duplication")
 VERDICTS = ("holds", "violates", "deadlock", "fault")
 COUNTS = ("states", "orbits", "transitions", "length", "depth")
 
+FairOverride = tuple[str, str, m.Fairness | None]  # see `InstanceDecl.fair`
+
 
 class Instances:
     """Reads the instances of one file, after all other declarations.
@@ -57,7 +59,7 @@ class Instances:
         resets: dict[str, list[str]] = {"volatile": [], "durable": []}
         bounds: list[tuple[ir.Expr | None, ir.Expr | None]] = []
         slow = False
-        fair: list[tuple[str, str, m.Fairness | None]] = []
+        fair: list[FairOverride] = []
         asks: list[str] = []
         hidden: list[str] = []
         view: list[ir.Expr] = []
@@ -71,7 +73,7 @@ class Instances:
                 case s.ResetItem(kind="hide"):
                     hidden += self._hide(item)
                 case s.ResetItem():
-                    resets[item.kind] += self._reset(item)
+                    resets[item.kind] += self._reset(item, resets)
                 case s.BoundItem():
                     bounds.append(self._bound(item, bool(bounds)))
                 case s.ViewItem():
@@ -86,7 +88,7 @@ class Instances:
                     self._asks(item)
                     asks.append(item.name.name)
                 case s.FairItem():
-                    fair += self._fair(item)
+                    fair += self._fair(item, fair)
                 case s.ExpectItem():
                     self._expect(item)
         self._check_complete(d)
@@ -121,6 +123,9 @@ class Instances:
 
     def _report_duplicate(self, what: str, at: s.Node) -> None:
         self.report.error("E508", f"{what} is given twice", at.span, "one value")
+
+    def _report_contradiction(self, text: str, at: s.Node) -> None:
+        self.report.error("E508", text, at.span, "one of the two")
 
     # ── sizes and parameters ──
 
@@ -251,7 +256,7 @@ class Instances:
             )
         return [m.FaultDecl(kind, target.name if target else None, budget, span=item.span)]
 
-    def _reset(self, item: s.ResetItem) -> list[str]:
+    def _reset(self, item: s.ResetItem, before: dict[str, list[str]]) -> list[str]:
         if item.process and item.process.name not in self.names.processes:
             self.report.unknown("E507", "process", item.process, self.names.processes, "a process")
             return []
@@ -263,8 +268,14 @@ class Instances:
             if item.process is None or (v.process and v.process.name == item.process.name)
         ]
         if len(matches) == 1:
-            self._refer(item.name, matches[0].decl.name.span)
-            return [matches[0].key]
+            (v,) = matches
+            self._refer(item.name, v.decl.name.span)
+            if v.key in before["durable" if item.kind == "volatile" else "volatile"]:
+                self._report_contradiction(f"`{v.name}` is both durable and volatile", item)
+            elif v.ghost and item.kind == "volatile":
+                text = f"`{v.name}` is a ghost, so crashes do not affect it"
+                self.report.error("E507", text, item.name.span, "a variable of a process")
+            return [v.key]
         candidates = [v.name for p in self.names.processes.values() for v in p.vars.values()]
         expected = "a variable of a process"
         if matches:
@@ -374,7 +385,7 @@ class Instances:
                 "a `liveness`, `recoverable` or `refines` property of this file",
             )
 
-    def _fair(self, item: s.FairItem) -> list[tuple[str, str, m.Fairness | None]]:
+    def _fair(self, item: s.FairItem, before: list[FairOverride]) -> list[FairOverride]:
         """Reads an override of the fairness of an action, handler, process or `steps` block."""
         name = item.name.name
         names = self.names
@@ -386,8 +397,8 @@ class Instances:
         }
         if item.handler:
             kinds = {"on": names.messages}
-        kind = next((k for k, declared in kinds.items() if name in declared), None)
-        if kind is None:
+        meanings = [k for k, declared in kinds.items() if name in declared]
+        if not meanings:
             what = "message" if item.handler else "action or process"
             expected = f"{'a' if item.handler else 'an'} {what}"
             self.report.unknown(
@@ -398,6 +409,14 @@ class Instances:
                 expected,
             )
             return []
+        kind = meanings[0]
+        if len(meanings) > 1:
+            text = f"`{name}` is declared with `{kind}` and with `{meanings[1]}`"
+            self.report.error("E205", text, item.name.span, "a name that is used once")
+        elif kind == "on" and not (names.messages[name].handlers or self.report.unparsed_names):
+            self.report.error("E510", f"no process handles `{name}`", item.name.span, "a handler")
+        if any((k, n, f is None) == (kind, name, bool(item.fair)) for k, n, f in before):
+            self._report_contradiction(f"`{name}` is both fair and unfair", item)
         spans = (
             [self.names.messages[name].decl.name.span]
             if kind == "on"

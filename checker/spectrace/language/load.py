@@ -17,6 +17,7 @@ from spectrace.core.typed.types import BOOL, INT, Set, Sort, Type, Unknown
 from spectrace.language import syntax as s
 from spectrace.language.addresses import check_gaps, ranges_of
 from spectrace.language.commute import Commute
+from spectrace.language.counters import protect_counter
 from spectrace.language.flow import Flow
 from spectrace.language.imports import Imports, Read, read_file
 from spectrace.language.infer import Infer
@@ -573,6 +574,7 @@ class Loader:
             a if (b := loops.check_loops(a.body)) is a.body else replace(a, body=b)
             for a in self.actions
         ]
+        self.actions = [protect_counter(self.names, a) for a in self.actions]
         self.restarts = {name: loops.check_loops(body) for name, body in self.restarts.items()}
 
     def _messages_and_scenarios(

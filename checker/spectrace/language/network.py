@@ -50,6 +50,11 @@ class Network:
         self._check_parties(msg, to, sender)
         cap: ir.Expr | None = None
         if msg.decl.capacity:
+            if "set" not in self.names.networks:
+                kind = self.names.network
+                text = f"a {kind} network has no capacity for each type of message"
+                expected = f"`network {kind} capacity …`"
+                self.report.error("E417", text, msg.decl.capacity.span, expected)
             capacity = self.types.capacity(msg.decl.capacity)
             cap = (
                 ir.Const(INT, capacity, span=msg.decl.capacity.span)

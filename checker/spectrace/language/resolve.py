@@ -304,6 +304,9 @@ class Resolver:
             [m.name for m in p.decl.members if isinstance(m, s.ActionDecl)], "actions"
         )
         restarts = [m for m in p.decl.members if isinstance(m, s.Restart)]
+        for fair in filter(None, (restart.fair for restart in restarts)):
+            text = "`on restart` is a part of a crash, which cannot be fair"
+            self.report.error("E510", text, fair.span, "`on restart`")
         for restart in restarts[1:]:
             expected = "one `on restart` in a process"
             self.report.error("E201", "a second `on restart`", restart.span, expected)

@@ -61,6 +61,11 @@ class ScenarioTyping(Infer):
         pairs = [
             (self.expr_as(k, t.key, "a key"), self.expr_as(v, t.val, "a value")) for k, v in e.pairs
         ]
+        keys: set[ir.Expr] = set()
+        for k, _ in pairs:
+            if k in keys:
+                self.report.error("E209", "this key is given twice", k.span or e.span, "one value")
+            keys.add(k)
         body = pairs[-1][1]
         for k, v in reversed(pairs[:-1]):
             body = ir.If(t.val, ir.Apply(types.BOOL, "eq", (key, k)), v, body)
@@ -393,7 +398,7 @@ class ScenarioReader:
             else name.name
         )
         named = [a for a in given if isinstance(a, s.Keyword)]
-        if not named and len(given) != len(params):
+        if len(given) > len(params) or (not named and len(given) < len(params)):
             count = f"{len(params)} value{'s' * (len(params) != 1)}"
             hint = (
                 "`_` stands for any value, and without brackets the step may have any"
@@ -411,6 +416,7 @@ class ScenarioReader:
             return ()
         param_names = [p.name for p in params]
         values = []
+        seen: set[int] = set()
         for i, a in enumerate(given):
             value = a
             at = i
@@ -427,7 +433,12 @@ class ScenarioReader:
                 value = a.value
                 at = param_names.index(a.name.name)
                 self._refer(a.name, params)
-            if at < len(params) and (x := self._pattern_value(value, params[at])) is not None:
+            if at in seen:
+                self.report.error(
+                    "E209", f"`{param_names[at]}` is given twice", a.span, "one value"
+                )
+            seen.add(at)
+            if (x := self._pattern_value(value, params[at])) is not None:
                 values.append((at, x))
         return tuple(values)
 

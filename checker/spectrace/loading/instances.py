@@ -45,6 +45,7 @@ def with_faults(model: Model, instance: str | None, faults: str | Sequence[str])
     name = validate_instance_name(model, instance) or next(iter(model.instances), "default")
     decl = model.instances.get(name) or InstanceDecl(name)
     declared = {(f.kind, f.target): f for f in decl.faults}
+    added: dict[tuple[str, str | None], FaultDecl] = {}
     listed = faults if isinstance(faults, str) else ",".join(faults)
     for text in filter(None, map(str.strip, listed.split(","))):
         parts = re.fullmatch(r"(\w+)\s*(?:\(\s*(\w+)\s*\))?\s*(?:<=\s*(\d{1,18}))?", text)
@@ -58,6 +59,8 @@ def with_faults(model: Model, instance: str | None, faults: str | Sequence[str])
         if target not in known and (target or FAULTS[kind] == "process"):
             hint = suggest_name(target or "", known) or f"{model.name} has {', '.join(known)}"
             raise UsageError(f"--faults {text}: it names no {FAULTS[kind]}", hint)
-        declared[kind, target] = FaultDecl(kind, target, Const(INT, int(budget or 1)))
-    decl = replace(decl, faults=tuple(declared.values()), expect=None)
+        fault = FaultDecl(kind, target, Const(INT, int(budget or 1)))
+        if added.setdefault((kind, target), fault) != fault:
+            raise UsageError(f"--faults {text}: this fault is given twice")
+    decl = replace(decl, faults=tuple((declared | added).values()), expect=None)
     return replace(model, instances={**model.instances, name: decl})

@@ -67,12 +67,18 @@ class ActionBinder:
         return limit_messages(self.binder, self.binder.block(body, env))
 
     def _fair(self, action: Action) -> tuple[Fairness, ...]:
-        """The fairness of an action: as the instance declares it, else as the action does."""
+        """The fairness of an action: as the instance declares it, else as the action does.
+
+        Where items conflict, the more specific one wins, whatever their order.
+        """
         own = ("on", action.receive.message) if action.receive else ("action", action.name)
-        selectors = [("process", action.process), ("steps", action.steps), own]
-        declared = [fair for kind, name, fair in self.decl.fair if (kind, name) in selectors]
-        last = max((i for i, fair in enumerate(declared) if fair is None), default=-1)
-        return tuple(f for f in declared[last + 1 :] if f) if declared else action.fair
+        conditions: list[Fairness] | None = None
+        for selector in (("process", action.process), ("steps", action.steps), own):
+            items = [fair for kind, name, fair in self.decl.fair if (kind, name) == selector]
+            if items:
+                kept = [f for f in conditions or () if not any(_overrides(x, f) for x in items)]
+                conditions = [*kept, *filter(None, items)]
+        return action.fair if conditions is None else tuple(conditions)
 
     def process_identity(self, process: str) -> tuple[tuple[tuple[str, types.Type], ...], ir.Expr]:
         """The parameter `self` of a process (none without identities), and its value."""
@@ -138,3 +144,10 @@ class ActionBinder:
             network = ir.Read(self.variables[message.var].type, message.var)
             rules.append(DiscardRule(message.name, message.full, network, names, me, useless))
         return rules
+
+
+def _overrides(specific: Fairness | None, general: Fairness) -> bool:
+    """Would the specific item have no effect beside the general one? None is `unfair`."""
+    if specific is None:
+        return True
+    return general.strong >= specific.strong and general.joint <= specific.joint

@@ -11,7 +11,7 @@ from spectrace.core.instantiate.binder import Binder, estimate_work, is_all, lar
 from spectrace.core.instantiate.cuts import add_cuts
 from spectrace.core.instantiate.discard import DiscardRule, add_discards
 from spectrace.core.instantiate.faults import FaultBuilder
-from spectrace.core.instantiate.hiding import hide_ghosts
+from spectrace.core.instantiate.hiding import check_requests, hide_ghosts
 from spectrace.core.instantiate.network import NetworkBuilder
 from spectrace.core.instantiate.sizes import check_assumptions, find_declaration, sizes_of
 from spectrace.core.semantics.initial import NoInitialValue
@@ -66,6 +66,7 @@ def bind(
     decl = find_declaration(model, name)
     whole = model.carried(decl)
     model = hide_ghosts(whole, decl.hidden)
+    check_requests(whole, model, decl)
     try:
         with limit_call_depth(BIND_DEPTH):
             sizes = sizes_of(model, decl, overrides or {})

@@ -15,7 +15,7 @@ from dataclasses import replace
 
 from spectrace.base.errors import BindError
 from spectrace.core.typed import ir
-from spectrace.core.typed.model import Model, VarDecl
+from spectrace.core.typed.model import InstanceDecl, Model, VarDecl
 from spectrace.core.typed.operators.table import FALSE, apply
 from spectrace.core.typed.traversal import statements, without_assignments
 from spectrace.core.typed.types import BOOL
@@ -60,6 +60,21 @@ def hide_ghosts(model: Model, ghosts: Iterable[str]) -> Model:
     )
 
 
+def check_requests(whole: Model, hidden: Model, decl: InstanceDecl) -> None:
+    """Raises BindError if the instance names a property that hiding its ghosts has removed."""
+    expected = [decl.expect.property] if decl.expect and decl.expect.property else []
+    removed = _property_names(whole) - _property_names(hidden)
+    for name in (*decl.asks, *expected):
+        if name in removed:
+            text = f"the instance {decl.name} names `{name}`, but hides a ghost that it reads"
+            raise BindError(text, decl.span, "leave out `hide` for that ghost")
+
+
+def _property_names(model: Model) -> set[str]:
+    kinds = (model.properties, model.temporal, model.refinements, model.scenarios)
+    return {p.name for properties in kinds for p in properties}
+
+
 def with_toggle(model: Model, actions: Collection[int]) -> Model:
     """The model in which every step of the actions with these indices changes the state."""
     toggle = VarDecl(TOGGLE, BOOL, BOOL, FALSE, ghost=True)
@@ -96,4 +111,10 @@ def hidden_ghost_error(name: str, at: ir.Node) -> BindError:
     )
 
 
-__all__ = ["hidden_ghost_error", "hide_ghosts", "with_dependencies", "with_toggle"]
+__all__ = [
+    "check_requests",
+    "hidden_ghost_error",
+    "hide_ghosts",
+    "with_dependencies",
+    "with_toggle",
+]

@@ -101,7 +101,10 @@ def _warn_of_negative(checker: TypeChecker, base: s.Expr, *positions: s.Expr | N
 def check_with(checker: TypeChecker, e: s.With) -> ir.Expr:
     result = checker.expr(e.base)
     checker.updates |= {id(u.value): e for u in e.updates}
-    for u in e.updates:
+    for i, u in enumerate(e.updates):
+        if any(earlier.key == u.key for earlier in e.updates[:i]):
+            text = f"`{checker.report.source.snippet(u.key.span)}` is updated twice"
+            checker.report.error("E406", text, u.key.span, "one new value")
         result = _apply_update(checker, result, u, e)
     return result
 
