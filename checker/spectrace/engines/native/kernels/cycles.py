@@ -12,6 +12,7 @@ import numpy as np
 from numba import njit
 
 from . import graph_fields as g
+from .cycle_structures import Classes, Components, Graph, Stack, Steps  # noqa: F401  # signatures
 from .fields import HALT, WORDS
 from .graph import expand, intern_row
 from .instructions import load
@@ -44,37 +45,18 @@ def has_self_loop(ends, targets, edge_perms, moves, node):
     return has_loop
 
 
-@kernel(
-    "int64(int64[::1], int32[::1], int32[::1], int32[:, ::1], int32[::1], int32, int32[::1], "
-    "int32[::1], int32[::1], int32[::1],"
-    " int64[::1], int32[::1], int32[::1], int64[::1])"
-)
-def components(
-    ends,
-    targets,
-    edge_perms,
-    moves,
-    zone,
-    own_zone,
-    todo,
-    low,
-    pending,
-    members,
-    bounds,
-    path,
-    indices,
-    next_edges,
-):
+@kernel("int64(Graph, Components, Stack, int32, int32[::1])")
+def components(graph, found, stack, own_zone, todo):
     """Finds the strongly connected components that have an edge, and returns their number.
 
-    Component i is members[bounds[i]:bounds[i + 1]]. The algorithm is from D. J. Pearce, A space-
-    efficient algorithm for finding strongly connected components, 2016.
+    The algorithm is from D. J. Pearce, A space-efficient algorithm for finding strongly connected
+    components, 2016.
 
     todo: the nodes to consider, which must be exactly those with zone[node] == own_zone.
-    low: afterwards identifies the component of each node.
-    pending: the visited nodes that are in no component yet.
-    path, indices, next_edges: the stack of the depth-first search.
     """
+    ends, targets, edge_perms, moves = graph
+    zone, low, members, bounds = found
+    pending, path, indices, next_edges = stack
     depth = 0
     waiting = 0
     count = 0
@@ -228,28 +210,11 @@ def was_merged(names, merged, component):
 
 
 @njit(**CALLED)
-def find_classes(
-    ends,
-    targets,
-    edge_perms,
-    moves,
-    permutations,
-    zone,
-    low,
-    nodes,
-    orbit_count,
-    frames,
-    queue,
-    facts,
-    exchanged,
-    merged,
-    component,
-    scratch,
-):
-    """Computes the frames of a component's nodes, and its classes of labels.
-
-    `orbit_count` is the number of orbits of labels, a lower bound on the number of classes.
-    """
+def find_classes(graph, found, label_classes, nodes, component):
+    """Computes the frames of a component's nodes, and its classes of labels."""
+    ends, targets, edge_perms, moves = graph
+    zone, low, _, _ = found
+    facts, permutations, exchanged, orbit_count, frames, merged, queue, scratch = label_classes
     n = permutations.shape[1]
     cases = moves.shape[1]
     classes = len(facts)
@@ -294,31 +259,16 @@ def find_classes(
 
 
 @njit(**CALLED)
-def count_enabled(
-    parts,
-    firsts,
-    q,
-    zone,
-    low,
-    ends,
-    targets,
-    edge_perms,
-    moves,
-    nodes,
-    labels,
-    slots,
-    strong,
-    frames,
-    facts,
-    exchanged,
-    scratch,
-    progress,
-):
+def count_enabled(graph, found, steps, classes, nodes, progress):
     """Counts where each class of labels is enabled in a component, and notes whether it is taken.
 
     Without strong fairness, it stops as soon as every class is taken, or disabled somewhere.
     Returns a status.
     """
+    ends, targets, edge_perms, moves = graph
+    zone, low, _, _ = found
+    parts, firsts, q, labels, slots, strong = steps
+    facts, _, exchanged, _, frames, _, _, scratch = classes
     cases = moves.shape[1]
     words = parts[0, WORDS]
     component = progress[g.EXAMINED]
@@ -390,28 +340,13 @@ def count_enabled(
 
 
 @njit(**CALLED)
-def remove_unfair(
-    parts,
-    firsts,
-    q,
-    zone,
-    moves,
-    nodes,
-    labels,
-    slots,
-    frames,
-    facts,
-    exchanged,
-    scratch,
-    next_zone,
-    remaining,
-    progress,
-):
+def remove_unfair(cases, zone, steps, classes, nodes, next_zone, remaining, progress):
     """Removes the nodes that enable a strongly fair class that is never taken.
 
     The other nodes of the component are listed in `remaining`.
     """
-    cases = moves.shape[1]
+    parts, firsts, q, labels, slots, _ = steps
+    facts, _, exchanged, _, frames, _, _, scratch = classes
     words = parts[0, WORDS]
     has_symmetry = frames.shape[1] > 1
     sorting = scratch[1]
@@ -442,48 +377,17 @@ def remove_unfair(
 
 
 @kernel(
-    "int64(int64[:, ::1], int64[::1], int64[::1], uint8[::1], int32[::1], int32[::1], "
-    "int64[::1], int32[::1], int32[::1],"
-    " int32[:, ::1], int32[:, ::1], int32[::1], int64[::1], int64, int32, int64[:, ::1], "
-    "int64[::1], int64, int64,"
-    " uint8[:, ::1], int32[::1], int64[:, ::1], int32[:, ::1], int64[:, ::1], int32[:, ::1], "
-    "int32[::1], int64[::1])"
+    "int64(Graph, Components, Steps, Classes, uint8[::1], int64, int32, int32[::1], int64[::1])"
 )
-def mark_fair(
-    parts,
-    firsts,
-    q,
-    marks,
-    zone,
-    low,
-    ends,
-    targets,
-    edge_perms,
-    moves,
-    permutations,
-    members,
-    bounds,
-    count,
-    next_zone,
-    labels,
-    slots,
-    strong,
-    orbit_count,
-    frames,
-    queue,
-    facts,
-    exchanged,
-    merged,
-    scratch,
-    remaining,
-    progress,
-):
+def mark_fair(graph, found, steps, classes, marks, count, next_zone, remaining, progress):
     """Finds the components that have a node marked VISITS and in which a fair behaviour can stay.
 
     Their nodes get the mark RECURRENT and a negative zone. If only strong fairness rules a
     component out, a part of it may still be fair: its nodes are listed in `remaining`, with the
-    zone `next_zone`. `strong` says whether some action is strongly fair.
+    zone `next_zone`.
     """
+    zone, _, members, bounds = found
+    facts = classes.facts
     for number in range(progress[g.AT], count):
         progress[g.AT] = number
         nodes = members[bounds[number] : bounds[number + 1]]
@@ -493,45 +397,9 @@ def mark_fair(
         if not visited:
             continue
         progress[g.EXAMINED] += 1
-        if frames.shape[1] > 1:
-            find_classes(
-                ends,
-                targets,
-                edge_perms,
-                moves,
-                permutations,
-                zone,
-                low,
-                nodes,
-                orbit_count,
-                frames,
-                queue,
-                facts,
-                exchanged,
-                merged,
-                progress[g.EXAMINED],
-                scratch,
-            )
-        status = count_enabled(
-            parts,
-            firsts,
-            q,
-            zone,
-            low,
-            ends,
-            targets,
-            edge_perms,
-            moves,
-            nodes,
-            labels,
-            slots,
-            strong,
-            frames,
-            facts,
-            exchanged,
-            scratch,
-            progress,
-        )
+        if classes.frames.shape[1] > 1:
+            find_classes(graph, found, classes, nodes, progress[g.EXAMINED])
+        status = count_enabled(graph, found, steps, classes, nodes, progress)
         if status != g.DONE:
             return status
         if progress[g.MISSED]:
@@ -543,23 +411,8 @@ def mark_fair(
                 and not facts[facts[i, g.FOUND], g.TAKEN]
             )
         if is_unfair:
-            remove_unfair(
-                parts,
-                firsts,
-                q,
-                zone,
-                moves,
-                nodes,
-                labels,
-                slots,
-                frames,
-                facts,
-                exchanged,
-                scratch,
-                next_zone,
-                remaining,
-                progress,
-            )
+            cases = graph.moves.shape[1]
+            remove_unfair(cases, zone, steps, classes, nodes, next_zone, remaining, progress)
             continue
         progress[g.MARKED] += 1
         for node in nodes:

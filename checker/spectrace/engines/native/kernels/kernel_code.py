@@ -61,7 +61,8 @@ class KernelDefinition:
 def kernel(signature: str) -> Callable[[Callable[..., Any]], KernelDefinition]:
     """Declares a kernel.
 
-    It takes integers and contiguous arrays of them, and returns a 64-bit integer.
+    It takes integers, contiguous arrays of them, and named tuples of both, which its file must
+    import. It returns a 64-bit integer.
     """
     return lambda function: KernelDefinition(function, signature)
 
@@ -80,7 +81,7 @@ class KernelModule:
 
         def call(*args: Any) -> int:
             words: list[int] = []
-            for arg in args:
+            for arg in (x for each in args for x in (each if isinstance(each, tuple) else [each])):
                 if isinstance(arg, np.ndarray):
                     words += (arg.ctypes.data, *arg.shape)
                 else:

@@ -44,10 +44,11 @@ def compile_kernels(source: str) -> str:
 
     linked = llvm.parse_assembly(NO_DESTRUCTOR)
     exported = []
-    for name, kernel in vars(_import_source(Path(source))).items():
+    members = vars(_import_source(Path(source)))
+    for name, kernel in members.items():
         if isinstance(kernel, KernelDefinition):
             compiled: Any = njit(**OPTIONS)(kernel.function)
-            compiled.compile(kernel.signature)
+            compiled.compile(_parse_signature(kernel.signature, members))
             (result,) = compiled.overloads.values()
             linked.link_in(
                 llvm.parse_assembly(_strip_python_runtime(result.library.get_llvm_str()))
@@ -69,6 +70,18 @@ def compile_kernels(source: str) -> str:
     return re.sub(
         r"^(define .*) {$", r"\1 nounwind {", ANNOTATIONS.sub("", str(linked)), flags=re.MULTILINE
     )
+
+
+def _parse_signature(text: str, members: dict[str, Any]) -> Any:
+    """Evaluates a signature as Numba does, but with the named tuples among a file's members."""
+    from numba import types
+
+    names = dict(vars(types))
+    for name, member in members.items():
+        if isinstance(member, type) and issubclass(member, tuple):
+            fields = [eval(x.__metadata__[0], vars(types)) for x in member.__annotations__.values()]
+            names[name] = types.BaseTuple.from_types(fields, member)
+    return eval(text, names)
 
 
 def _import_source(source: Path) -> Any:
@@ -118,7 +131,8 @@ def _write_wrapper(name: str, native: str, kinds: Sequence[Any]) -> str:
     params: list[str] = []
     lines: list[str] = []
     args = ["ptr %result", "ptr %error"]
-    for i, kind in enumerate(kinds):
+    flat = [x for kind in kinds for x in (kind if isinstance(kind, types.BaseTuple) else [kind])]
+    for i, kind in enumerate(flat):
         if isinstance(kind, types.Array):
             item = kind.dtype.bitwidth // 8
             shape = [f"%n{i}.{d}" for d in range(kind.ndim)]

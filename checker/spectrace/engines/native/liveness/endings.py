@@ -14,6 +14,7 @@ from spectrace.core.semantics.lasso import Conditions, CycleSearch
 from spectrace.core.semantics.liveness import FairnessCondition
 from spectrace.core.temporal.formulas import And, Formula, Not, has_action
 from spectrace.core.temporal.tableau import Ending
+from spectrace.engines.native.kernels.cycle_structures import Components, Graph, Stack
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.liveness.graph import NO_MOVES, NO_TURNS, Array, Truths
 
@@ -104,9 +105,12 @@ class EndingCycles:
         low, pending, members, path, indices = (np.empty(size, np.int32) for _ in range(5))
         bounds = np.empty(size + 2, np.int64)
         count = CYCLE_KERNELS.components(
-            self.truths.graph.ends, self.targets, NO_TURNS, NO_MOVES, zone, 1, states, low,
-            pending, members, bounds, path, indices, np.empty(size, np.int64),
-        )  # fmt: skip
+            Graph(self.truths.graph.ends, self.targets, NO_TURNS, NO_MOVES),
+            Components(zone, low, members, bounds),
+            Stack(pending, path, indices, np.empty(size, np.int64)),
+            1,
+            states,
+        )
         component = np.full(size, NO_COMPONENT, np.int32)
         sizes = np.diff(bounds[: count + 1])
         component[members[: bounds[count]]] = np.repeat(np.arange(count, dtype=np.int32), sizes)

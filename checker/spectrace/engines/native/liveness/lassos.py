@@ -16,6 +16,13 @@ from spectrace.core.semantics.lasso import (
 )
 from spectrace.core.typed.renaming import find_orbits
 from spectrace.engines.native.kernels import graph_fields as g
+from spectrace.engines.native.kernels.cycle_structures import (
+    Classes,
+    Components,
+    Graph,
+    Stack,
+    Steps,
+)
 from spectrace.engines.native.kernels.fields import NO_PARENT
 from spectrace.engines.native.liveness.edge_collector import CYCLE_KERNELS, Array
 from spectrace.engines.native.liveness.edges import LivenessGraph
@@ -102,43 +109,36 @@ class LassoFinder:
         exchanged, orbit_count = self._exchanged
         strong = any(f.strong for _, f in edges.kinds)
         tracks_identities = orbit_count < len(exchanged)
-        low = np.zeros(n, np.int32)
-        pending = np.empty(n, np.int32)
-        members = np.empty(n, np.int32)
         bounds = np.empty(n // (1 if edges.symmetric else 2) + 2, np.int64)
-        scratch = np.empty(n, np.int32), np.empty(n, np.int32), np.empty(n, np.int64)
+        found = Components(zone, np.zeros(n, np.int32), np.empty(n, np.int32), bounds)
+        pending, path, indices = (np.empty(n, np.int32) for _ in range(3))
+        stack = Stack(pending, path, indices, next_edges=np.empty(n, np.int64))
         width = 1 + len(edges.elements) if tracks_identities else 1
         edges.reserve_memory((NODE_BYTES + width) * n)
         memory = Region(n * width, n * width)
-        frames = memory.view(np.uint8, n * width).reshape(n, width)
-        facts = np.zeros((len(exchanged), g.COLUMNS), np.int64)
-        merged = np.zeros((g.MERGED_ROWS, 2), np.int64)
+        classes = Classes(
+            facts=np.zeros((len(exchanged), g.COLUMNS), np.int64),
+            permutations=edges.permutations,
+            exchanged=exchanged,
+            orbit_count=orbit_count,
+            frames=memory.view(np.uint8, n * width).reshape(n, width),
+            merged=np.zeros((g.MERGED_ROWS, 2), np.int64),
+            queue=pending,
+            scratch=edges.scratch,
+        )
+        graph = Graph(edges.ends, targets, edges.turns, moves)
+        ways = edges.ways
+        steps = Steps(edges.parts, edges.firsts, edges.caller.q, ways.rows, ways.slots, strong)
         todo = np.flatnonzero(zone == 1).astype(np.int32)
         generation = 1
         at = np.zeros(g.AT_FIELDS, np.int64)
         while len(todo):
-            count = CYCLE_KERNELS.components(
-                edges.ends,
-                targets,
-                edges.turns,
-                moves,
-                zone,
-                generation,
-                todo,
-                low,
-                pending,
-                members,
-                bounds,
-                *scratch,
-            )
+            count = CYCLE_KERNELS.components(graph, found, stack, generation, todo)
             unresolved = np.empty(len(todo), np.int32)
             at[g.AT] = at[g.REMAINING] = 0
             while status := CYCLE_KERNELS.mark_fair(
-                edges.parts, edges.firsts, edges.caller.q, marks, zone, low, edges.ends, targets,
-                edges.turns, moves, edges.permutations, members, bounds, count, generation + 1,
-                edges.ways.rows, edges.ways.slots, strong, orbit_count, frames, pending, facts,
-                exchanged, merged, edges.scratch, unresolved, at,
-            ):  # fmt: skip
+                graph, found, steps, classes, marks, count, generation + 1, unresolved, at
+            ):
                 self.search.check_halt(status == g.BUFFER_FULL)
                 edges.caller.enlarge(2 * int(at[g.NEED]))
             todo = unresolved[: at[g.REMAINING]]

@@ -1,4 +1,4 @@
-; made from 2802d30ad3481f3bf5ae87e9e8c3198ee8a841686903f867bb1f4569b2a79bc4
+; made from e2d92623313334c2986dcc8c37af687639a65237b6858e559f2f3a7d5dcab92d
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @explore_product(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr readonly %9, i64 %10, i64 %11, ptr readonly %12, i64 %13, i64 %14, ptr readonly %15, i64 %16, ptr %17, i64 %18, ptr %19, i64 %20, i64 %21) nounwind {
   %23 = add nsw i64 %1, -1
