@@ -76,7 +76,7 @@ class Display:
                 return "none"
             case Id():
                 return self.identity(value)
-            case Rec() if value.name in self.instance.messages:
+            case Rec() if self.is_message(value):
                 return self.message(value)
             case Rec():
                 return self._record(value)
@@ -123,6 +123,11 @@ class Display:
 
     # ── messages ──
     # The values of a message are its payload, then its receiver and its sender if it has them.
+
+    def is_message(self, record: Rec) -> bool:
+        """False also for the records in `channel_log`, which have only a message's payload."""
+        message = self.instance.messages.get(record.name)
+        return message is not None and len(record.values) == len(message.full.fields)
 
     def message(self, message: Rec, ends: bool = True) -> str:
         """A message with its payload, and with `ends` also its receiver and sender."""

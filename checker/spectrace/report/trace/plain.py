@@ -39,8 +39,8 @@ class JsonEncoder:
 
     def record(self, record: Rec) -> dict[str, Any]:
         fields = self.instance.records[record.name].fields
-        data = {"message": record.name} if record.name in self.instance.messages else {}
-        for (name, _), value in zip(fields, record.values, strict=True):
+        data = {"message": record.name} if self.display.is_message(record) else {}
+        for (name, _), value in zip(fields, record.values, strict=False):
             data[name] = self.value(value)
         return data
 

@@ -16,6 +16,7 @@ from spectrace.engines.smt.unbounded.sequences import POSITION, position
 from spectrace.engines.smt.unbounded.shapes import (
     Members,
     NotEncodable,
+    Numeral,
     Opt,
     Parts,
     SymbolicSequence,
@@ -76,13 +77,9 @@ def sort_sequence(theory: Theory, sequence: SymbolicSequence) -> SymbolicSequenc
     if sequence.items is None:
         return sequence
     i, j, n = (unknown(POSITION, name) for name in "ijn")
-    # A `Cut` or `Pick` may denote no value, and then the items are not totally ordered.
-    if not _is_term(sequence.at(i)):
-        raise NotEncodable(
-            "`sorted` of items that are found by a quantifier",
-            "store the sequence in one step, and sort it in the next",
-        )
-    less = theory.less(sequence.elem, sequence.at(i), sequence.at(j)).pos
+    # Comparing one term at two positions gives a total preorder, also where it is undefined.
+    item_at_i = sequence.at(i)
+    less = theory.less(sequence.elem, item_at_i, _moved(item_at_i, i, j)).pos
     family = theory.definitions.family("sorted", less, i, j)
     rank = family.function("rank", 2)
     source = family.function("source", 2)
@@ -132,10 +129,19 @@ def sort_set(theory: Theory, members: Members) -> SymbolicSequence:
     return SymbolicSequence(members.elem, Term(length), lambda k: Term(item(k)))
 
 
-def _is_term(value: Value) -> bool:
-    """Does the value consist of terms only, without relations?"""
-    if isinstance(value, Opt):
-        return value.present.plain and (value.value is None or _is_term(value.value))
-    if isinstance(value, Parts):
-        return all(map(_is_term, value.values))
-    return isinstance(value, Term)
+def _moved(item: Value, old: Any, new: Any) -> Value:
+    """An item of a sequence, with another term for its position. Raises NotEncodable."""
+    match item:
+        case None | Numeral():
+            return item
+        case Term(term):
+            return Term(z3.substitute(term, (old, new)))
+        case Parts(values, name):
+            return Parts(tuple(_moved(value, old, new) for value in values), name)
+        case Opt(present, value) if present.plain:
+            return Opt(same(z3.substitute(present.pos, (old, new))), _moved(value, old, new))
+    # A `Cut` or `Pick` may denote no value, and then the items are not totally ordered.
+    raise NotEncodable(
+        "`sorted` of items that are found by a quantifier",
+        "store the sequence in one step, and sort it in the next",
+    )

@@ -36,7 +36,7 @@ def receive_next(theory: Theory, receive: Receive, path: ActionPath) -> ActionPa
     receiver = path.env["self"]
     log = path.state[CHANNEL_LOG].at(sender).at(receiver)
     head = path.state[CHANNEL_HEAD].at(sender).at(receiver)
-    message = case_of(sequences.at(theory, log, head), receive.message)
+    message = case_of(sequences.at(theory, log, head, log.elem), receive.message)
     path = path.assume(both(sequences.has_index(theory, log, head), message.present))
     for name, value in zip(receive.fields, message.value.values, strict=True):
         path = path.bind(name, value)

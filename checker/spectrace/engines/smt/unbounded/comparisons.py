@@ -175,6 +175,7 @@ class Comparisons(Sorts):
 
     def less(self, t: types.Type, a: Value, b: Value) -> Formula:
         """a < b, both of type t."""
+        t = t.elem if isinstance(t, types.Option) else t  # a value that is not none may be plain
         match a, b:
             case Numeral(), Numeral():
                 return TRUE if a.n < b.n else FALSE
@@ -209,8 +210,7 @@ class Comparisons(Sorts):
             return FALSE
         if is_false(a.present) or a.value is None:
             return b.present
-        inner = t.elem if isinstance(t, types.Option) else t
-        return both(b.present, either(negation(a.present), self.less(inner, a.value, b.value)))
+        return both(b.present, either(negation(a.present), self.less(t, a.value, b.value)))
 
     def _lexicographic(self, t: types.Type, a: tuple[Value, ...], b: tuple[Value, ...]) -> Formula:
         is_less = FALSE

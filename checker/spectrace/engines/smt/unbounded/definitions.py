@@ -4,6 +4,8 @@ They give the positions in a filtered or sorted sequence, and the results of rec
 
 Invariant: such functions exist in every state, for all values of the enclosing bound variables. So
 the axioms exclude no state, and a query needs only the axioms of the functions that it mentions.
+Every fresh constant in a formula is taken for such a variable, so evaluating an expression must
+leave no other one free.
 """
 
 from __future__ import annotations

@@ -44,6 +44,11 @@ def ordered(t: Int, taken: Container[str]) -> str:
     return name
 
 
+def undefined(sort: str) -> str:
+    """The value of a partial operation outside its domain. Only fresh constants have a `!`."""
+    return "undefined " + sort.replace("!", " ")
+
+
 def param(name: str) -> str:
     return f"param {name}"
 

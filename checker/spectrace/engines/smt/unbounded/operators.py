@@ -16,7 +16,6 @@ from spectrace.engines.smt.unbounded.formula import (
     both,
     either,
     negation,
-    unknown,
 )
 from spectrace.engines.smt.unbounded.shapes import (
     Cut,
@@ -76,7 +75,7 @@ class UnboundedOperators:
                 return option
             return Opt(option.present, self.fit(t.elem, option.value))
         if isinstance(value, Opt):
-            value = self.arbitrary(t) if value.value is None else value.value
+            value = self.theory.undefined(t) if value.value is None else value.value
         match value, t:
             case Numeral(), types.Int():
                 return Term(self.theory.literal(value.n, self.theory.sort(t)))
@@ -84,13 +83,13 @@ class UnboundedOperators:
                 if self.theory.sort_of(value) != self.theory.sort(t):
                     raise NeedsIntegers
             case Parts() | SymbolicUnion(), types.Record():
-                record = case_of(value, t.name).value or self.arbitrary(t)
+                record = case_of(value, t.name).value or self.theory.undefined(t)
                 return self._record(t, record.values)
             case Parts() | SymbolicUnion(), types.Union():
                 cases = cases_of(value)
                 names = [record.name for record in t.variants if record.name in cases]
                 kept = LazyCases(names, cases.__getitem__)
-                return SymbolicUnion(kept) if kept else self.arbitrary(t)
+                return SymbolicUnion(kept) if kept else self.theory.undefined(t)
             case Parts(), types.Tuple():
                 pairs = zip(t.elems, value.values, strict=True)
                 return Parts(tuple(x if types.is_scalar(u) else self.fit(u, x) for u, x in pairs))
@@ -110,17 +109,6 @@ class UnboundedOperators:
         return Parts(
             tuple(self.fit(field_type, value) for (_, field_type), value in fields), t.name
         )
-
-    def arbitrary(self, t: types.Type) -> Value:
-        """An arbitrary value."""
-        alternatives = self.theory.alternatives(t)
-        if not alternatives:
-            raise NotEncodable("an element of `{}` or `[]`", "give the empty collection a type")
-        _, sorts, make = alternatives[-1]
-        return make([unknown(s, "junk") for s in sorts])
-
-    def _item(self, e: ir.Apply, s: SymbolicSequence, i: Value) -> Value:
-        return self.arbitrary(e.type) if s.items is None else sequences.at(self.theory, s, i)
 
     def _less(self, e: ir.Apply, a: Value, b: Value) -> Formula:
         return self.theory.less(join(e.args[0].type, e.args[1].type), a, b)
@@ -248,9 +236,7 @@ class UnboundedOperators:
 
     def _op_index(self, e: ir.Apply, m: Value, k: Value) -> Value:
         if isinstance(m, SymbolicSequence):
-            if m.items is None:
-                return self.arbitrary(e.type)
-            return self.once(m, [k], lambda: self._item(e, m, k))
+            return self.once(m, [k], lambda: sequences.at(self.theory, m, k, e.type))
         return self.once(m, [k], lambda: m.at(self.fit(m.key, k)))
 
     def _op_with_index(self, _: ir.Apply, m: Value, k: Value, v: Value) -> Value:
@@ -266,7 +252,7 @@ class UnboundedOperators:
         return s.length
 
     def _op_last(self, e: ir.Apply, s: SymbolicSequence) -> Value:
-        return self._item(e, s, self.theory.minus(s.length, Numeral(1)))
+        return sequences.at(self.theory, s, self.theory.minus(s.length, Numeral(1)), e.type)
 
     def _op_seq(self, e: ir.Apply, *xs: Value) -> Value:
         t = element_type(e)
@@ -310,7 +296,7 @@ class UnboundedOperators:
             if e.attr in dict(record.fields) and (case := cases_of(union).get(record.name)):
                 value = case.value.values[record.index(e.attr)]
                 merged = value if merged is None else self.theory.merge(case.present, value, merged)
-        return self.arbitrary(e.type) if merged is None else merged
+        return self.theory.undefined(e.type) if merged is None else merged
 
     def _op_with_field(self, e: ir.Apply, r: Parts, v: Value) -> Value:
         t = e.args[0].type
@@ -329,4 +315,4 @@ class UnboundedOperators:
 
     def _op_the(self, e: ir.Apply, x: Value) -> Value:
         option = as_option(x)
-        return self.arbitrary(e.type) if option.value is None else option.value
+        return self.theory.undefined(e.type) if option.value is None else option.value

@@ -47,8 +47,10 @@ def position(theory: ValueOperations, v: Value) -> Value:
     return theory.to_sort(v, POSITION)
 
 
-def at(theory: ValueOperations, s: SymbolicSequence, i: Value) -> Value:
-    """s[i]"""
+def at(theory: ValueOperations, s: SymbolicSequence, i: Value, elem: Type) -> Value:
+    """s[i], of type `elem`. The literal `[]` does not know that type."""
+    if s.items is None:
+        return theory.undefined(elem)
     return theory.with_term(position(theory, i), s.at)
 
 

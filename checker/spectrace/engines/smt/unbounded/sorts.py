@@ -203,6 +203,18 @@ class Sorts:
         """The alternative of a type that has this tag."""
         return next(alternative for alternative in self.alternatives(t) if alternative.tag == tag)
 
+    def undefined(self, t: types.Type) -> Value:
+        """The value of a partial operation that has nothing to take one from, such as `the(none)`.
+
+        It consists of one constant for each sort, so it is the same wherever it is evaluated. A
+        fresh constant would differ each time, and pass for a bound variable (definitions.py).
+        """
+        alternatives = self.alternatives(t)
+        if not alternatives:
+            raise NotEncodable("an element of `{}` or `[]`", "give the empty collection a type")
+        _, sorts, make = alternatives[-1]
+        return make([z3.Const(names.undefined(sort.name()), sort) for sort in sorts])
+
     def boxes(self, t: types.Type) -> tuple[Any, Callable[[Any], Value]]:
         """The sort of the collections of type t, and the function from its terms to values."""
         raise NotImplementedError

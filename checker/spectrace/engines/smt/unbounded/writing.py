@@ -26,7 +26,7 @@ from spectrace.engines.smt.unbounded.formula import (
 )
 from spectrace.engines.smt.unbounded.network import WILDCARD, Net, Pattern
 from spectrace.engines.smt.unbounded.paths import ActionPath
-from spectrace.engines.smt.unbounded.shapes import Parts, SymbolicMap, SymbolicSequence, Term, Value
+from spectrace.engines.smt.unbounded.shapes import Parts, SymbolicMap, Term, Value
 
 
 @dataclass
@@ -91,15 +91,13 @@ class Writer:
             return Parts((*old.values[:i], part, *old.values[i + 1 :]), old.name)
         if isinstance(t, Seq):
             i = here.value(at, env)
-            item = self._put(self._item(here, old, t, i), t.elem, path[1:], value, here, env)
+            old_item = sequences.at(self.theory, old, i, t.elem)
+            item = self._put(old_item, t.elem, path[1:], value, here, env)
             return old if old.items is None else sequences.with_item(self.theory, old, i, item)
         assert isinstance(t, MapOf)
         key = here.fit(t.key, here.value(at, env))
         new = self._put(old.at(key), t.val, path[1:], value, here, env)
         return self.theory.with_entry(SymbolicMap(t.key, old.at), key, new)
-
-    def _item(self, here: UnboundedExpressions, s: SymbolicSequence, t: Seq, i: Value) -> Value:
-        return here.arbitrary(t.elem) if s.items is None else sequences.at(self.theory, s, i)
 
     def _indices_valid(
         self,
@@ -119,9 +117,8 @@ class Writer:
             return self._indices_valid(old.values[i], t.fields[i][1], path[1:], here, env)
         index = here.value(key, env)
         if isinstance(t, Seq):
-            rest_valid = self._indices_valid(
-                self._item(here, old, t, index), t.elem, path[1:], here, env
-            )
+            item = sequences.at(self.theory, old, index, t.elem)
+            rest_valid = self._indices_valid(item, t.elem, path[1:], here, env)
             return both(here.within_sequence(old, index), rest_valid)
         assert isinstance(t, MapOf)
         return self._indices_valid(old.at(here.fit(t.key, index)), t.val, path[1:], here, env)
