@@ -90,6 +90,17 @@ def test_a_proof_uses_the_order_and_says_what_it_assumes(path):
     assert "any limit\n" in report
 
 
+def test_a_counterexample_shows_the_records_of_the_log():
+    model = load(lemmas="lemma Silent: forall p, q: Node. channel_log[p][q] == []\n")
+    result = spectrace.check(model, "plain", engine="python")
+    assert "channel_log[Node1][Node1]: [] → [Item(1)]" in str(result)
+    step = result.data()["trace"][-1]
+    assert step["state"]["channel_log"] == {"Node1": {"Node1": [{"number": 1}]}}
+    assert step["sent"] == [{"message": "Item", "number": 1, "to": "Node1", "from": "Node1"}]
+    for form in ("html", "svg", "mermaid", "plantuml"):
+        assert "channel_log" in result.draw(form)
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("instance", ["loss", "duplication", "unordered"])
 def test_no_order_is_assumed_where_there_is_none(instance):

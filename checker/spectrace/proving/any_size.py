@@ -176,6 +176,7 @@ def prepare(instance: Instance, settings: Settings) -> tuple[Proof, Unbounded]:
     proof = Proof(instance, settings, None, [], [])  # type: ignore[arg-type]
     decl = instance.model.instances.get(instance.name, InstanceDecl(instance.name))
     encoded = encode(instance.model, decl, proof.switches)
+    proof.encoding = encoded
     proof.plan = encoded.plan
     proof.actions = distinct(encoded.steps)
     encoded.end = settings.end

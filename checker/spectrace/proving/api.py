@@ -140,6 +140,8 @@ def prove(
         result = _run_method(options, requested, progress)
     if budget and isinstance(result, Inductive | Bounded):
         result.audit = _audit(result, requested, budget, faults)
+    if isinstance(result, Inductive):
+        result.proof.encoding = None  # the result must not keep the solver's terms alive
     result.total = time.perf_counter() - options.started
     return result
 
@@ -384,5 +386,7 @@ def _claim_of_proof(result: Inductive, requested: Instance) -> Claim | None:
     if result.lemma_search:
         queries += result.lemma_search.statistics.counterexamples
     if result.options.unbounded:
-        return Claim(requested, queries, any_size=True, unencoded=result.proof.unencoded)
+        return Claim(
+            requested, queries, any_size=True, unencoded=result.proof.unencoded, proof=result.proof
+        )
     return Claim(requested, queries, result.options.deadlock)

@@ -29,13 +29,21 @@ from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Model
 from spectrace.engines.results import AuditSummary
+from spectrace.engines.smt.lock import using_z3
 from spectrace.engines.smt.plan import STEP_BOUND
+from spectrace.engines.smt.unbounded.consistency import Excluded
+from spectrace.proving.encoding_audit import EncodingAudit, EncodingAuditor
+from spectrace.proving.proof import Proof
 from spectrace.proving.sizes import LEVELS, Sizes, open_sizes, small_instances
 from spectrace.report.text import format_count
 from spectrace.sizing.widening import with_unlimited_capacities
 
 # The duration of a proof is estimated from its counts, so that the audit is the same in every run.
 SECONDS_PER_QUERY = 0.01
+
+# The default budget for the audit of an encoding, in multiples of that for the search.
+FIRST_STEPS_FACTOR = 20  # until every action has been checked
+FURTHER_STEPS_FACTOR = 3
 
 BREADTH_FIRST_SHARE = 0.5  # of the budget for an instance; the rest is for random walks
 MIN_WALK_STEPS = 100
@@ -61,6 +69,8 @@ class Claim:
     """The expressions for which a proof for any size does not exclude errors."""
     max_depth: int | None = None
     """The claim is only about traces of at most this many steps."""
+    proof: Proof | None = None
+    """A proof for any size, whose encoding is audited as well."""
 
 
 @dataclass(frozen=True)
@@ -71,9 +81,15 @@ class ProofAudit(AuditSummary):
     """The sizes and numeric parameters of each instance that was searched."""
     max_depth: int | None = None
     """The most steps that the claim is about; None if it is about all traces."""
+    encoding: EncodingAudit | None = None
+    """For a proof for any size, the real steps that its encoding was found to allow."""
+
+    def lines(self) -> list[str]:
+        """What was audited."""
+        return [self.line(), *([self.encoding.line()] if self.encoding else [])]
 
     def line(self) -> str:
-        """What was audited, in one line."""
+        """What the reference interpreter has searched, in one line."""
         limit = f"; stopped by the {self.stopped_by} limit" if self.stopped_by else ""
         if not self.states:
             return f"not audited: no state fits into the budget, which --audit raises{limit}"
@@ -110,6 +126,10 @@ def audit_claim(
         raise disagreement(
             claim.instance, Refuted(f"{error.text} ({error.hint})"), "the proof"
         ) from None
+    encoding = None
+    if claim.proof is not None:
+        encoding, limit_kind = _audit_encoding(claim.proof, budget, units, end, max_memory)
+        stopped_by = stopped_by or limit_kind
     return ProofAudit(
         states=sum(len(search.checked) for search in searches),
         depth=max((search.depth for search in searches), default=0),
@@ -119,7 +139,29 @@ def audit_claim(
         stopped_by=stopped_by,
         sizes=[open_sizes(search.instance) for search in searches],
         max_depth=claim.max_depth,
+        encoding=encoding,
     )
+
+
+def _audit_encoding(
+    proof: Proof, budget: Budget, units: float, end: float | None, max_memory: int | None
+) -> tuple[EncodingAudit, str | None]:
+    """The summary, and the limit that ended the audit if one did. Raises AuditError."""
+    further_units = units
+    if budget.seconds is None:
+        units, further_units = FIRST_STEPS_FACTOR * units, FURTHER_STEPS_FACTOR * units
+    end = deadline(units, end)
+    auditor = EncodingAuditor(proof, units, further_units, end)
+    try:
+        with using_z3(end), enforce_limits(end, memory_limit(max_memory)):
+            auditor.run()
+    except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
+        return auditor.summary, limit.kind
+    except Excluded as excluded:
+        finding = f"this trace is possible, while in the encoding {excluded}"
+        refuted = Refuted(finding, excluded.trace)
+        raise disagreement(excluded.instance, refuted, "the proof") from None
+    return auditor.summary, None
 
 
 class ClaimSearch(ReferenceSearch):

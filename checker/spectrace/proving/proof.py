@@ -91,6 +91,8 @@ class Proof:
     """In a proof for any size, the expressions that are not proved free of evaluation errors."""
     assumed: list[str] = field(default_factory=list)
     """Inferred capacities that are only assumed to suffice."""
+    encoding: Any = field(default=None, repr=False, compare=False)
+    """The formulas of a proof for any size (`Unbounded`), until they have been audited."""
 
     # Former names.
     found = property(attrgetter("counterexample"))

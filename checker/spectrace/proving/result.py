@@ -136,7 +136,7 @@ class Inductive(CommandResult):
 
 
 def _audit_lines(audit: ProofAudit | None) -> list[str]:
-    return [audit.line()] if audit else []
+    return audit.lines() if audit else []
 
 
 def _draw(

@@ -45,6 +45,7 @@ _declaration_kind = _c_function("Z3_get_decl_kind", c_uint, c_void_p)
 _hold = _c_function("Z3_inc_ref", None, c_void_p)
 _symbol = _c_function("Z3_mk_string_symbol", c_void_p, c_char_p)
 _constant = _c_function("Z3_mk_const", c_void_p, c_void_p, c_void_p)
+_substitute = _c_function("Z3_substitute", c_void_p, c_void_p, c_uint, c_void_p, c_void_p)
 _BOOL = z3.BoolSort()
 
 
@@ -102,6 +103,12 @@ def formula(address: int) -> z3.BoolRef:
 def connect(make: Any, addresses: Collection[int]) -> z3.BoolRef:
     """The conjunction or disjunction (`make_and`, `make_or`) of the terms at these addresses."""
     return boolean(make(CONTEXT_ADDRESS, len(addresses), array(ADDRESS, addresses).tobytes()))
+
+
+def substitute(f: z3.BoolRef, old: z3.ExprRef, new: z3.ExprRef) -> z3.BoolRef:
+    """Like `z3.substitute`, for one term in a formula."""
+    olds, news = (array(ADDRESS, [x.ast.value]).tobytes() for x in (old, new))
+    return formula(_substitute(CONTEXT_ADDRESS, f.ast.value, 1, olds, news))
 
 
 def assume(solver: z3.Solver, terms: Iterable[z3.BoolRef]) -> None:

@@ -247,7 +247,7 @@ class Counting:
         self.theory = theory
         self.quorums = quorums
         self.byzantine = byzantine
-        self._by_type: dict[types.Type, CountedSets] = {}
+        self.by_type: dict[types.Type, CountedSets] = {}
 
     def count(self, members: Members) -> Value:
         """The number of elements of a set. Raises NeedsIntegers."""
@@ -259,21 +259,21 @@ class Counting:
         if (values := listed_values(theory, members.elem)) is not None:
             return add_up(theory, values, members.has, lambda _: Numeral(1))
         elem = without_name(members.elem)
-        if elem not in self._by_type:
-            self._by_type[elem] = CountedSets(self, elem, names.counted(len(self._by_type)))
-        return self._by_type[elem].count(members)
+        if elem not in self.by_type:
+            self.by_type[elem] = CountedSets(self, elem, names.counted(len(self.by_type)))
+        return self.by_type[elem].count(members)
 
     def axioms(self, mentioned: set[str], constants: list[Any]) -> list[Any]:
         """The axioms for a query with these symbols and constants."""
         return [
             axiom
-            for sets in self._by_type.values()
+            for sets in self.by_type.values()
             if sets.size.name() in mentioned
             for axiom in sets.axioms(constants)
         ]
 
     def costly_axioms(self) -> list[Any]:
-        return [axiom for sets in self._by_type.values() for axiom in sets.costly_axioms()]
+        return [axiom for sets in self.by_type.values() for axiom in sets.costly_axioms()]
 
 
 def add_up(

@@ -102,6 +102,11 @@ class Definitions:
             axioms += formulas
         return axioms
 
+    def recursive_axiom_ids(self) -> set[int]:
+        """The ids of the axioms of all recursive definitions."""
+        recursive = [x for x in self._by_key.values() if x.results is not None]
+        return {axiom.get_id() for definition in recursive for axiom in definition.axioms}
+
 
 def _canonical_text(formula: Any, free: list[Any]) -> str:
     """The formula as text, with its free and bound variables numbered from 0."""

@@ -66,7 +66,7 @@ def _not(f: Any) -> Any:
     return direct.boolean(direct.make_not(CONTEXT_ADDRESS, f.ast.value))
 
 
-def _kind(f: Any) -> int | None:
+def kind_of(f: Any) -> int | None:
     """The operator of a term; None for a quantifier or a bound variable."""
     address = f.ast.value
     if direct.node_kind(CONTEXT_ADDRESS, address) in (z3.Z3_APP_AST, z3.Z3_NUMERAL_AST):
@@ -74,7 +74,7 @@ def _kind(f: Any) -> int | None:
     return None
 
 
-def _operands(f: Any) -> list[Any]:
+def operands(f: Any) -> list[Any]:
     """The parts of a conjunction or disjunction."""
     address = f.ast.value
     parts = (
@@ -185,8 +185,8 @@ def some(xs: list[Any], f: Formula) -> Formula:
 
 def skolem(f: Any, asserted: bool = True) -> Any:
     """Skolemises the existential quantifiers that are not below a universal one."""
-    if (kind := _kind(f)) in JUNCTORS:
-        return JUNCTORS[kind](*(skolem(c, asserted) for c in _operands(f)))
+    if (kind := kind_of(f)) in JUNCTORS:
+        return JUNCTORS[kind](*(skolem(c, asserted) for c in operands(f)))
     if kind == z3.Z3_OP_NOT:
         return _not(skolem(f.arg(0), not asserted))
     if kind == z3.Z3_OP_IMPLIES:
@@ -207,8 +207,8 @@ def instantiate_alternations(f: Any, known: dict[str, list[Any]], asserted: bool
     In an instance, x is one of the `known` constants (given by the name of their sort), and y is a
     fresh one.
     """
-    if (kind := _kind(f)) in JUNCTORS:
-        return JUNCTORS[kind](*(instantiate_alternations(c, known, asserted) for c in _operands(f)))
+    if (kind := kind_of(f)) in JUNCTORS:
+        return JUNCTORS[kind](*(instantiate_alternations(c, known, asserted) for c in operands(f)))
     if kind == z3.Z3_OP_NOT:
         return _not(instantiate_alternations(f.arg(0), known, not asserted))
     if z3.is_quantifier(f) and f.is_exists() != asserted and alternates(f.body(), asserted):
@@ -223,9 +223,9 @@ def alternates(f: Any, asserted: bool = True) -> bool:
     """Does the formula have a quantifier that is existential in this polarity?"""
     if z3.is_quantifier(f):
         return bool(f.is_exists() == asserted) or alternates(f.body(), asserted)
-    if (kind := _kind(f)) == z3.Z3_OP_NOT:
+    if (kind := kind_of(f)) == z3.Z3_OP_NOT:
         return alternates(f.arg(0), not asserted)
-    return kind in JUNCTORS and any(alternates(c, asserted) for c in _operands(f))
+    return kind in JUNCTORS and any(alternates(c, asserted) for c in operands(f))
 
 
 def is_closed(term: Any) -> bool:
@@ -261,22 +261,24 @@ def applications(fs: Iterable[Any], functions: bool = True) -> list[Any]:
     ]
 
 
+def symbols(fs: Iterable[Any]) -> list[Any]:
+    """The uninterpreted symbols in formulas."""
+    examples: dict[int, int] = {}  # an application of each symbol
+    kept = list(fs)
+    for address, _ in _walk_applications(kept):
+        examples.setdefault(direct.declaration(address), address)
+    return [
+        direct.wrap(z3.FuncDeclRef, symbol)
+        for symbol, address in examples.items()
+        if direct.operator(address) == z3.Z3_OP_UNINTERPRETED
+    ]
+
+
 def symbols_of(fs: Iterable[Any]) -> tuple[set[str], list[Any]]:
     """The names of the uninterpreted symbols in formulas, and the fresh constants among them."""
-    symbols: dict[int, tuple[int, int]] = {}  # an application of each, with its arity
-    kept = list(fs)
-    for address, arity in _walk_applications(kept):
-        symbols.setdefault(direct.declaration(address), (address, arity))
-    names = set()
-    fresh = []
-    for address, arity in symbols.values():
-        if direct.operator(address) == z3.Z3_OP_UNINTERPRETED:
-            term = direct.wrap(z3.ExprRef, address)
-            name = term.decl().name()
-            names.add(name)
-            if not arity and "!" in name:
-                fresh.append(z3.Const(name, term.sort()))
-    return names, fresh
+    named = [(symbol.name(), symbol) for symbol in symbols(fs)]
+    fresh = [symbol() for name, symbol in named if "!" in name and not symbol.arity()]
+    return {name for name, _ in named}, fresh
 
 
 def constants(fs: Iterable[Any]) -> dict[str, list[Any]]:

@@ -337,6 +337,10 @@ class Unbounded:
             self._afterwards_cache[key] = self._holds(prop, after)
         return self._afterwards_cache[key]
 
+    def goals_after(self, path: ActionPath) -> list[Formula]:
+        """The properties that queries ask about after this path."""
+        return [goal for (_, key), goal in self._afterwards_cache.items() if key == id(path)]
+
     def _target(self, query: Query) -> Property:
         return self.props[query.target or ""]
 

@@ -44,9 +44,8 @@ class CaseMatcher:
     ) -> None:
         self.theory = theory
         self._hypotheses = set(hypotheses.values())
-        well_typed = [_fields_fit(theory, net, x).pos for x in Discarded(theory.model).handlers]
         positive = {name: formula.pos for name, formula in hypotheses.items()}
-        self._clauses = _ClauseCache([*axioms, *well_typed], positive)
+        self._clauses = _ClauseCache([*axioms, *message_axioms(theory, net)], positive)
         # The ids of the guards which say that there was no evaluation error so far.
         errors = [path.guards[-1].pos for path in failing if path.guards]
         self._checks = {error.arg(0).get_id() for error in errors if z3.is_not(error)}
@@ -97,6 +96,11 @@ class CaseMatcher:
 
 def _key(case: list[Formula]) -> tuple[int, ...]:
     return tuple(formula.pos.get_id() for formula in case)
+
+
+def message_axioms(theory: Theory, net: Net) -> list[Any]:
+    """What matching assumes about the messages that have a `discard` condition."""
+    return [_fields_fit(theory, net, x).pos for x in Discarded(theory.model).handlers]
 
 
 def _fields_fit(theory: Theory, net: Net, message: str) -> Formula:

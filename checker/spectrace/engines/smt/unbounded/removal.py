@@ -22,6 +22,8 @@ from spectrace.engines.smt.unbounded.formula import (
     all_of,
     any_of,
     both,
+    equivalent,
+    every,
     implies,
     negation,
     some,
@@ -61,6 +63,14 @@ class MessageKind:
             present = net(self.message, pattern, terms)
             cases.append(some(fresh, both(present, condition(self._field_values(pattern, terms)))))
         return any_of(cases)
+
+    def equals(self, net: Net, condition: Callable[[list[Value]], Formula]) -> Formula:
+        """Are the messages exactly those whose fields satisfy `condition`?"""
+        cases = []
+        for pattern, fresh, terms in self._completions((WILDCARD,) * len(self.fields), []):
+            expected = condition(self._field_values(pattern, terms))
+            cases.append(every(fresh, equivalent(net(self.message, pattern, terms), expected)))
+        return all_of(cases)
 
     def _completions(
         self, pattern: Pattern, terms: list[Any]
