@@ -131,6 +131,23 @@ def test_a_program_that_reports_nothing_does_not_pass(cli: Command) -> None:
     assert outcome.code == 1 and "nothing was checked" in outcome.err
 
 
+@pytest.mark.slow
+def test_a_program_that_reports_only_at_the_start_does_not_pass(cli: Command) -> None:
+    words = arguments("pass")
+    change = 'answer["sent"] = []\n        if request["op"] == "reset": answer["state"]'
+    Path("tally.py").write_text(Path("tally.py").read_text().replace('answer["state"]', change))
+    outcome = cli(*words)
+    assert outcome.code == 1 and "nothing was checked" in outcome.err
+
+
+@pytest.mark.slow
+def test_a_program_that_fails_as_it_ends(cli: Command) -> None:
+    words = arguments("pass", "--json")
+    Path("tally.py").write_text(Path("tally.py").read_text() + "sys.exit('not flushed')")
+    (warning,) = cli(*words).json["warnings"]
+    assert "exits with code 1 after the last step" in warning and "not flushed" in warning
+
+
 def test_outputs_of_a_program(cli: Command) -> None:
     Path("tally.spec").write_text(
         SPEC.replace("action Clear", "fair action Clear\n    require total == 3")

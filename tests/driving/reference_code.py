@@ -3,13 +3,16 @@
 It shares neither the engine nor the conversion of values with the runner.
 """
 
+import asyncio
 import random
+import threading
 from collections import Counter, deque
+from concurrent.futures import ThreadPoolExecutor
 
 from spectrace.core.semantics.bounds import is_within_bound
 from spectrace.core.semantics.initial import initial_states
 from spectrace.core.typed.ir import base_name
-from spectrace.core.typed.values import Bag, Id, Map, Rec
+from spectrace.core.typed.values import Bag, Id, Map, Rec, Sparse
 from spectrace.engines.replay import as_step, outcomes
 from spectrace.report.display import Display
 from spectrace.sizing.widening import with_unlimited_capacities
@@ -92,8 +95,69 @@ class Hashable(dict):
         return hash(frozenset(self.items()))
 
 
+def raise_planted():
+    raise ArithmeticError("planted")
+
+
+async def raise_later():
+    await asyncio.sleep(0)
+    raise_planted()
+
+
+class Finalized:
+    def __del__(self):
+        raise_planted()
+
+
+def submit(driver):
+    with ThreadPoolExecutor(1) as pool:
+        pool.submit(raise_planted)
+
+
+BACKGROUND_FAULTS = {
+    "thread": lambda driver: threading.Thread(target=raise_planted).start(),
+    "timer": lambda driver: threading.Timer(0.002, raise_planted).start(),
+    "job": submit,
+    "task": lambda driver: driver.spawn(raise_later()),
+    "callback": lambda driver: asyncio.get_running_loop().call_soon(raise_planted),
+    "finalizer": lambda driver: Finalized(),
+    "no await": lambda driver: raise_later(),
+}
+
+
+def hide(value, depth):
+    """A value with `...` for all its parts at this depth, or above it if there are none."""
+    if depth and isinstance(value, Map) and value and not isinstance(value, Sparse):
+        return {key: hide(part, depth - 1) for key, part in value.items()}
+    return ...
+
+
+def make_blind_driver(reference, how, depth):
+    """A driver of right code that compares nothing after a step, and has no assertion."""
+
+    class Blind(Driver, spec=reference.instance):
+        has_stepped = False
+
+        def perform(self, step):
+            self.has_stepped = True
+
+        def observe(self):
+            if how == "at the start" and not self.has_stepped:
+                return {name: self.initial[name] for name in reference.visible}
+            names = reference.visible if how == "unknown" else ()
+            return {name: convert(hide(reference.initial[0][name], depth)) for name in names}
+
+    def convert(hidden):
+        return ... if hidden is ... else {reference.plain(k): convert(x) for k, x in hidden.items()}
+
+    Blind.choices = [c for s in list_signatures(reference.instance) for c in s.choices]
+    return Blind
+
+
 def make_driver(reference, dictating, outputs=(), bug=None):
-    """dictating: the test makes all choices. bug: a state, a step, and "forget" or "silence"."""
+    """dictating: the test makes all choices. bug: a state, a step, and "forget", "silence" or one
+    of BACKGROUND_FAULTS.
+    """
     instance = reference.instance
 
     class Interpreted(Driver, spec=instance):
@@ -120,6 +184,8 @@ def make_driver(reference, dictating, outputs=(), bug=None):
         def take(self, found):
             step, after = found
             planted = bug[2] if bug and bug[0] == self.state and bug[1] == step else None
+            if planted in BACKGROUND_FAULTS:
+                BACKGROUND_FAULTS[planted](self)
             self.shown = self.state if planted == "forget" else after
             self.state = after
             if planted != "silence" and reference.sent(step):

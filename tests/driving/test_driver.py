@@ -519,5 +519,5 @@ def test_missing_methods(specs):
         drive("counter.spec", "def obseve(self): ...")
     with pytest.raises(DriverError, match="there is no `restart`"):
         drive("pipe.spec", "skip = ['Start', 'Item']", "faulty")
-    blind = drive("counter.spec", "def perform(self, step): ...")
-    assert "nothing is compared" in blind.warnings[0]
+    with pytest.raises(DriverError, match="nothing was checked"):
+        drive("counter.spec", "def perform(self, step): ...")

@@ -29,7 +29,7 @@ def test_fixture(spectrace):
 def test_blind(spectrace):
     class Blind(Driver, spec="lock.spec"):
         def perform(self, step):
-            pass
+            assert step.label
 
     spectrace.drive(Blind, steps=50)
 

@@ -1,5 +1,6 @@
 """Random specs: the steps are those of the reference, right code passes, and planted bugs fail."""
 
+import asyncio
 import os
 import random
 from collections import Counter
@@ -8,13 +9,14 @@ import pytest
 from fuzz.focus import draw_focus
 from fuzz.generator import generate
 from fuzz.product import Workspace
-from reference_code import Reference, freeze, make_driver
+from reference_code import BACKGROUND_FAULTS, Reference, freeze, make_blind_driver, make_driver
 from rotation import chunks
 
 import spectrace
 from spectrace.core.semantics.initial import NoInitialValue
 from spectrace.core.semantics.interpreter import EvaluationError
 from spectrace.sizing.transitions import TransitionSystem
+from spectrace.testing import DriverError
 
 MAX_TRANSITIONS = 600
 FAST = {"saved": False, "steps": 100}
@@ -66,6 +68,41 @@ def plant_bug(rng, reference, transitions):
     return None
 
 
+def check_background_fault(rng, reference, transitions):
+    """An exception that no step raises is found, and shrunk to a shortest way to it."""
+    distance, state, step, _ = rng.choice(transitions)
+    if step.kind == "byzantine" and reference.instance.network == "set":
+        return
+    fault = rng.choice(list(BACKGROUND_FAULTS))
+    result = spectrace.drive(make_driver(reference, True, bug=(state, step, fault)), **FAST)
+    assert result.verdict == "reject", (fault, result)
+    assert ("never awaited" if fault == "no await" else "planted") in result.failure.text
+    assert len(result.trace) > distance and "did not fail again" not in str(result), (fault, result)
+
+
+def check_silent_faults(rng, reference, transitions):
+    """Comparing nothing, calls that never finish and a time limit give no plain ACCEPT."""
+    how = rng.choice(["empty", "unknown", "at the start"])
+    try:
+        blind = spectrace.drive(make_blind_driver(reference, how, rng.randrange(3)), **FAST)
+        assert blind.verdict == "inconclusive" and not blind.transitions_taken, (how, blind)
+    except DriverError as error:
+        assert "nothing was checked" in error.text
+
+    class Endless(make_driver(reference, True)):
+        async def perform(self, given):
+            super().perform(given)
+            await asyncio.Event().wait()
+
+    endless = spectrace.drive(Endless, **FAST)
+    if any(step.kind != "byzantine" for _, _, step, _ in transitions):
+        assert any("has finished" in warning for warning in endless.warnings), endless
+
+    hurried = spectrace.drive(make_driver(reference, True), time_limit=1e-9, depth=2, **FAST)
+    is_little = 2 * hurried.transitions_taken < len(transitions)
+    assert hurried.verdict == ("inconclusive" if is_little else "accept"), hurried
+
+
 def check_instance(path, instance, rng):
     """Returns whether the instance was small enough, and free of evaluation errors."""
     try:
@@ -83,12 +120,17 @@ def check_instance(path, instance, rng):
         return spectrace.drive(driver, seed=rng.randrange(100), **FAST)
 
     right = drive(True)
+    changing = {n for _, before, _, after in transitions for n in before if before[n] != after[n]}
     assert right.verdict == "accept", right
     assert right.transitions == len(transitions)
     labels = Counter((freeze(t[1]), reference.label(t[2], t[1])) for t in transitions)
     is_determined = max(labels.values()) == 1 and instance.bound is None
-    if is_determined and not right.warnings:
+    if is_determined and not any("not tried" in warning for warning in right.warnings):
         assert right.exhaustive and right.transitions_taken == len(transitions), right
+        assert set(right.compared) - set(right.unchanged) == changing & set(reference.visible)
+        assert right.compared_steps == right.steps
+        check_background_fault(rng, reference, transitions)
+        check_silent_faults(rng, reference, transitions)
 
     unfair = [a.name for a in instance.actions if a.kind == "action" and not a.fair]
     free = drive(False, outputs=rng.sample(unfair, min(len(unfair), rng.randrange(3))))

@@ -14,6 +14,7 @@ from contextlib import suppress
 
 import pytest
 
+from spectrace.testing.aio import runtime as runtime_module
 from spectrace.testing.aio.controls import AsyncControls
 from spectrace.testing.aio.runtime import Runtime
 from spectrace.testing.errors import DriverError, Mismatch
@@ -203,6 +204,22 @@ def test_a_handled_error_is_not_raised(code: AsyncControls, runtime: Runtime, se
     while not runtime.idle:
         runtime.turn()
     assert len(handled) == 1
+
+
+def test_without_the_private_attributes_of_asyncio(
+    code: AsyncControls, runtime: Runtime, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(runtime_module, "_peek", lambda owner, name: None)
+
+    async def handle() -> None:
+        await asyncio.gather(fail(), return_exceptions=True)
+        await asyncio.sleep(5)
+
+    assert runtime.step(handle).done() and code.now() == 5
+    with pytest.raises(KeyError):
+        runtime.step(lambda: asyncio.create_task(fail()))
+        gc.collect()
+        runtime.settle()
 
 
 def test_a_killed_process_runs_no_more_code(code: AsyncControls) -> None:

@@ -4,7 +4,7 @@
 """
 
 from spectrace.testing.driver import Driver, Input, action, on
-from spectrace.testing.errors import DriverError, Mismatch
+from spectrace.testing.errors import DriverError, DriveWarning, Mismatch
 from spectrace.testing.values import Record
 
-__all__ = ["Driver", "DriverError", "Input", "Mismatch", "Record", "action", "on"]
+__all__ = ["DriveWarning", "Driver", "DriverError", "Input", "Mismatch", "Record", "action", "on"]

@@ -28,6 +28,7 @@ from spectrace.testing.result import DriveResult
 from spectrace.testing.runner import Runner
 from spectrace.testing.saved import DEFAULT_FOLDER, FailureStore
 from spectrace.testing.typed_spec import TypedSpec
+from spectrace.testing.values import SCALARS
 
 if TYPE_CHECKING:
     from spectrace.testing.tla_spec import TlaSpec
@@ -85,7 +86,7 @@ def drive(
         depth: The length of the longest walk.
         tour: Take every transition after the walks.
         max_transitions: With more, walks that prefer what is new take the place of the tour.
-        time_limit: The seconds after which no further behaviour begins.
+        time_limit: The seconds of search after which no further behaviour begins.
         step_timeout: The real seconds after which a step counts as hanging.
         shrink: Look for a shorter failure.
         saved: The folder for failures; True for `.spectrace`, False for none.
@@ -93,26 +94,29 @@ def drive(
         fixtures: The values for the parameters of `setup`.
         echo: Gets the conversation with the program, and what it writes to stderr.
 
-    Raises what `bind` does, and UsageError if the driver does not fit the spec.
+    Raises what `bind` does, and UsageError if the driver does not fit the spec or compares nothing.
     """
     started = time.perf_counter()
     arguments.check_numbers(0, steps=steps, max_transitions=max_transitions)
     arguments.check_numbers(1, depth=depth)
     options = DriveOptions(seed, steps, depth, tour, max_transitions, time_limit, shrink)
-    with open_driver(driver, command, step_timeout, echo) as driver:
+    warnings: list[str] = []
+    with open_driver(driver, warnings, command, step_timeout, echo) as driver:
         check_driver(driver)
         spec = _load_spec(driver, instance, sizes, faults, replay)
         graph = StimulusGraph(spec, DriverMethods(driver, spec))
         script = None if replay is None else _read_script(spec, replay)
-        with Runtime(None if command else step_timeout) as runtime, _keeping_random_state():
-            player = Player(graph, runtime, _select_fixtures(driver, fixtures or {}))
-            runner = Runner(player, options, started)
-            if script:
-                return runner.replay(script)
-            if saved is False:
-                return runner.search(None)
+        fixtures = _select_fixtures(driver, fixtures or {})
+        store = None
+        if saved is not False:
+            plain = {name: x for name, x in fixtures.items() if type(x) in SCALARS}
             folder = Path(DEFAULT_FOLDER if saved is True else saved)
-            return runner.search(FailureStore(folder, driver, spec.name, spec.instance_name))
+            store = FailureStore(folder, driver, spec, (spec.title, plain))
+        with Runtime(None if command else step_timeout) as runtime, _keeping_random_state():
+            runner = Runner(Player(graph, runtime, fixtures), options, started)
+            result = runner.replay(script) if script else runner.search(store)
+    result.warnings += warnings
+    return result
 
 
 def check_driver(driver: object) -> None:

@@ -150,6 +150,13 @@ class Driver(AsyncControls):
     choices: Sequence[str] = ()
     """The names of `choose` that the test decides, besides those that a method names."""
 
+    checks_itself: bool | None = None
+    """True if assertions are the test, so that nothing has to be compared with the spec."""
+
+    _advice_on_comparing = (
+        "let `observe` return a variable, give `self.network` to the code, or report outputs with "
+        "`self.did`; set `checks_itself = True` if assertions in the code are the test"
+    )
     _target: ClassVar[Target] = Target()
     _session: Session
 

@@ -1,6 +1,8 @@
-"""The two ways in which driving goes wrong: the code differs, or the driver is mistaken."""
+"""The ways in which driving goes wrong: the code differs, or the driver is mistaken."""
 
 from __future__ import annotations
+
+import traceback
 
 from spectrace.base.errors import UsageError
 
@@ -18,8 +20,21 @@ class Mismatch(AssertionError):
         self.actual = actual
 
 
+class Malfunction(Mismatch):
+    """The code hangs or breaks down. Unlike a difference, that is wrong whatever the spec says."""
+
+
+class DriveWarning(UserWarning):
+    """In pytest: the code agrees with the spec, but the test may have missed something."""
+
+
 class DriverError(UsageError):
     """The driver does not fit its spec: a missing method, a wrong name, a value's wrong shape."""
 
     def __str__(self) -> str:
         return f"{self.text}\nhint: {self.hint}" if self.hint else self.text
+
+
+def describe_exception(error: BaseException) -> str:
+    """The class and the first line of the message."""
+    return traceback.format_exception_only(error)[0].strip().partition("\n")[0]

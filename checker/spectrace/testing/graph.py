@@ -35,6 +35,10 @@ class Stimulus:
     call: tuple[str, tuple[Any, ...]] | None = None
     """The driver's method and its arguments, if they are the same each time."""
 
+    @property
+    def name(self) -> str:
+        return self.signature.name if self.signature else self.text
+
 
 TURN = Stimulus(None, (), TURN_TEXT)
 
@@ -194,6 +198,13 @@ class StimulusGraph:
         source.taken += (move,)
         self.taken += not move.is_beyond
         self.spec.record(source.key, move.label)
+
+    def has_untried(self) -> bool:
+        """Is there an initial state, or a stimulus in a known situation, that was never tried?"""
+        if any(key not in self.nodes or self.nodes[key].inputs is None for key in self.starts):
+            return True
+        certain = (node.situation for node in self.nodes.values() if node.situation)
+        return any(situation.untried for situation in (*certain, *self.situations.values()))
 
     def count_transitions(self, limit: int) -> int | None:
         """The number of transitions of the spec within the bound; None if it exceeds `limit`."""

@@ -69,6 +69,10 @@ class Mailbox:
         except Exception as error:
             self.error = self.error or error
 
+    def close(self) -> None:
+        """Drops later messages, and the reference to the driver."""
+        self.translate = lambda message: None
+
     def _post(self, to: Any, message: Any, sender: Any) -> None:
         translated = self.translate(message)
         if translated is None and message is not None:

@@ -4,22 +4,27 @@ from __future__ import annotations
 
 import random
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any
 
 from spectrace.base.errors import Error
 from spectrace.core.typed.values import Rec
+from spectrace.testing.aio.loop import INCARNATION
 from spectrace.testing.aio.runtime import Runtime
+from spectrace.testing.calls import Calls, WaitingCall
 from spectrace.testing.driver import Driver, Input, Session
 from spectrace.testing.errors import DriverError, Mismatch
+from spectrace.testing.evidence import Evidence
 from spectrace.testing.graph import TURN, Node, Plan, Situation, Stimulus, StimulusGraph
 from spectrace.testing.network import Mailbox
 from spectrace.testing.observing import Observer
 from spectrace.testing.outputs import ReportedStep, read_report
-from spectrace.testing.specs import Move, Path
+from spectrace.testing.specs import Key, Move, Path
 
 MAX_CANDIDATES = 1_000  # states in which the code may be after a step
 MAX_TIMERS = 1_000  # that may fire before a due output counts as lost
+PROBED_TIMERS = 100
 
 # Gets the situation and whether the event loop has work, and returns the next step or None.
 Chooser = Callable[[Situation, bool], Stimulus | None]
@@ -58,6 +63,10 @@ class Behaviour:
     error: BaseException | None = None
     waits: list[tuple[int, Situation]] = field(default_factory=list)
     """After how many stimuli a fair output was due, and only a timer could still bring it."""
+    phase: str = ""
+    """The part of the search that has played it."""
+    is_erratic: bool = False
+    """Did the error come from a thread or a finalizer, at a time that no step determines?"""
 
 
 class _Stop(Exception):
@@ -68,6 +77,14 @@ class _SpecError(BaseException):
     """Carries an error of spectrace past the handler for those of the code."""
 
 
+def _as_failure(error: BaseException) -> BaseException:
+    """Raises the errors that are no failures of the code."""
+    is_for_pytest = type(error).__name__ in ("Skipped", "XFailed", "Exit")
+    if is_for_pytest or isinstance(error, Error | KeyboardInterrupt | _SpecError):
+        raise error
+    return error
+
+
 class Player:
     """Plays the behaviours of one driver, and counts them."""
 
@@ -76,6 +93,8 @@ class Player:
         self.runtime = runtime
         self.fixtures = fixtures
         self.observer = Observer(graph.spec)
+        self.evidence = Evidence(self.observer)
+        self.calls = Calls()
         self.steps = 0
         self.behaviours = 0
         self.is_covering = True
@@ -83,12 +102,20 @@ class Player:
         self.compares_messages = False
         self.was_uncertain = False
         """Was a step left out, since it was unknown what the code had chosen?"""
+        self.is_patient = False
+        """Does each behaviour wait for its threads and finalizers?"""
+        self.has_time_passed = False
+        self.with_timers: Plan | None = None
+        """The longest behaviour that has ended with timers that steps may have set."""
         self._start_groups: dict[frozenset[str], dict[tuple[Any, ...], list[Node]]] = {}
 
-    def play(self, start: int, seed: int, choose: Chooser) -> Behaviour:
-        """Raises DriverError, and the other errors of spectrace."""
+    def play(self, start: int, seed: int, choose: Chooser, fires_timers: bool = False) -> Behaviour:
+        """Raises DriverError, and the other errors of spectrace.
+
+        fires_timers: let time pass after the last step, and compare nothing then.
+        """
         self.behaviours += 1
-        run = _Run(self, start, seed)
+        run = _Run(self, start, seed, fires_timers)
         try:
             run.play(choose)
         except DriverError as error:
@@ -101,6 +128,16 @@ class Player:
         if self.is_covering and run.behaviour.error is None:
             run.mark_transitions()
         return run.behaviour
+
+    def find_late_failure(self) -> Behaviour | None:
+        """A behaviour whose thread or finalizer has failed after its end."""
+        for scope in self.runtime.background.failed:
+            if scope.errors:
+                behaviour: Behaviour = scope.behaviour
+                behaviour.error = _as_failure(scope.errors[0])
+                behaviour.is_erratic = True
+                return behaviour
+        return None
 
     def list_starts(self, wanted: Any, dictated: set[str]) -> list[Node]:
         """The initial states that agree with the wanted one in these variables, itself first."""
@@ -123,9 +160,15 @@ class _Run:
 
     driver: Driver
     session: Session
+    start: Key
+    has_observed = False
+    """Did the latest observation have a value?"""
 
-    def __init__(self, player: Player, start: int, seed: int) -> None:
+    def __init__(self, player: Player, start: int, seed: int, fires_timers: bool) -> None:
         self.player = player
+        self.fires_timers = fires_timers
+        self.evidence = player.evidence
+        self.waiting: list[WaitingCall] = []
         self.graph = player.graph
         self.runtime = player.runtime
         self.stimuli: list[Stimulus] = []
@@ -135,6 +178,18 @@ class _Run:
         self.observes = self.graph.methods.driver.observe is not Driver.observe
 
     def play(self, choose: Chooser) -> None:
+        self._play_on_new_driver(choose)
+        # The finalizers of the code run now, unless its objects are in cycles.
+        self.session.mailbox.close()
+        del self.driver, self.session
+        scope = self.runtime.scope
+        if self.player.is_patient and self.behaviour.error is None:
+            self.runtime.background.wait(scope)
+        if scope.errors and self.behaviour.error is None:
+            self.behaviour.error = _as_failure(scope.errors[0])
+        self.behaviour.is_erratic = scope.was_in_background
+
+    def _play_on_new_driver(self, choose: Chooser) -> None:
         methods = self.graph.methods
         random.seed(self.behaviour.plan.seed)
         self.driver = driver = methods.driver.__new__(methods.driver)
@@ -142,24 +197,38 @@ class _Run:
         self.session = Session(self.graph.spec, self.links[0].node.key, mailbox, methods.dispatch)
         driver._session = self.session
         with self.runtime.behaviour(driver):
+            self.runtime.scope.behaviour = self.behaviour
             try:
                 self._catch_failure(self._run, choose)
             finally:
                 self.behaviour.links = self.links
                 if methods.driver.teardown is not Driver.teardown:
-                    self._catch_failure(self.runtime.evaluate, driver.teardown)
+                    self._catch_failure(self._tear_down)
+                elif self.waiting:
+                    self._abandon_calls()
+
+    def _tear_down(self) -> None:
+        self._abandon_calls()
+        self.runtime.scope.step = "teardown"
+        if self.fires_timers:  # they may have left the code in any state
+            with suppress(Exception):
+                self.runtime.evaluate(self.driver.teardown)
+        else:
+            self.runtime.evaluate(self.driver.teardown)
+
+    def _abandon_calls(self) -> None:
+        self.player.calls.abandon(self.waiting, self.runtime.holds_calls)
+        self.waiting = []
 
     def _catch_failure(self, function: Callable[..., Any], *args: Any) -> None:
         try:
             function(*args)
         except _Stop:
             pass
-        except (Error, KeyboardInterrupt, _SpecError):
-            raise
         except BaseException as error:  # also `SystemExit` and `pytest.fail`
-            if type(error).__name__ in ("Skipped", "XFailed", "Exit"):  # for pytest to handle
-                raise
-            self.behaviour.error = self.behaviour.error or error
+            failure = _as_failure(error)
+            if self.behaviour.error is None:
+                self.behaviour.error = failure
 
     def _run(self, choose: Chooser) -> None:
         runtime = self.runtime
@@ -168,6 +237,8 @@ class _Run:
         self._set_up()
         situation = self._compare()
         situations.append(situation)
+        self.start = self.links[0].node.key
+        began = runtime.now
         while stimulus := choose(situation, not (driver.settle or runtime.at_rest)):
             self.stimuli.append(stimulus)
             self.player.steps += 1
@@ -179,10 +250,27 @@ class _Run:
                 results = situation.results
                 if stimulus not in results:
                     results[stimulus] = None
-                self._perform(stimulus)
+                self._perform(stimulus, situation)
                 situation = results[stimulus] = self._compare()
+            self.evidence.steps += 1
+            self.evidence.observed_steps += self.has_observed
             situations.append(situation)
+            if self.waiting:
+                at_rest = situation if runtime.at_rest else None
+                self.waiting = self.player.calls.follow(self.waiting, at_rest)
+        self.player.has_time_passed |= runtime.now != began
         self._finish()
+        if not runtime.idle:
+            self._leave_timers()
+
+    def _leave_timers(self) -> None:
+        longest = self.player.with_timers
+        if longest is None or len(longest.stimuli) < len(self.stimuli):
+            self.player.with_timers = self.behaviour.plan
+        for _ in range(PROBED_TIMERS if self.fires_timers else 0):
+            if not self.runtime.idle:
+                with suppress(TimeoutError):
+                    self.runtime.fire_next_timer()
 
     def _set_up(self) -> None:
         driver = self.driver
@@ -193,7 +281,7 @@ class _Run:
         self.behaviour.starts = starts
         self.links = [Link(node, None, None, ()) for node in starts]
 
-    def _perform(self, stimulus: Stimulus) -> None:
+    def _perform(self, stimulus: Stimulus, before: Situation) -> None:
         graph = self.graph
         links = []
         for link in self.links:
@@ -206,13 +294,20 @@ class _Run:
         if move.signature.kind == "byzantine":
             return
         self.runtime.act_as(move.actor if move.signature.process else None)
+        self.runtime.scope.step = move.signature.name
         if stimulus.call:
             method, args = stimulus.call
-            self.runtime.step(getattr(self.driver, method), *args)
+            task = self.runtime.step(getattr(self.driver, method), *args)
+        else:
+            step = self._make_input(stimulus, move)
+            stimulus.call = graph.methods.find_constant_call(step)
+            task = self.runtime.step(self.driver.perform, step)
+        if task is None:
             return
-        step = self._make_input(stimulus, move)
-        stimulus.call = graph.methods.find_constant_call(step)
-        self.runtime.step(self.driver.perform, step)
+        if task.done():
+            self.player.calls.ended[stimulus] += 1
+        else:
+            self.waiting.append(WaitingCall(task, stimulus, before, INCARNATION.get()))
 
     def _make_input(self, stimulus: Stimulus, move: Move) -> Input:
         signature = move.signature
@@ -253,7 +348,11 @@ class _Run:
         if session.uses_network:
             self._compare_messages()
         if self.observes:
-            self._compare_variables(self.player.observer.check_form(observation))
+            observation = self.player.observer.check_form(observation)
+            self._compare_variables(observation)
+            if self.stimuli:
+                key = self.links[0].node.key
+                self.has_observed = self.evidence.add_observation(observation, key, self.start)
         if self.graph.has_bound:
             self._stop_if_beyond(only_unknown=False)
         situation: Situation
@@ -264,6 +363,9 @@ class _Run:
             self._merge_links()
             situation = self._guard(self.graph.situation, tuple(link.node for link in self.links))
             self.player.was_uncertain |= situation.is_restricted
+        if not situation.nodes[0].outputs:
+            return situation
+        self.evidence.was_output_enabled = True
         if situation.nodes[0].due and self.runtime.at_rest and self._is_due():
             if self.runtime.idle:
                 raise self._lost_wake_up("the code is idle")
@@ -297,6 +399,10 @@ class _Run:
         if not followed:
             raise self._forbidden_output(reported)
         self.links = list(followed.values())
+        if self.stimuli:
+            self.evidence.outputs += 1
+        else:
+            self.evidence.initial_outputs += 1
         self._limit_links()
 
     def _forbidden_output(self, reported: ReportedStep) -> Mismatch:
@@ -321,6 +427,7 @@ class _Run:
         if not kept:
             raise self._one_of([mailbox.describe_difference(link.sent) for link in links[:20]])
         self.links = [link for link, _ in kept]
+        self.evidence.messages += len(mailbox.outbox)
         mailbox.accept(kept[0][1])
 
     def _compare_variables(self, observation: Mapping[str, Any]) -> None:

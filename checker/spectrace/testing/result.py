@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import traceback
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -13,7 +14,7 @@ from spectrace.base.errors import UsageError
 from spectrace.base.exits import VERDICTS, Exit
 from spectrace.engines.results import Trace
 from spectrace.report.units import format_count, format_seconds
-from spectrace.testing.errors import Mismatch
+from spectrace.testing.errors import Mismatch, describe_exception
 from spectrace.testing.specs import Coverage, TraceReport
 
 OWN_FOLDER = os.path.dirname(__file__) + os.sep
@@ -45,7 +46,7 @@ class Failure:
         if isinstance(error, Mismatch):
             shown = format_traceback(error.__cause__ or error)
             return Failure(error.text, error.expected, error.actual, shown, error)
-        text = traceback.format_exception_only(error)[0].strip().partition("\n")[0]
+        text = describe_exception(error)
         return Failure(f"the code raises {text}", None, None, format_traceback(error), error)
 
     def lines(self) -> list[str]:
@@ -92,10 +93,26 @@ class DriveResult(CommandResult):
     stopped_by: str | None = None
     """"time" if the time limit has ended the run."""
     compared: list[str] = field(default_factory=list)
-    """The variables that `observe` has returned."""
+    """The variables of which `observe` has returned a value after a step."""
+    not_compared: list[str] = field(default_factory=list)
+    """The other variables."""
+    unchanged: list[str] = field(default_factory=list)
+    """The compared variables that were never seen to change."""
+    compared_steps: int = 0
+    """After how many steps something was compared."""
     compared_messages: bool = False
     compared_outputs: bool = False
+    message_count: int = 0
+    """How many messages of the code were compared."""
+    output_count: int = 0
+    """How many of its own steps the code has reported."""
+    unfinished_calls: dict[str, int] = field(default_factory=dict)
+    """For each async step, how many calls were still waiting when their behaviour ended."""
+    reason: str | None = None
+    """Why the run has shown too little, if it is inconclusive for that."""
     failure: Failure | None = None
+    found_by: str | None = None
+    """The phase in which the search has met the failure."""
     found_with: int | None = None
     """The number of the test's steps in the failure before it was shrunk."""
     inputs: list[str] = field(default_factory=list)
@@ -144,10 +161,9 @@ class DriveResult(CommandResult):
         if self.verdict == "violated":
             what = "deadlocks" if self.violation == "deadlock" else f"violates {self.violation}"
             return f"violated: {self.driver} follows the counterexample, so it {what} too"
-        if self.verdict == "inconclusive" and self.reproduced is False:
-            return f"INCONCLUSIVE: {self.driver} leaves the trace, in a way that the spec allows"
         if self.verdict == "inconclusive":
-            return f"INCONCLUSIVE: {self.driver} has taken no step"
+            reason = self.reason or "leaves the trace, in a way that the spec allows"
+            return f"INCONCLUSIVE: {self.driver} {reason}"
         return f"ACCEPT: {self.driver} agrees with the spec in {format_count(self.steps, 'step')}"
 
     def _describe_search(self) -> list[str]:
@@ -157,23 +173,32 @@ class DriveResult(CommandResult):
             if self.reproduced is not None:
                 bug = f", so this does not show {self.violation}" if self.violation else ""
                 return [f"the code does not follow the trace{bug}"]
-            text = f"found by {PHASES[list(self.phases)[-1]]}"
+            text = f"found by {PHASES[str(self.found_by)]}"
             if self.found_with is not None and self.found_with > len(self.inputs):
                 text += f" and shrunk from {self.found_with} steps"
             return [f"{text} ({format_count(self.steps, 'step')} in {cost})"]
         if self.reproduced is not None:
-            return []
+            return list(self._describe_comparisons())
         phases = ", ".join(f"{name} {steps:,}" for name, steps in self.phases.items())
-        compared = list(self.compared)
+        return [f"{phases} ({cost})", self._describe_transitions(), *self._describe_comparisons()]
+
+    def _describe_comparisons(self) -> Iterator[str]:
+        compared = [f"{x} (never changes)" if x in self.unchanged else x for x in self.compared]
         if self.compared_messages:
-            compared.append("the messages sent")
-        if self.compared_outputs:
-            compared.append("the steps reported")
-        return [
-            f"{phases} ({cost})",
-            self._describe_transitions(),
-            f"compared: {', '.join(compared) or 'no variable and no message'}",
-        ]
+            compared.append(f"the messages sent ({self.message_count:,})")
+        if self.output_count:
+            compared.append(f"the steps reported ({self.output_count:,})")
+        text = f"compared: {', '.join(compared) or 'no variable and no message'}"
+        if compared and self.compared_steps == self.steps:
+            text += "; after every step"
+        elif compared:
+            text += f"; after {self.compared_steps:,} of {self.steps:,} steps"
+        yield text
+        if self.not_compared:
+            yield f"not compared: {', '.join(self.not_compared)}"
+        if self.unfinished_calls:
+            calls = ", ".join(f"{name} {n:,}" for name, n in self.unfinished_calls.items())
+            yield f"calls left waiting: {calls}"
 
     def _describe_transitions(self) -> str:
         if self.transitions is None:
@@ -214,14 +239,9 @@ class DriveResult(CommandResult):
         plain = (
             *("verdict", "exit", "title", "driver", "seed", "steps", "behaviours", "phases"),
             *("transitions_taken", "transitions", "exhaustive", "stopped_by", "compared"),
-            *(
-                "compared_messages",
-                "compared_outputs",
-                "found_with",
-                "inputs",
-                "scenario",
-                "reproduced",
-            ),
+            *("not_compared", "unchanged", "compared_steps", "compared_messages", "message_count"),
+            *("compared_outputs", "output_count", "unfinished_calls", "reason"),
+            *("found_by", "found_with", "inputs", "scenario", "reproduced"),
             *("violation", "never_taken", "warnings", "seconds"),
         )
         return {

@@ -6,7 +6,9 @@ import math
 import time
 from collections.abc import Iterator
 
+from spectrace.testing.errors import describe_exception
 from spectrace.testing.graph import Plan
+from spectrace.testing.judging import Judge, add_evidence
 from spectrace.testing.options import DriveOptions
 from spectrace.testing.player import Behaviour, Player
 from spectrace.testing.replay import Script, play_script
@@ -30,8 +32,8 @@ class Runner:
         driver = self.graph.methods.driver.__name__
         self.result = DriveResult("accept", spec.title, driver, options.seed, spec.coverage)
         self._clock = started
-        self._end = started + (math.inf if options.time_limit is None else options.time_limit)
         self._end_phase("start")
+        self._end = self._clock + (math.inf if options.time_limit is None else options.time_limit)
 
     def _end_phase(self, name: str) -> None:
         now = time.perf_counter()
@@ -43,28 +45,52 @@ class Runner:
         failure = self._find_failure(store)
         self._add_counts()
         if failure:
-            failure = self._shrink(failure)
-            self._report(failure)
-            if store and store.save(failure.plan):
-                result.saved_in = store.file
+            self._report(self._shrink(failure, store))
         else:
-            result.verdict = "accept" if self.graph.taken else "inconclusive"
-            result.warnings += self._list_warnings()
-        result.warnings += store.warnings if store else []
+            self._probe_timers()
+            Judge(result, self.player).judge_search()
+        if store:
+            result.saved_in = store.file
+            result.warnings += store.warnings
         return result
 
     def _find_failure(self, store: FailureStore | None) -> Behaviour | None:
         player = self.player
+        background = player.runtime.background
         for name, behaviours in self._list_phases(store):
             before = player.steps
             for behaviour in self._add_probes(behaviours):
                 self.result.phases[name] = player.steps - before
+                behaviour.phase = name
                 if behaviour.error is not None:
                     return behaviour
-                if time.perf_counter() > self._end:
+                if background.failed and (failure := player.find_late_failure()):
+                    return failure
+                if name != "saved" and time.perf_counter() > self._end:
                     self.result.stopped_by = "time"
-                    return None
-        return None
+                    break
+            if self.result.stopped_by:
+                break
+        background.wait()
+        return player.find_late_failure()
+
+    def _probe_timers(self) -> None:
+        """If no step lets time pass, looks whether the code's timers hide an exception.
+
+        They may take steps that the spec does not have, so this is only a warning.
+        """
+        player = self.player
+        if player.has_time_passed or player.with_timers is None:
+            return
+        probe = Player(self.graph, player.runtime, player.fixtures)
+        probe.is_covering = False
+        self.result.behaviours += 1
+        error = repeat(probe, player.with_timers, fires_timers=True).error
+        if error is not None:
+            self.result.warnings.append(
+                f"no step lets time pass, but if it did, the code would raise "
+                f"{describe_exception(error)}; call `self.advance()` in a step"
+            )
 
     def _add_probes(self, behaviours: Iterator[Behaviour]) -> Iterator[Behaviour]:
         """Repeats each behaviour up to the new places where an output waited for a timer.
@@ -102,27 +128,35 @@ class Runner:
         result.steps = self.player.steps
         result.behaviours = self.player.behaviours
         result.transitions_taken = self.graph.taken
-        result.compared = list(self.player.observer.observed)
-        result.compared_messages = self.player.compares_messages
-        result.compared_outputs = bool(self.graph.methods.outputs)
+        add_evidence(result, self.player)
         self._end_phase("search")
 
-    def _shrink(self, failure: Behaviour) -> Behaviour:
-        self.player.is_covering = False
+    def _shrink(self, failure: Behaviour, store: FailureStore | None) -> Behaviour:
+        """Saves the failure first, since shrinking may be interrupted."""
+        player = self.player
+        self.result.found_by = failure.phase
         self.result.found_with = len(failure.plan.stimuli)
+        if store:
+            store.save(failure.plan)
         if not self.options.shrink:
             return failure
+        player.is_covering = False
+        player.is_patient = failure.is_erratic
         seconds = min(SHRINK_SECONDS, self.options.time_limit or math.inf)
-        began = time.perf_counter()
-        if repeat(self.player, failure.plan).error is None:
-            self.result.warnings.append(
-                "the same steps did not fail again: the code depends on something that `setup` "
-                "does not reset, such as a global variable, a file, a thread or the real time"
-            )
-        else:
-            failure = Shrinker(self.player, failure, began + seconds - time.perf_counter()).shrink()
+        shrinker = Shrinker(player, failure, seconds)
+        try:
+            if shrinker.is_repeatable():
+                shrinker.shrink()
+            else:
+                self.result.warnings.append(
+                    "the same steps did not fail again: the code depends on something that `setup` "
+                    "does not reset, such as a global variable, a file, a thread or the real time"
+                )
+        finally:
+            if store and shrinker.best is not failure:
+                store.save(shrinker.best.plan)
         self._end_phase("shrink")
-        return failure
+        return shrinker.best
 
     def _report(self, behaviour: Behaviour) -> None:
         result = self.result
@@ -132,25 +166,13 @@ class Runner:
             result.verdict = "reject"
             result.failure = Failure.of(behaviour.error)
 
-    def _list_warnings(self) -> Iterator[str]:
-        result = self.result
-        if not (result.compared or result.compared_messages or result.compared_outputs):
-            yield (
-                "nothing is compared, so only an exception can fail this test; "
-                "define `observe`, or give `self.network` to the code"
-            )
-        elif self.graph.spec.messages and not result.compared_messages:
-            yield "messages are not compared, since the driver does not use `self.network`"
-        if self.player.was_uncertain:
-            yield (
-                "some steps were not tried, since it was unknown what the code had chosen; let "
-                "`observe` return more, or let the test choose: name a `choose` in the method, "
-                "read initial values from `self.initial`"
-            )
-
     def replay(self, script: Script) -> DriveResult:
         result = self.result
         behaviour, result.reproduced = play_script(self.player, script)
+        if behaviour.error is None:
+            self.player.runtime.background.wait()
+            if self.player.find_late_failure():
+                result.reproduced = False
         result.phases["replay"] = self.player.steps
         result.violation = script.violation
         self._add_counts()
@@ -162,5 +184,6 @@ class Runner:
         elif script.violation:
             result.verdict = "violated"
             result.violation_exit = script.exit
-        result.warnings += self._list_warnings()
+        self._probe_timers()
+        Judge(result, self.player).judge_replay()
         return result

@@ -42,7 +42,13 @@ class Shrinker:
     def _stimuli(self) -> Sequence[Stimulus]:
         return self.best.plan.stimuli
 
-    def shrink(self) -> Behaviour:
+    def is_repeatable(self) -> bool:
+        try:
+            return repeat(self.player, self.best.plan).error is not None
+        except DriverError:
+            return False
+
+    def shrink(self) -> None:
         try:
             self._delete_steps()
             if self._search_nearest():
@@ -51,7 +57,6 @@ class Shrinker:
                 self._delete_steps()
         except _OutOfTime:
             pass
-        return self.best
 
     def _try(self, stimuli: Sequence[Stimulus], is_lenient: bool = False) -> bool:
         """Plays these steps, and says whether that is a shorter failure."""
@@ -220,5 +225,5 @@ def _find_similar(wanted: Stimulus, stimuli: Sequence[Stimulus]) -> Stimulus | N
     return same_kind[0] if same_kind else None
 
 
-def repeat(player: Player, plan: Plan) -> Behaviour:
-    return player.play(plan.start, plan.seed, _follow(plan.stimuli, is_lenient=False))
+def repeat(player: Player, plan: Plan, fires_timers: bool = False) -> Behaviour:
+    return player.play(plan.start, plan.seed, _follow(plan.stimuli, is_lenient=False), fires_timers)

@@ -87,12 +87,14 @@ class Checker:
 
         The parameters of the driver's `setup` get the fixtures of these names.
         """
+        from spectrace.testing import DriveWarning
+
         __tracebackhide__ = True
         result = self._drive(driver, args, options)
         if result.exit:
             pytest.fail(str(result), pytrace=False)
         for text in result.warnings:  # nobody reads the report of a test that passes
-            warnings.warn(f"{result.driver}: {text}", stacklevel=2)
+            warnings.warn(f"{result.driver}: {text}", DriveWarning, stacklevel=2)
         return result
 
     def replay(
@@ -100,13 +102,12 @@ class Checker:
     ) -> DriveResult:
         """Replays a counterexample. The test fails if the code has that bug, or if that is unclear.
 
-        So it passes if the code does something else than the faulty spec, but raises no exception.
+        So it passes if the code does something else than the faulty spec, but neither raises an
+        exception nor hangs.
         """
-        from spectrace.testing import Mismatch
-
         __tracebackhide__ = True
         result = self._drive(driver, args, {**options, "replay": counterexample})
-        differs = result.failure is not None and isinstance(result.failure.error, Mismatch)
+        differs = result.failure is not None and _is_difference(result.failure.error)
         if not (differs and result.inputs):
             pytest.fail(str(result), pytrace=False)
         return result
@@ -145,6 +146,12 @@ class Checker:
     def _found(self, file: str | Path) -> str | Path:
         beside = self.folder / file
         return beside if beside.is_file() else file
+
+
+def _is_difference(error: BaseException) -> bool:
+    from spectrace.testing.errors import Malfunction, Mismatch
+
+    return isinstance(error, Mismatch) and not isinstance(error, Malfunction)
 
 
 @pytest.hookimpl(wrapper=True)

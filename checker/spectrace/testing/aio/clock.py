@@ -3,49 +3,54 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
+from functools import partial
 from threading import get_ident
 from typing import Any
 
 from spectrace.testing.aio.loop import VirtualLoop
+from spectrace.testing.aio.patches import SharedContext, wrapping
 
 EPOCH = 1_700_000_000.0  # what `time.time()` returns when the virtual clock shows 0
 
+_clocks: dict[int, tuple[VirtualLoop, Callable[[], bool]]] = {}  # by thread
 
-class PatchedTime:
-    """Replaces the functions until `restore` is called.
 
-    Other threads, and this one while `is_in_code` is false, still get the real time.
-    """
+@contextmanager
+def virtual_time(loop: VirtualLoop, is_in_code: Callable[[], bool]) -> Iterator[None]:
+    """Other threads, and this one while `is_in_code` is false, still get the real time."""
+    _clocks[get_ident()] = (loop, is_in_code)
+    try:
+        with _PATCHED:
+            yield
+    finally:
+        _clocks.pop(get_ident(), None)
 
-    def __init__(self, loop: VirtualLoop, is_in_code: Callable[[], bool]) -> None:
-        self._thread = get_ident()
-        self._is_in_code = is_in_code
 
-        def sleep(seconds: float) -> None:
-            loop.now += seconds
+def _sleep(loop: VirtualLoop, seconds: float) -> None:
+    loop.now += seconds
 
-        virtual: dict[str, Callable[..., Any]] = {
-            "monotonic": loop.time,
-            "monotonic_ns": lambda: round(loop.now * 1e9),
-            "time": lambda: EPOCH + loop.now,
-            "time_ns": lambda: int(EPOCH) * 10**9 + round(loop.now * 1e9),
-            "sleep": sleep,
-        }
-        self._real = {name: getattr(time, name) for name in virtual}
-        for name, function in virtual.items():
-            setattr(time, name, self._choose_between(function, self._real[name]))
 
-    def _choose_between(
-        self, virtual: Callable[..., Any], real: Callable[..., Any]
-    ) -> Callable[..., Any]:
-        def chosen(*args: Any) -> Any:
-            if get_ident() == self._thread and self._is_in_code():
-                return virtual(*args)
-            return real(*args)
+def _choose(virtual: Callable[..., Any], real: Callable[..., Any], *args: Any) -> Any:
+    clock = _clocks.get(get_ident())
+    if clock is not None and clock[1]():
+        return virtual(clock[0], *args)
+    return real(*args)
 
-        return chosen
 
-    def restore(self) -> None:
-        for name, function in self._real.items():
-            setattr(time, name, function)
+def _patch() -> ExitStack:
+    functions: dict[str, Callable[..., Any]] = {
+        "monotonic": VirtualLoop.time,
+        "monotonic_ns": lambda loop: round(loop.now * 1e9),
+        "time": lambda loop: EPOCH + loop.now,
+        "time_ns": lambda loop: int(EPOCH) * 10**9 + round(loop.now * 1e9),
+        "sleep": _sleep,
+    }
+    stack = ExitStack()
+    for name, virtual in functions.items():
+        stack.enter_context(wrapping(time, name, partial(_choose, virtual)))
+    return stack
+
+
+_PATCHED = SharedContext(_patch)

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Coroutine, Hashable, Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from typing import Any, TypeVar
 
-from spectrace.testing.aio.clock import PatchedTime
+from spectrace.testing.aio.clock import virtual_time
 from spectrace.testing.aio.gates import Gates, HeldCall
 from spectrace.testing.aio.loop import INCARNATION, VirtualLoop
-from spectrace.testing.errors import DriverError, Mismatch
+from spectrace.testing.errors import DriverError, Malfunction, Mismatch
 
 T = TypeVar("T")
 
@@ -23,11 +23,14 @@ class Scheduler:
         self.gates = Gates()
         self._is_in_code = is_in_code
         self._names: dict[asyncio.Task[Any], tuple[Any, ...]] = {}
-        self._patched_time: PatchedTime | None = None
+        self._patched_time: ExitStack | None = None
 
     def name_task(self, task: asyncio.Task[Any], name: tuple[Any, ...]) -> None:
         if not task.done():
             self._names[task] = name
+
+    def is_named(self, task: asyncio.Future[Any]) -> bool:
+        return task in self._names
 
     def find_tasks(self, prefix: tuple[Any, ...]) -> list[asyncio.Task[Any]]:
         """The unfinished tasks whose names begin like this, except the one that asks."""
@@ -44,7 +47,7 @@ class Scheduler:
             if not self.loop.has_ready:
                 return
             self.loop.turn()
-        raise Mismatch(
+        raise Malfunction(
             f"the event loop is still busy after {max_turns:,} turns (the limit is `max_turns`)"
         )
 
@@ -62,11 +65,12 @@ class Scheduler:
 
     def patch_time(self) -> None:
         if self._patched_time is None:
-            self._patched_time = PatchedTime(self.loop, self._is_in_code)
+            self._patched_time = ExitStack()
+            self._patched_time.enter_context(virtual_time(self.loop, self._is_in_code))
 
     def restore_time(self) -> None:
         if self._patched_time is not None:
-            self._patched_time.restore()
+            self._patched_time.close()
 
 
 class AsyncControls:
@@ -79,7 +83,7 @@ class AsyncControls:
     event_loop: bool = True
     # A loop that is busy for more turns than this in one step is a failure.
     max_turns: int = 10_000
-    # Exceptions that may end a background task without being a failure.
+    # Exceptions that may end a background task, thread or finalizer without being a failure.
     allowed_errors: tuple[type[BaseException], ...] = ()
 
     _scheduler: Scheduler

@@ -105,6 +105,10 @@ class Gates:
         self._calls = [call for call in self._calls if call.is_waiting]
         return [call for call in self._calls if call.matches(name, first_args)]
 
+    @property
+    def has_waiting(self) -> bool:
+        return any(call.is_waiting for call in self._calls)
+
     def oldest(self, name: str, first_args: tuple[Any, ...]) -> HeldCall:
         """Raises Mismatch if the code waits in no such call."""
         matching = self.held(name, first_args)

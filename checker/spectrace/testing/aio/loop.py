@@ -1,18 +1,20 @@
 """An asyncio event loop with a virtual clock and no I/O, which runs one turn at a time.
 
-See docs/decisions/0040-virtual-loop.md.
+It keeps its callbacks itself, and uses of asyncio only what that exports for other event loops. See
+docs/decisions/0040-virtual-loop.md.
 """
 
 from __future__ import annotations
 
 import asyncio
+import heapq
 import sys
-import threading
 from collections import deque
 from collections.abc import Callable, Hashable, Iterator
 from contextlib import contextmanager
-from contextvars import ContextVar
+from contextvars import Context, ContextVar, copy_context
 from typing import Any, NoReturn, TypeVarTuple
+from weakref import WeakSet
 
 from spectrace.testing.errors import DriverError
 
@@ -33,43 +35,96 @@ class Incarnation:
 INCARNATION: ContextVar[Incarnation | None] = ContextVar("incarnation", default=None)
 
 
-class _NoSelector:
-    def select(self, timeout: float | None) -> tuple[()]:
-        return ()
+class _Callback(asyncio.Handle):
+    __slots__ = ("args", "context", "function")
+    function: Callable[..., object]
+    args: tuple[Any, ...]
+    context: Context
+
+
+class _Timer(asyncio.TimerHandle):
+    __slots__ = ("args", "context", "function")
+    function: Callable[..., object]
+    args: tuple[Any, ...]
+    context: Context
+
+
+class _ExecutorFuture(asyncio.Future[Any]):
+    """Unlike that of a plain future, its error has to be retrieved."""
 
 
 class VirtualLoop(asyncio.BaseEventLoop):
-    """Runs callbacks in the order of asyncio's own loop, but only when `turn` is called."""
+    """Runs callbacks in the order of asyncio's own loop, but only when `turn` is called.
 
-    # Private members of BaseEventLoop:
-    _ready: deque[asyncio.Handle]
-    _scheduled: list[asyncio.TimerHandle]
-    _run_once: Callable[[], None]
+    on_error: gets what asyncio would log, even if the code has installed a handler.
+    """
 
-    def __init__(self) -> None:
+    _is_current = False
+
+    def __init__(self, on_error: Callable[[dict[str, Any]], None]) -> None:
         super().__init__()
-        self._selector = _NoSelector()
-        self._clock_resolution = CLOCK_RESOLUTION
+        self.on_error = on_error
         self.now = 0.0
         self.is_in_turn = False
-        # the tasks whose outcome has not been looked at, oldest first
-        self.tasks: list[asyncio.Task[Any]] = []
-        # what callbacks have raised
-        self.errors: list[BaseException] = []
+        # the tasks and calls of executors whose outcome has not been looked at, oldest first
+        self.tasks: list[asyncio.Future[Any]] = []
+        self.has_killed = False
+        self.callbacks: deque[_Callback | _Timer] = deque()
+        self.timers: list[_Timer] = []  # a heap
+        self._generators: WeakSet[Any] | None = None
         self._incarnations: dict[Hashable, Incarnation] = {}
-        self._has_killed = False
         # callbacks of killed processes, which run only to clean up
-        self._parked: list[asyncio.Handle] = []
+        self._parked: list[_Callback | _Timer] = []
 
     def time(self) -> float:
         return self.now
 
+    def is_running(self) -> bool:
+        return self._is_current
+
+    def call_soon(
+        self, callback: Callable[[*Ts], object], *args: *Ts, context: Context | None = None
+    ) -> asyncio.Handle:
+        context = copy_context() if context is None else context
+        handle = _Callback(callback, args, self, context)
+        self._fill(handle, callback, args, context)
+        self.callbacks.append(handle)
+        return handle
+
+    call_soon_threadsafe = call_soon
+
+    def call_at(
+        self,
+        when: float,
+        callback: Callable[[*Ts], object],
+        *args: *Ts,
+        context: Context | None = None,
+    ) -> asyncio.TimerHandle:
+        context = copy_context() if context is None else context
+        timer = _Timer(when + 0.0, callback, args, self, context)
+        self._fill(timer, callback, args, context)
+        heapq.heappush(self.timers, timer)
+        return timer
+
+    def _fill(self, handle: _Callback | _Timer, function: Any, args: Any, context: Context) -> None:
+        if self.is_closed():
+            raise RuntimeError("Event loop is closed")
+        handle.function = function
+        handle.args = args
+        handle.context = context
+
+    def close(self) -> None:
+        super().close()
+        self.callbacks.clear()
+        self.timers.clear()
+        self.tasks.clear()
+
     @property
     def has_ready(self) -> bool:
         """Would a turn run a callback now?"""
-        if self._ready:
+        if self.callbacks:
             return True
-        if not self._scheduled:
+        if not self.timers:
             return False
         when = self.next_timer()
         return when is not None and when < self.now + CLOCK_RESOLUTION
@@ -77,33 +132,55 @@ class VirtualLoop(asyncio.BaseEventLoop):
     @property
     def has_generators(self) -> bool:
         """Has an async generator been started and not been closed?"""
-        return bool(self._asyncgens)  # type: ignore[attr-defined]
+        return bool(self._generators)
 
     def next_timer(self) -> float | None:
         """The time of the earliest timer; None if there is none."""
-        if self._scheduled and not self._scheduled[0].cancelled():
-            return self._scheduled[0].when()
-        pending = (timer.when() for timer in self._scheduled if not timer.cancelled())
+        if self.timers and not self.timers[0].cancelled():
+            return self.timers[0].when()
+        pending = (timer.when() for timer in self.timers if not timer.cancelled())
         return min(pending, default=None)
 
     def turn(self) -> None:
         """Runs the callbacks that are ready, but not those that they schedule."""
-        if self._has_killed:
+        if self.has_killed:
             self._park_killed()
-        # The clock of a long behaviour can be too large for the resolution to change it.
-        self._clock_resolution = max(CLOCK_RESOLUTION, self.now * 2**-50)
+        if self.timers:
+            self._take_due_timers()
+        callbacks = self.callbacks
         self.is_in_turn = True
         try:
-            self._run_once()
+            for _ in range(len(callbacks)):
+                if callbacks:  # a callback may kill a process
+                    self._run(callbacks.popleft())
         finally:
             self.is_in_turn = False
 
+    def _take_due_timers(self) -> None:
+        timers = self.timers
+        while timers and timers[0].cancelled():
+            heapq.heappop(timers)
+        # The clock of a long behaviour can be too large for the resolution to change it.
+        end = self.now + max(CLOCK_RESOLUTION, self.now * 2**-50)
+        while timers and timers[0].when() < end:
+            self.callbacks.append(heapq.heappop(timers))
+
+    def _run(self, handle: _Callback | _Timer) -> None:
+        if handle.cancelled():
+            return
+        try:
+            handle.context.run(handle.function, *handle.args)
+        except (SystemExit, KeyboardInterrupt):
+            raise
+        except BaseException as error:
+            self.on_error({"exception": error})
+
     def start_at_once(self, coroutine: Any) -> asyncio.Task[Any]:
         """Creates a task and runs it up to its first wait, without running anything else."""
-        waiting = len(self._ready)
+        waiting = len(self.callbacks)
         task = self.create_task(coroutine)
-        if len(self._ready) == waiting + 1 and self.get_task_factory() is None:
-            self._ready.pop()._run()
+        if len(self.callbacks) == waiting + 1 and self.get_task_factory() is None:
+            self._run(self.callbacks.pop())
         return task
 
     def create_task(self, coro: Any, **options: Any) -> asyncio.Task[Any]:
@@ -112,16 +189,7 @@ class VirtualLoop(asyncio.BaseEventLoop):
         return task
 
     def call_exception_handler(self, context: dict[str, Any]) -> None:
-        """Keeps the errors that asyncio would log, even if the code has installed a handler.
-
-        A plain future whose error nobody wanted is no failure, unlike a task or a `gather`.
-        """
-        error = context.get("exception")
-        is_plain_future = type(context.get("future")) is asyncio.Future
-        if error is None or is_plain_future:
-            return
-        if not isinstance(error, asyncio.CancelledError):
-            self.errors.append(error)
+        self.on_error(context)
 
     def incarnation(self, process: Hashable) -> Incarnation:
         if process not in self._incarnations:
@@ -132,21 +200,21 @@ class VirtualLoop(asyncio.BaseEventLoop):
         """Stops the tasks and timers of a process without running any more of their code."""
         self.incarnation(process).killed = True
         del self._incarnations[process]
-        self._has_killed = True
+        self.has_killed = True
         self._park_killed()
-        for timer in self._scheduled:
+        for timer in self.timers:
             if _is_killed(timer):
                 timer.cancel()
 
     def _park_killed(self) -> None:
-        for handle in [handle for handle in self._ready if _is_killed(handle)]:
-            self._ready.remove(handle)
+        for handle in [handle for handle in self.callbacks if _is_killed(handle)]:
+            self.callbacks.remove(handle)
             self._parked.append(handle)
 
     def revive(self) -> None:
         """Lets killed tasks run again, so that they can be cancelled."""
-        self._has_killed = False
-        self._ready.extend(self._parked)
+        self.has_killed = False
+        self.callbacks.extend(self._parked)
         self._parked.clear()
 
     @contextmanager
@@ -154,21 +222,33 @@ class VirtualLoop(asyncio.BaseEventLoop):
         """Takes the place of the running loop, such as that of an async test."""
         hooks = sys.get_asyncgen_hooks()
         with without_running_loop():
-            self._thread_id: int | None = threading.get_ident()
-            sys.set_asyncgen_hooks(
-                self._asyncgen_firstiter_hook,  # type: ignore[attr-defined]
-                self._asyncgen_finalizer_hook,  # type: ignore[attr-defined]
-            )
+            self._is_current = True
+            sys.set_asyncgen_hooks(self._add_generator, self._close_generator)
             asyncio._set_running_loop(self)
             try:
                 yield
             finally:
-                self._thread_id = None
+                self._is_current = False
                 sys.set_asyncgen_hooks(*hooks)
+
+    def _add_generator(self, generator: Any) -> None:
+        if self._generators is None:
+            self._generators = WeakSet()
+        self._generators.add(generator)
+
+    def _close_generator(self, generator: Any) -> None:
+        if not self.is_closed():
+            self.call_soon(self.create_task, generator.aclose())
+
+    def close_generators(self) -> None:
+        generators, self._generators = self._generators, None
+        for generator in list(generators or ()):
+            self.create_task(generator.aclose())
 
     def run_in_executor(self, executor: Any, func: Callable[[*Ts], Any], *args: *Ts) -> Any:
         """Calls the function in the next turn, because a thread would not be reproducible."""
-        future = self.create_future()
+        future = _ExecutorFuture(loop=self)
+        self.tasks.append(future)
 
         def call() -> None:
             if future.cancelled():
@@ -190,12 +270,6 @@ class VirtualLoop(asyncio.BaseEventLoop):
     def remove_signal_handler(self, sig: Any) -> bool:
         return False
 
-    def _process_events(self, events: object) -> None:
-        pass
-
-    def _write_to_self(self) -> None:
-        pass
-
     def _refuse_io(self, *args: Any, **options: Any) -> NoReturn:
         raise DriverError(
             "the code uses a socket, a pipe or a subprocess through the driver's event loop",
@@ -210,8 +284,8 @@ class VirtualLoop(asyncio.BaseEventLoop):
     sock_accept = sock_connect = sock_recv = sock_recv_into = sock_sendall = _refuse_io
 
 
-def _is_killed(handle: asyncio.Handle) -> bool:
-    incarnation = handle._context.get(INCARNATION)  # type: ignore[attr-defined]
+def _is_killed(handle: _Callback | _Timer) -> bool:
+    incarnation = handle.context.get(INCARNATION)
     return incarnation is not None and incarnation.killed
 
 

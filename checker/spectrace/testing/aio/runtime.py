@@ -5,14 +5,16 @@ from __future__ import annotations
 import asyncio
 import inspect
 from collections.abc import Callable, Hashable, Iterator
-from contextlib import contextmanager, nullcontext, suppress
-from types import CoroutineType, FrameType
+from contextlib import contextmanager, nullcontext
+from functools import partial
+from types import AsyncGeneratorType, CoroutineType, FrameType, GeneratorType
 from typing import Any, TypeVar
 
+from spectrace.testing.aio.background import Background, Scope, find_loop_error
 from spectrace.testing.aio.controls import AsyncControls, Scheduler
 from spectrace.testing.aio.loop import INCARNATION, VirtualLoop, without_running_loop
 from spectrace.testing.aio.watchdog import Interrupted, Watchdog
-from spectrace.testing.errors import DriverError, Mismatch
+from spectrace.testing.errors import DriverError, Malfunction, Mismatch
 
 T = TypeVar("T")
 
@@ -29,24 +31,37 @@ class Runtime:
     _driver: AsyncControls
     _scheduler: Scheduler
     _loop: VirtualLoop
+    scope: Scope
 
     def __init__(self, step_timeout: float | None = 10.0) -> None:
         self._watchdog = Watchdog(step_timeout)
         self._calls = 0
+        self.background = Background(self._is_in_code)
 
     def __enter__(self) -> Runtime:
         self._watchdog.__enter__()
+        self.background.__enter__()
         return self
 
     def __exit__(self, *exception: object) -> None:
+        self.background.__exit__()
         self._watchdog.__exit__()
+
+    def _is_in_code(self) -> bool:
+        return self._watchdog.call != 0
+
+    def _has_cancelled(self) -> bool:
+        return self._dropped_cancelled or any(map(_is_cancelled, self._loop.tasks))
 
     @contextmanager
     def behaviour(self, driver: AsyncControls) -> Iterator[None]:
         """Gives the driver a new event loop, and cancels what is left on it afterwards."""
         self._driver = driver
-        self._loop = VirtualLoop()
-        self._scheduler = Scheduler(self._loop, lambda: self._watchdog.call != 0)
+        self.scope = self.background.begin(lambda: self._driver.allowed_errors)
+        self._loop = VirtualLoop(partial(_add_loop_error, self.scope))
+        self.scope.has_cancelled = self._has_cancelled
+        self._dropped_cancelled = False
+        self._scheduler = Scheduler(self._loop, self._is_in_code)
         driver._scheduler = self._scheduler
         token = INCARNATION.set(None)
         try:
@@ -55,13 +70,24 @@ class Runtime:
                     with nullcontext() if driver.event_loop else without_running_loop():
                         yield
                 finally:
+                    self.scope.is_over = True
                     if self._loop.tasks or self._loop.has_generators:
-                        with suppress(Mismatch):
-                            self._watch(self._cancel_tasks)
+                        self._clean_up()
         finally:
             INCARNATION.reset(token)
             self._scheduler.restore_time()
             self._loop.close()
+            self.scope.list_allowed = partial(tuple, driver.allowed_errors)
+            del self._driver, self._scheduler  # so the code's finalizers run now
+
+    @property
+    def now(self) -> float:
+        return self._loop.now
+
+    @property
+    def holds_calls(self) -> bool:
+        """Does the code wait in a gate?"""
+        return self._scheduler.gates.has_waiting
 
     @property
     def at_rest(self) -> bool:
@@ -81,12 +107,14 @@ class Runtime:
         """Calls `setup`, `observe` or `teardown`, waits for it, and returns its result."""
         return self._watch(self._evaluate, function, args, kwargs)
 
-    def step(self, method: Callable[..., Any], /, *args: Any, **kwargs: Any) -> None:
-        """Calls the method of a step. If it is async, it may go on waiting in later steps.
+    def step(
+        self, method: Callable[..., Any], /, *args: Any, **kwargs: Any
+    ) -> asyncio.Future[Any] | None:
+        """Calls the method of a step. If it is async, returns its task, which may go on waiting.
 
         Raises what the method, a task or a callback has raised.
         """
-        self._watch(self._step, method, args, kwargs)
+        return self._watch(self._step, method, args, kwargs)
 
     def settle(self) -> None:
         """Runs the loop until it is at rest."""
@@ -117,7 +145,7 @@ class Runtime:
         return result
 
     def _hang_error(self) -> Mismatch:
-        return Mismatch(
+        return Malfunction(
             f"the code hangs: it has not returned within {self._watchdog.seconds:g} s"
             " (the limit is `step_timeout`)"
         )
@@ -128,6 +156,8 @@ class Runtime:
         result = function(*args, **kwargs)
         if type(result) is CoroutineType:
             result = self._await_result(result)
+        if result is not None and type(result) is not dict:
+            _refuse_generator(result)
         if self._driver.settle and self._loop.has_ready:
             self._settle()
         self._raise_background_error()
@@ -152,8 +182,15 @@ class Runtime:
 
     def _step(
         self, method: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]
-    ) -> None:
+    ) -> asyncio.Future[Any] | None:
         result = method(*args, **kwargs)
+        task: asyncio.Future[Any] | None = None
+        if result is not None and type(result) is not CoroutineType:
+            _refuse_generator(result)
+            if asyncio.isfuture(result):
+                task = self._adopt(result)
+            elif inspect.isawaitable(result):
+                result = _await(result)
         if type(result) is CoroutineType:
             name = self._name_of(result)
             task = self._start(result)
@@ -161,10 +198,19 @@ class Runtime:
             if self._driver.settle:
                 self._run_through_sleeps(task)
             if task.done() and not task.cancelling():
-                _result_of(task)
+                _refuse_generator(_result_of(task))
         elif self._driver.settle and self._loop.has_ready:
             self._settle()
         self._raise_background_error()
+        return task
+
+    def _adopt(self, future: asyncio.Future[Any]) -> asyncio.Future[Any] | None:
+        """A future that a method returns stands for its call, unless it comes from `spawn`."""
+        if future.get_loop() is not self._loop or self._scheduler.is_named(future):
+            return None
+        if future not in self._loop.tasks:
+            self._loop.tasks.append(future)
+        return future
 
     def _name_of(self, coroutine: CoroutineType[Any, Any, Any]) -> tuple[Any, ...]:
         """The name of a coroutine that has not started, followed by its arguments."""
@@ -190,7 +236,7 @@ class Runtime:
             if not _is_sleeping(task) or self._loop.next_timer() is None:
                 return
             self._fire_next_timer()
-        raise Mismatch(
+        raise Malfunction(
             "the step never stops sleeping; start an endless coroutine with `self.spawn(...)`"
         )
 
@@ -207,52 +253,98 @@ class Runtime:
 
     def _raise_background_error(self) -> None:
         """Raises the first error that the code has not handled."""
-        loop = self._loop
-        while loop.errors:
-            self._raise_unless_allowed(loop.errors.pop(0))
         # While callbacks are ready, one of them may be about to take the error of a task.
-        if not loop.tasks or loop.has_ready:
-            return
+        if self._loop.tasks and not self._loop.has_ready:
+            self._collect_finished()
+        if self.scope.errors:
+            raise self.scope.errors.pop(0)
+
+    def _collect_finished(self) -> None:
+        loop = self._loop
         finished = [task for task in loop.tasks if task.done()]
         if finished:
             loop.tasks = [task for task in loop.tasks if not task.done()]
         for task in finished:
-            if task._log_traceback:  # it has an exception that nobody has retrieved
-                self._raise_unless_allowed(task.exception())
+            self._dropped_cancelled |= task.cancelled()
+            # Without this attribute, a task reports an unretrieved error only when it is freed.
+            if _peek(task, "_log_traceback"):
+                loop.on_error({"exception": task.exception()})
 
-    def _raise_unless_allowed(self, error: BaseException | None) -> None:
-        if error is not None and not isinstance(error, tuple(self._driver.allowed_errors)):
-            raise error
+    def _clean_up(self) -> None:
+        """Cancels the tasks. The spec has no step for that, so their errors are no failures."""
+        loop = self._loop
+        if not loop.has_ready:
+            self._collect_finished()
+        if not loop.tasks and not loop.has_generators:
+            return
+        # After a crash, the `finally` blocks of a process run only here.
+        loop.on_error = partial(_warn_of_cleanup, None if loop.has_killed else self.scope)
+        try:
+            self._watch(self._cancel_tasks)
+        except Mismatch as hang:
+            loop.on_error({"exception": hang})
 
     def _cancel_tasks(self) -> None:
         loop = self._loop
         loop.revive()
         for _ in range(CANCEL_ROUNDS):
-            loop.tasks = [task for task in loop.tasks if not task.done()]
             for task in loop.tasks:
                 task.cancel()
             if not loop.tasks:
                 if not loop.has_generators:
                     return
-                loop.create_task(loop.shutdown_asyncgens())
+                loop.close_generators()
             for _ in range(CLEANUP_TURNS):
                 if not loop.has_ready:
                     break
                 loop.turn()
+            self._collect_finished()
+
+
+def _add_loop_error(scope: Scope, context: dict[str, Any]) -> None:
+    if (error := find_loop_error(context)) is not None:
+        scope.add(error, is_timely="future" not in context)
+
+
+def _warn_of_cleanup(scope: Scope | None, context: dict[str, Any]) -> None:
+    if scope and (error := find_loop_error(context)) is not None:
+        scope.warn("a task fails when it is cancelled at the end of a behaviour", error)
+
+
+def _is_cancelled(task: asyncio.Future[Any]) -> bool:
+    return task.cancelled() or (isinstance(task, asyncio.Task) and task.cancelling() > 0)
+
+
+def _peek(owner: object, name: str) -> Any:
+    """A private attribute of asyncio's objects; None if this version of Python lacks it."""
+    return getattr(owner, name, None)
+
+
+async def _await(awaitable: Any) -> Any:
+    return await awaitable
+
+
+def _refuse_generator(result: Any) -> None:
+    is_context = type(result).__module__ == "contextlib"
+    generator = getattr(result, "gen", None) if is_context else result
+    is_new = type(generator) is GeneratorType and not generator.gi_suspended and generator.gi_frame
+    if is_new or type(generator) is AsyncGeneratorType:
+        name = getattr(generator, "__qualname__", "")
+        raise DriverError(f"a method returns the generator `{name}`, whose body would never run")
 
 
 def _result_of(task: asyncio.Task[Any]) -> Any:
     try:
         return task.result()
     except asyncio.CancelledError as error:
-        raise Mismatch("the code raises CancelledError, but nothing has cancelled it") from error
+        raise Malfunction("the code raises CancelledError, but nothing has cancelled it") from error
 
 
 def _is_sleeping(future: Any, waiters: tuple[Any, ...] = ()) -> bool:
     """Does a task wait in `asyncio.sleep`, or only for other tasks that do?"""
     if future in waiters:  # a deadlock
         return False
-    parts = [part for part in getattr(future, "_children", ()) if not part.done()]  # of `gather`
+    parts = [part for part in _peek(future, "_children") or () if not part.done()]  # of `gather`
     if isinstance(future, asyncio.Task):
         frame = _innermost_frame(future)
         if frame is None:
@@ -260,11 +352,11 @@ def _is_sleeping(future: Any, waiters: tuple[Any, ...] = ()) -> bool:
         if frame.f_code is asyncio.sleep.__code__:
             return True
         if frame.f_code is asyncio.wait_for.__code__:
-            parts = [frame.f_locals["fut"]]
+            parts = [frame.f_locals.get("fut")]
         elif isinstance(group := frame.f_locals.get("self"), asyncio.TaskGroup):
-            parts = list(group._tasks)
+            parts = list(_peek(group, "_tasks") or ())
         else:
-            parts = [future._fut_waiter]  # type: ignore[attr-defined]
+            parts = [_peek(future, "_fut_waiter")]
     return bool(parts) and all(_is_sleeping(part, (*waiters, future)) for part in parts)
 
 

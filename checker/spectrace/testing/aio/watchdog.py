@@ -11,6 +11,8 @@ from time import monotonic
 from types import FrameType
 from typing import Any
 
+from spectrace.testing.aio.background import OWN_MARK
+
 POLL_SECONDS = 0.05
 # Its default action is to be ignored, so a late one is harmless. SIGALRM belongs to time limits.
 INTERRUPT = signal.SIGURG
@@ -48,6 +50,7 @@ class Watchdog:
             self._previous_handler = signal.signal(INTERRUPT, self._on_signal) or signal.SIG_DFL
         self._stopped.clear()
         self._thread = threading.Thread(target=self._watch, args=[watched], daemon=True)
+        setattr(self._thread, OWN_MARK, True)
         self._thread.start()
         return self
 

@@ -149,16 +149,21 @@ class Child:
             return ""
         return "\nits stderr ends with:" + "".join(f"\n    {line}" for line in lines)
 
-    def stop(self, at_once: bool = False) -> None:
-        """Closes the program's stdin, lets it end, and kills what is left."""
+    def stop(self, at_once: bool = False) -> str | None:
+        """Closes the program's stdin, lets it end, and kills what is left.
+
+        Says how it has ended, if that was by itself and in failure.
+        """
         if self.is_stopped:
-            return
+            return None
         self.is_stopped = True
+        code = 0
         try:
             self._pipes[0].close()
             if not at_once:
                 with suppress(subprocess.TimeoutExpired):
-                    self._process.wait(EXIT_SECONDS)
+                    code = self._process.wait(EXIT_SECONDS)
+                self._read(self._stderr)
         finally:
             with suppress(ProcessLookupError, PermissionError):
                 os.killpg(self._guardian.pid, signal.SIGKILL)
@@ -167,6 +172,7 @@ class Child:
             self._guardian.communicate()
             for pipe in self._pipes:
                 pipe.close()
+        return _describe_exit(code) if code else None
 
 
 def _describe_exit(code: int) -> str:

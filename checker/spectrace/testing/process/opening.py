@@ -16,6 +16,7 @@ from spectrace.testing.process.loading import load_driver, names_python_file
 @contextmanager
 def open_driver(
     driver: Any,
+    warnings: list[str],
     command: Sequence[str | Path] | None = None,
     step_timeout: float | None = None,
     echo: Callable[[str], None] | None = None,
@@ -23,13 +24,15 @@ def open_driver(
     """Yields the driver class. A program runs until the block ends.
 
     driver: a class, "FILE.py[:Class]", or the spec if there is a command.
+    warnings: gets one if the program fails as it ends.
     echo: gets the conversation with the program.
     """
     names_file = isinstance(driver, str | Path) and names_python_file(str(driver))
     if command is not None:
         if names_file or isinstance(driver, type):
             raise DriverError("a Python driver takes no command", "name a spec with the command")
-        with _open_program(driver, _check_command(command), step_timeout, echo) as opened:
+        words = _check_command(command)
+        with _open_program(driver, words, warnings, step_timeout, echo) as opened:
             yield opened
     elif names_file:
         with load_driver(str(driver)) as loaded:
@@ -58,9 +61,13 @@ def _check_command(command: Sequence[str | Path]) -> list[str]:
 
 @contextmanager
 def _open_program(
-    spec: Any, command: list[str], timeout: float | None, echo: Callable[[str], None] | None
+    spec: Any,
+    command: list[str],
+    warnings: list[str],
+    timeout: float | None,
+    echo: Callable[[str], None] | None,
 ) -> Iterator[type]:
-    from spectrace.testing.process.protocol import PAGE, Program, ProgramDriver
+    from spectrace.testing.process.protocol import Program, ProgramDriver
 
     program = Program(command, timeout, echo)
     try:
@@ -75,10 +82,7 @@ def _open_program(
         }
         # The name also identifies the saved failures.
         yield type(shlex.join(command), (ProgramDriver,), members, spec=spec)
-        program.stop()
+        if warning := program.stop():
+            warnings.append(warning)
     finally:
         program.stop(at_once=True)
-    if program.is_silent:
-        raise DriverError(
-            "no answer of the program had `state`, `sent` or `did`, so nothing was checked", PAGE
-        )

@@ -13,7 +13,7 @@ import msgspec
 
 from spectrace.base.arguments import suggest_name
 from spectrace.testing.driver import Driver, Input
-from spectrace.testing.errors import DriverError, Mismatch
+from spectrace.testing.errors import DriverError, Malfunction
 from spectrace.testing.process.child import Child, NoAnswer
 from spectrace.testing.values import to_json
 
@@ -95,14 +95,6 @@ class Program:
         self._has_hung = False
         # Has any answer had `sent`? From then on, an answer without it says that nothing was sent.
         self.reports_messages = False
-        self._has_answered = False
-        self._has_failed = False
-        self._has_reported = False
-
-    @property
-    def is_silent(self) -> bool:
-        """Has it taken steps without ever failing, or saying anything that can be compared?"""
-        return self._has_answered and not self._has_failed and not self._has_reported
 
     def start(self) -> Greeting:
         self._child = Child(self._command, self._echo)
@@ -121,9 +113,11 @@ class Program:
             raise DriverError(f"{name} refuses `hello`: {greeting.error}", PAGE)
         return greeting
 
-    def stop(self, at_once: bool = False) -> None:
-        if self._child is not None:
-            self._child.stop(at_once)
+    def stop(self, at_once: bool = False) -> str | None:
+        """Returns a warning if the program fails as it ends."""
+        if self._child is None or not (ending := self._child.stop(at_once)):
+            return None
+        return f"the program {ending} after the last step{self._child.stderr_tail()}"
 
     def reset(self, request: dict[str, Any]) -> Report:
         if self._child is None or self._child.is_stopped:
@@ -138,21 +132,16 @@ class Program:
         try:
             report = self._ask(request, Report, self._step_seconds())
         except NoAnswer as silence:
-            self._has_failed = True
             text = f"the program {silence}"
             if silence.is_late:
                 self._has_hung = True
                 text += f" within {self._timeout:g} s (the limit is --step-timeout)"
-            raise Mismatch(text + self._child.stderr_tail()) from None
+            raise Malfunction(text + self._child.stderr_tail()) from None
         self._slowest = max(self._slowest, monotonic() - started)
-        self._has_answered = True
         if report.error is not None:
-            self._has_failed = True
-            raise Mismatch(f"the program reports an error: {report.error}")
+            raise Malfunction(f"the program reports an error: {report.error}")
         if report.sent is not None:
             self.reports_messages = True
-        if report.state or report.did or report.sent is not None:
-            self._has_reported = True
         return report
 
     def _step_seconds(self) -> float | None:
@@ -215,6 +204,8 @@ class ProgramDriver(Driver):
     program: ClassVar[Program]
     dictated: ClassVar[Sequence[str] | None]
     event_loop = False
+    checks_itself = False
+    _advice_on_comparing = f"answer steps with `state`, `sent` or `did`; {PAGE}"
 
     def setup(self) -> None:
         request = {

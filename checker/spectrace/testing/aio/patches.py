@@ -1,0 +1,46 @@
+"""Temporary changes of the standard library, which drivers in several threads share."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, ExitStack, contextmanager
+from typing import Any
+
+
+class SharedContext:
+    """A context that the first of its users enters, and the last one leaves."""
+
+    def __init__(self, make: Callable[[], AbstractContextManager[Any]]) -> None:
+        self._make = make
+        self._lock = threading.RLock()
+        self._stack = ExitStack()
+        self.users = 0
+
+    def __enter__(self) -> None:
+        with self._lock:
+            if not self.users:
+                self._stack.enter_context(self._make())
+            self.users += 1
+
+    def __exit__(self, *exception: object) -> None:
+        with self._lock:
+            self.users -= 1
+            if not self.users:
+                self._stack.close()
+
+
+@contextmanager
+def wrapping(owner: object, name: str, wrapper: Callable[..., Any]) -> Iterator[None]:
+    """Replaces a function by `wrapper`, which gets the original as its first argument."""
+    original = getattr(owner, name)
+
+    def call(*args: Any, **kwargs: Any) -> Any:
+        return wrapper(original, *args, **kwargs)
+
+    setattr(owner, name, call)
+    try:
+        yield
+    finally:
+        if getattr(owner, name) is call:  # else the code under test has put its own there
+            setattr(owner, name, original)

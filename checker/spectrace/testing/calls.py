@@ -1,0 +1,92 @@
+"""Follows the calls of async steps, since what comes after an endless `await` is never checked.
+
+A call may wait when its behaviour ends, as one for a lock does. But then the spec knows that it
+waits. If the spec has returned to the state before the call, nothing in it stands for the call.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections import Counter, defaultdict
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Any
+
+from spectrace.report.units import format_count
+from spectrace.testing.aio.loop import Incarnation
+from spectrace.testing.graph import Situation, Stimulus
+
+MIN_CALLS = 10  # fewer may all be waiting by chance
+
+
+@dataclass(slots=True)
+class WaitingCall:
+    task: asyncio.Future[Any]
+    stimulus: Stimulus
+    before: Situation
+    incarnation: Incarnation | None
+    is_untracked: bool = False
+    """Has the spec returned to `before` meanwhile?"""
+
+
+class Calls:
+    """How the calls of a run have ended. A call that is cancelled has ended, too."""
+
+    def __init__(self) -> None:
+        self.ended: Counter[Stimulus] = Counter()
+        self._unfinished: Counter[Stimulus] = Counter()
+        self._held: set[Stimulus] = set()  # they may have waited for a gate
+        self._lost: Counter[str] = Counter()  # untracked, and never ended
+        self._may_end_late: set[str] = set()  # an untracked call has ended
+
+    def follow(self, calls: list[WaitingCall], situation: Situation | None) -> list[WaitingCall]:
+        """The calls that still wait after a step. `situation` is None while the loop is busy."""
+        waiting = []
+        for call in calls:
+            if call.task.done():
+                self.ended[call.stimulus] += 1
+                if call.is_untracked:
+                    self._may_end_late.add(call.stimulus.name)
+            elif not (call.incarnation and call.incarnation.killed):
+                call.is_untracked |= situation is call.before
+                waiting.append(call)
+        return waiting
+
+    def abandon(self, calls: list[WaitingCall], is_held: bool) -> None:
+        """Takes the calls that wait at the end of a behaviour."""
+        for call in self.follow(calls, None):
+            self._unfinished[call.stimulus] += 1
+            self._lost[call.stimulus.name] += call.is_untracked
+            if is_held:
+                self._held.add(call.stimulus)
+
+    def count_unfinished(self) -> dict[str, int]:
+        counts: dict[str, int] = defaultdict(int)
+        for stimulus, count in self._unfinished.items():
+            counts[stimulus.name] += count
+        return dict(counts)
+
+    def list_endless(self) -> list[str]:
+        """The steps whose calls never end, although the spec does not leave them waiting."""
+        ending = {stimulus.name for stimulus in self.ended}
+        return [name for name, count in self._lost.items() if count and name not in ending]
+
+    def list_warnings(self) -> Iterator[str]:
+        ending = {stimulus.name for stimulus in self.ended}
+        for name, count in self.count_unfinished().items():
+            own = [stimulus for stimulus in self._unfinished if stimulus.name == name]
+            never = [s for s in own if s not in self.ended and s not in self._held]
+            frequent = [s for s in never if self._unfinished[s] >= MIN_CALLS]
+            if name not in ending and (never or count >= MIN_CALLS or self._lost[name]):
+                text = f"no call of `{name}` has finished"
+            elif self._lost[name] and name not in self._may_end_late:
+                calls = format_count(self._lost[name], "call")
+                text = f"{calls} of `{name}` never finished, although the spec had gone on"
+            elif frequent:
+                text = f"no call of `{frequent[0].text}` has finished"
+            else:
+                continue
+            yield (
+                f"{text}, so the code after the `await` was not tested; "
+                "start what is meant to wait for ever with `self.spawn(...)`"
+            )
