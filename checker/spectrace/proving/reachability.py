@@ -145,7 +145,8 @@ def _search_for_cti(
     try:
         precompile(instance, settings)
         with explore_with(instance, _limits(settings), settings.deadlock) as (search, result):
-            if not result.distinct_states and result.stopped_by:
+            # A search with larger capacities may not have begun, though a smaller one has states.
+            if result.stopped_by and (search.search is None or not result.distinct_states):
                 return Reachability(None, why_not="the time or memory limit was reached"), None
             states = [cti.trace.initial, *(step.state for step in cti.trace.steps)]
             trace = search.trace_through(states)
