@@ -266,6 +266,36 @@ def test_a_saved_search_keeps_parameters_and_settings_apart(tmp_path: Path, name
     assert spectrace.check(spec, resume=folder).distinct_states == 6
 
 
+TRANSFERS = (
+    "sort N; record Note(record: bool); record Blank(); type Memo = Note or Blank; "
+    "message Pay(to: N, from: N, id: 0..1, message: Memo); process N; "
+    "    var paid: bool = false;     var wrong: bool = false;     var memo: Memo = Blank(); "
+    "    action Go(a: N);         require a != self and not paid;         paid := true; "
+    "        send Pay(a, a, 1, Note(true)) to self;     on Pay(x, y, _, m) from z; "
+    "        wrong := z != self or x == self;         memo := m; "
+    "invariant I: forall n: N. not wrong[n] and not enabled Pay(n, n, _, _, _); "
+    "reachable Received: exists n: N. enabled Pay(n, _, _, _, _); terminal: true; "
+    "scenario Own;     N1: Go(N2);     N1 receives Pay(N2, N2, _, _) from N1; instance i: N = 2"
+)
+
+
+@pytest.mark.mostly_slow(every=3)
+@pytest.mark.parametrize("network", ["set", "bag", "fifo"])
+def test_the_fields_of_a_message_are_not_its_address(tmp_path: Path, network: str) -> None:
+    spec = write(tmp_path, main=f"network {network}; {TRANSFERS}")
+    result = spectrace.check(spec, symmetry=False)
+    assert (result.verdict, result.distinct_states) == ("holds", 9)
+    spectrace.run(spec, duration=2.0, record=tmp_path / "run.ndjson")
+    assert '"received"' in (tmp_path / "run.ndjson").read_text()
+    assert spectrace.validate(spec, tmp_path / "run.ndjson").verdict == "accept"
+
+
+@pytest.mark.parametrize("name", ["fault", "volatile", "durable", "expect", "bound"])
+def test_an_instance_sets_a_parameter_with_the_name_of_an_item(tmp_path: Path, name: str) -> None:
+    spec = write(tmp_path, main=f"param {name}: int; instance i: {name} = 2 expect holds")
+    assert spectrace.bind(spec).sizes == {name: 2}
+
+
 def test_a_sweep_does_not_take_a_parameter_for_its_seed(tmp_path: Path) -> None:
     spec = write(tmp_path, main=f"param seed: int; {BELOW_TOP.replace('top', 'seed')}")
     run = {"spec": str(spec), "sizes": {"seed": [2, 6]}, "engine": "python", "deadlock": False}

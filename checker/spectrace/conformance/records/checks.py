@@ -23,6 +23,7 @@ from spectrace.core.typed.types import MapOf, Seq
 from spectrace.core.typed.values import Map, Rec, Value
 from spectrace.engines.python.compiled import CompiledAction
 from spectrace.report.display import Display
+from spectrace.report.trace.plain import field_key
 
 UNKNOWN_KEY = object()
 
@@ -164,14 +165,15 @@ class LineChecks:
         try:
             return declared.name, tuple([read(line[n]) for n, read in self.contents[declared.name]])
         except READ_ERRORS:  # find out which field it is
-            missing = [n for n, _ in declared.payload.fields if n not in line]
+            fields = declared.payload.fields
+            # Earlier releases wrote every field under its plain name.
+            line = line | {n: line[field_key(n)] for n, _ in fields if field_key(n) in line}
+            missing = [n for n, _ in fields if n not in line]
             if missing:
                 raise LineRejected(
                     "message", f"the field `{missing[0]}` of {declared.name} is missing"
                 ) from None
-            return declared.name, tuple(
-                self.value(t, line[n], n) for n, t in declared.payload.fields
-            )
+            return declared.name, tuple(self.value(t, line[n], n) for n, t in fields)
 
     def _payload(self, message: Rec) -> tuple[str, tuple[Value, ...]]:
         """The name and fields of a message, without receiver and sender."""

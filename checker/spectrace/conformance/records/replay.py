@@ -44,6 +44,7 @@ from spectrace.engines.python.module import DomainTooLarge
 from spectrace.report.display import Display
 from spectrace.report.explain import Explainer
 from spectrace.report.stuck import obstacle, run
+from spectrace.report.trace.plain import field_key
 
 # The fields of events that are not steps of a node, besides `n`, `at` and `event`.
 ENVIRONMENT_EVENTS = {
@@ -88,7 +89,7 @@ class Replay(LineChecks):
             if action.receive:
                 self.handlers.setdefault(action.receive.message, set()).add(action.process)
         self.contents = {
-            m.name: [(n, self.plain_reader.reader(t)) for n, t in m.payload.fields]
+            m.name: [(field_key(n), self.plain_reader.reader(t)) for n, t in m.payload.fields]
             for m in self.instance.messages.values()
         }
         self.handlers_of = {

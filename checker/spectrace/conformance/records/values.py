@@ -114,7 +114,7 @@ class PlainReader:
             case types.Union(variants):
                 named = {r.name: self.reader(r) for r in variants}
                 return lambda encoded: named[encoded["record"]](
-                    {n: x for n, x in encoded.items() if n != "record"}
+                    {n.removeprefix("fields."): x for n, x in encoded.items() if n != "record"}
                 )
             case types.Tuple(es):
                 items = [self.reader(e) for e in es]

@@ -137,9 +137,9 @@ class ActionBinder:
             if receive.sender:
                 assert message.sender
                 env[receive.sender] = message.sender
-                names[receive.sender] = "from"
+                names[receive.sender] = message.field("from")
             if message.to and params:
-                names["self"] = "to"
+                names["self"] = message.field("to")
             useless = self.binder.expr(receive.discard, env)
             network = ir.Read(self.variables[message.var].type, message.var)
             rules.append(DiscardRule(message.name, message.full, network, names, me, useless))

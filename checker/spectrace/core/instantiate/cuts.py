@@ -132,8 +132,8 @@ class _StateBefore:
 
 def _prepend_to_channel(network: ir.Read, message: ir.Expr) -> ir.Expr:
     """The fifo network with the message at the front of its channel."""
-    sender = apply("field", message, attr="from")
-    receiver = apply("field", message, attr="to")
+    assert isinstance(message.type, types.Record)
+    receiver, sender = (apply("field", message, attr=name) for name, _ in message.type.fields[-2:])
     channels = apply("index", network, sender)
     queue = apply("index", channels, receiver)
     first = ir.Apply(

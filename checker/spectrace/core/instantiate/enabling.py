@@ -198,14 +198,14 @@ class GuardBuilder(EnablingTranslator):
         record = apply("project", x, attr=m.name) if isinstance(x.type, types.Union) else x
         names = dict(zip(receive.fields, (field for field, _ in m.payload.fields), strict=True))
         if receive.sender:
-            names[receive.sender] = "from"
+            names[receive.sender] = m.field("from")
         guard = subst(
             guard, {local: apply("field", record, attr=field) for local, field in names.items()}
         )
         ident = self.binder.model.processes[self.action.process].ident
         if m.to is not None and ident is not None:
             me = ir.Local(self.binder.type(ident), "self")
-            guard = both(build("eq", (apply("field", record, attr="to"), me)), guard)
+            guard = both(build("eq", (apply("field", record, attr=m.field("to")), me)), guard)
         for value, (field, _) in reversed(list(zip(wanted, m.payload.fields, strict=False))):
             if value is not None:
                 guard = both(build("eq", (apply("field", record, attr=field), value)), guard)

@@ -20,7 +20,7 @@ from spectrace.core.typed.capacities import (
     UNLIMITED_CAPACITIES,
     get_capacity,
 )
-from spectrace.core.typed.instance import MessageType, Var, check_finite, hidden_var
+from spectrace.core.typed.instance import MessageType, Var, address_field, check_finite, hidden_var
 from spectrace.core.typed.operators.table import fresh_name
 from spectrace.core.typed.subtyping import max_elements, trim_capacity
 from spectrace.core.typed.traversal import statements
@@ -114,7 +114,7 @@ class NetworkBuilder:
             receiver = handlers[0]
         to = self.binder.type(to) if to else None
         sender = self.binder.type(sender) if sender else None
-        extra = [(n, t) for n, t in (("to", to), ("from", sender)) if t]
+        extra = [(address_field(payload, n), t) for n, t in (("to", to), ("from", sender)) if t]
         full = types.Record(name, (*payload.fields, *extra))
         return MessageType(name, payload, full, to, sender, f"sent {name}", receiver)
 

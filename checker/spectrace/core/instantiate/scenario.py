@@ -383,7 +383,7 @@ def _network_fault(instance: Instance, e: ScenarioEvent, a: Transition) -> Candi
     names = [name for name, _ in m.full.fields]
     wanted += [
         (fields[names.index(end)], v)
-        for end, v in (("to", e.to), ("from", e.sender))
+        for end, v in ((m.field("to"), e.to), (m.field("from"), e.sender))
         if v is not None and end in names
     ]
     same = _all(equal(f, v) for f, v in wanted)

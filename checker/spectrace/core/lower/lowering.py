@@ -220,12 +220,12 @@ class Lowering(TotalExpressions):
         assert a.receive
         names = [(n, f) for n, (f, _) in zip(a.receive.fields, m.payload.fields, strict=True)]
         if a.receive.sender:
-            names.append((a.receive.sender, "from"))
+            names.append((a.receive.sender, m.field("from")))
         params = dict(a.params)
         addressed = m.to is not None and "self" in params
         out: list[ir.Stmt] = [ir.LetStmt(n, apply("field", message, attr=f)) for n, f in names]
         if addressed:
-            to = apply("field", message, attr="to")
+            to = apply("field", message, attr=m.field("to"))
             if not is_subtype(to.type, params["self"]):  # it may be for a process of another range
                 out.append(ir.Require(self.total(ir.Apply(BOOL, "fits", (to,), params["self"]))))
             out.append(ir.LetStmt("self", fit(to, params["self"])))

@@ -23,6 +23,8 @@ from spectrace.core.typed.operators.table import TRUE
 from spectrace.core.typed.traversal import reads, subst
 from spectrace.core.typed.values import Value
 
+ADDRESS_SUFFIX = " address"  # see `address_field`
+
 
 @dataclass(frozen=True)
 class Var(ir.Node):
@@ -121,6 +123,15 @@ class MessageType:
     """The network variable that holds the messages."""
     receiver: Value = None
     """The receiving process, if it has no identities."""
+
+    def field(self, word: str) -> str:
+        """The field of `full` that has the receiver ("to") or the sender ("from")."""
+        return address_field(self.payload, word)
+
+
+def address_field(payload: types.Record, word: str) -> str:
+    """The name `to` or `from` for an address, unless the message declares a field with it."""
+    return word + ADDRESS_SUFFIX if word in dict(payload.fields) else word
 
 
 @dataclass(frozen=True)

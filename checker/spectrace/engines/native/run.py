@@ -32,7 +32,7 @@ from spectrace.core.lower.packing import StateLayout, state_layout
 from spectrace.core.lower.program import Program, StepCheck
 from spectrace.core.semantics.bounds import describes_overflow, undo_restore
 from spectrace.core.semantics.interpreter import State
-from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.instance import ADDRESS_SUFFIX, Instance
 from spectrace.core.typed.ir import Expr, If, Read
 from spectrace.core.typed.operators.table import TRUE, apply
 from spectrace.core.typed.reduction import Reduction
@@ -212,7 +212,9 @@ class Exploration(SearchRunner):
         }
         slots = {name: slot for name, slot in layout.slots.items() if name not in ignored}
         types = {name: t for name, t in layout.types.items() if name not in ignored}
-        return hashlib.sha256(repr((layout.words, slots, types, *forms)).encode()).hexdigest()
+        # Earlier releases called the addresses of all messages `to` and `from`.
+        text = repr((layout.words, slots, types, *forms)).replace(ADDRESS_SUFFIX + "'", "'")
+        return hashlib.sha256(text.encode()).hexdigest()
 
     @cached_property
     def _reduction_tables(self) -> ReductionTables | None:

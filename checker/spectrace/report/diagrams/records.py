@@ -13,9 +13,9 @@ from typing import Any
 from spectrace.report.diagrams.diagram import Diagram, DrawnStep, as_dict, as_list, mark_failure
 from spectrace.report.display import StateChange
 from spectrace.report.trace.events import TakenMessage, TraceEvent
+from spectrace.report.trace.plain import ENVELOPE_FIELDS
 
 MAX_STEPS = 500  # of a longer record, only the end is drawn
-ENVELOPE_FIELDS = ("id", "to", "from", "message")  # the fields of a message that are not payload
 
 RecordLine = dict[str, Any]
 

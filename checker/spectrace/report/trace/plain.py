@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Container
 from typing import Any
 
 from spectrace.core.semantics.bounds import describes_cut
@@ -10,6 +11,13 @@ from spectrace.core.typed.values import REST, Bag, Id, Map, Rec, Sparse, Value
 from spectrace.engines.results import State, Step, Trace
 from spectrace.report.display import Display
 from spectrace.report.named_values import strip_names
+
+ENVELOPE_FIELDS = ("id", "to", "from", "message")  # in a record, beside a message's own fields
+
+
+def field_key(field: str, taken: Container[str] = ENVELOPE_FIELDS) -> str:
+    """The key of a field in a JSON object that also has the keys `taken`."""
+    return f"fields.{field}" if field in taken else field
 
 
 class JsonEncoder:
@@ -41,7 +49,7 @@ class JsonEncoder:
         fields = self.instance.records[record.name].fields
         data = {"message": record.name} if self.display.is_message(record) else {}
         for (name, _), value in zip(fields, record.values, strict=False):
-            data[name] = self.value(value)
+            data[field_key(name, data)] = self.value(value)
         return data
 
     def state(self, state: State) -> dict[str, Any]:

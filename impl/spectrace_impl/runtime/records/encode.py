@@ -31,6 +31,7 @@ from spectrace.core.typed.types import (
 from spectrace.core.typed.values import MIN_TRACKED_KEYS, REST
 from spectrace.report.display import natural_sort_key
 from spectrace.report.trace import JsonEncoder
+from spectrace.report.trace.plain import field_key
 
 ENCODER = msgspec.json.Encoder()
 CACHED_VALUES = 10_000  # texts kept in each cache
@@ -80,7 +81,11 @@ class Encoders:
 
     def message(self, name: str, fields: Sequence[tuple[str, Type]]) -> Encode:
         """A function that encodes the name of a message and its fields."""
-        return self.fields(fields, f'"message":"{name}"{"," if fields else ""}')
+        return self._tagged("message", name, [(field_key(field), t) for field, t in fields])
+
+    def _tagged(self, tag: str, name: str, fields: Sequence[tuple[str, Type]]) -> Encode:
+        keyed = [(field_key(field, [tag]), t) for field, t in fields]
+        return self.fields(keyed, f'"{tag}":"{name}"{"," if fields else ""}')
 
     def variable(self, name: str, t: Type) -> Callable[[dict[str, Any], Any], str]:
         """A function that encodes a variable with its name.
@@ -167,10 +172,7 @@ class Encoders:
             case Option(e):
                 return f'("null" if @ is None else {self._bind(self.value(e))}(@))'
             case Union(variants):
-                named = {
-                    r.name: self.fields(r.fields, f'"record":"{r.name}"{"," if r.fields else ""}')
-                    for r in variants
-                }
+                named = {r.name: self._tagged("record", r.name, r.fields) for r in variants}
                 return self._bind(lambda v: f"{{{named[v.name](v.values)}}}") + "(@)"
             case Tuple(es):
                 parts = [self.value(e) for e in es]
