@@ -9,6 +9,14 @@ from fuzz.properties import Properties
 from fuzz.tree import SAFETY_ONLY, Line, either, only
 
 REORDERED = "abstract types reordered"
+FILE = "abstract.spec"
+NAMES = ("seen", "Member", "n0", "s0", "lowest", "highest", "next_to")
+# An abstract number ends at 2, but only if the default is evaluated in the abstract spec.
+PARAMETERS = (
+    "param lowest: int = 0",
+    "param highest: int = next_to(lowest)",
+    "def next_to(n0: int) = n0 + 1",
+)
 
 
 def add_refinement(properties: Properties, atoms: list[Atom]) -> None:
@@ -17,8 +25,10 @@ def add_refinement(properties: Properties, atoms: list[Atom]) -> None:
     changing = [a for a in properties.atoms if a.variable and a.variable.type.kind != "union"]
     named = [a for a in changing if a.variable.type.kind in ("enum", "record")]
     goal = properties.open_goal() if properties.open_atoms else None
+    settings = ["lowest = 1"]
     if goal and goal.subject.kind == "sort" and properties.chance(15 if named else 80):
         lines, mapping = _membership(properties, goal)
+        settings.append(f"Member = {goal.subject.text}")
     elif changing:
         variable = rng.choice(named or changing).variable
         values = [atom for atom in atoms if atom.variable is variable]
@@ -30,10 +40,13 @@ def add_refinement(properties: Properties, atoms: list[Atom]) -> None:
         lines = _automaton(properties, dt.BOOL, values)
         mapping = atom.text
     spec = properties.spec
-    head = Line("protocol abstract", keep=True)
-    spec.other_files["abstract.spec"] = only(SAFETY_ONLY, False, head, *lines)
+    head = [Line(text, keep=True) for text in ("protocol abstract", *PARAMETERS)]
+    spec.other_files[FILE] = only(SAFETY_ONLY, False, *head, *lines)
+    spec.own_names[FILE] = list(NAMES)
+    spec.defaults.add("highest")
     name = rng.choice(["abstract", "abstract", '"abstract.spec"'])
-    refines = Line(f"refines {name}", [Line(f"seen = {mapping}", keep=True)])
+    settings.append(f"seen = {mapping}")
+    refines = Line(f"refines {name}", [Line(text, keep=True) for text in settings])
     spec.properties.append(only(SAFETY_ONLY, False, refines))
     if properties.chance(15):
         spec.instance.body.append(only(SAFETY_ONLY, False, Line("asks abstract")))
@@ -50,12 +63,12 @@ def _membership(properties: Properties, atom: Atom) -> tuple[list[Line], str]:
     sort = atom.subject.text
     fairness = properties.rng.choice(["fair ", "fair ", "fair ", "strongly fair ", ""])
     lines = [
-        Line(f"sort {sort}", keep=True),
-        Line(f"var seen: set[{sort}] in subsets({sort})", keep=True),
-        Line(f"{fairness}action Join(n0: {sort})", [Line("seen += {n0}")]),
+        Line("sort Member", keep=True),
+        Line("var seen: set[Member] in subsets(Member)", keep=True),
+        Line(f"{fairness}action Join(n0: Member)", [Line("seen += {n0}")]),
     ]
     if properties.chance(70):
-        lines.append(Line(f"action Jump(s0: set[{sort}])", [Line("seen := s0")]))
+        lines.append(Line("action Jump(s0: set[Member])", [Line("seen := s0")]))
     return lines, f"{{{EACH} for {EACH} in {sort} if {atom.open_text}}}"
 
 
@@ -82,7 +95,7 @@ def _automaton(properties: Properties, t: Type, values: dict[str, int]) -> list[
 
 
 def _text(t: Type) -> str:
-    return "0..2" if t.kind == "number" else t.text
+    return "0..highest" if t.kind == "number" else t.text
 
 
 def _declarations(t: Type) -> list[str]:

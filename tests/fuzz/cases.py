@@ -15,12 +15,14 @@ from fuzz.generator import generate
 from fuzz.product import Finding, Workspace
 from fuzz.proving import verify_proof
 from fuzz.survey import Survey, TooLarge
-from fuzz.tree import REWRITES, Rendered, Spec, Switches
+from fuzz.tree import CLASHING, REWRITES, Rendered, Spec, Switches
 from fuzz.trials import COMMANDS, MODES, PROOFS, Run, Skipped, Trial
 from fuzz.weakening import verify_weakening
 
 RANDOM_TRIALS = 2  # for each spec, besides two for its focus and two for its rewrites
-ONE_WAY = {"abstract types reordered", "step as bound"}  # the reference never gets these texts
+# the reference never gets these texts
+ONE_WAY = {"abstract types reordered", "step as bound", CLASHING}
+CLASHING_PERCENT = 70
 
 
 @dataclass
@@ -125,6 +127,7 @@ def _draw_trials(rng: random.Random, spec: Spec, focus: Focus) -> list[Trial]:
         """share: scales the probability of all other modes and rewrites."""
         others = [name for name, mode in MODES.items() if rng.random() < mode.percent / 100 * share]
         others += [name for name in effective if rng.random() < 0.25 * share]
+        others += [CLASHING] * (rng.randrange(100) < CLASHING_PERCENT)
         others = [name for name in others if name not in excluded]
         rng.shuffle(others)
         chosen = [command]

@@ -9,9 +9,17 @@ from fuzz import datatypes as dt
 from fuzz.datatypes import BOOL, NUMBER, WIDE_NUMBER, Type
 from fuzz.expressions import Definition, Expressions, Impossible, Scope, Value
 from fuzz.statements import Context, Owner, Procedure, Statements
-from fuzz.tree import Line, either, only, together
+from fuzz.tree import INLINED, MODULE, Line, either, only, together
 
-INLINED = "module inlined"
+MODULE_NAMES = ("Item", "room", "spare", "Most", "enough", "items", "put", "take", "entry", "few")
+MODULE_HEAD = (
+    "protocol queue",
+    "sort Item",
+    "param room: 1..2",
+    "param spare: int = room + 1",
+    "quorum Most of Item",
+    "def enough(few: int) = exists some: Most. len(some) <= few",
+)
 
 
 class Declarations:
@@ -216,13 +224,15 @@ class Declarations:
         item = self.rng.choice(self.sorts)
         alias = self.spec.declare("lib")
         path = self.rng.choice(["queue", "queue", '"queue.spec"'])
-        settings = [Line(f"Item = {item.text}", keep=True), Line("room = 1", keep=True)]
+        top = next((name for name in self.spec.sizes if name.startswith("top")), None)
+        room = self.rng.choice(["1", f"min({top or 'len(' + item.text + ')'}, 1)"])
+        settings = [Line(f"Item = {item.text}", keep=True), Line(f"room = {room}", keep=True)]
         imported = Line(f"import {path} as {alias}", settings, keep=True)
-        contents = self._module_contents(item.text)
-        head = [
-            Line(text, keep=True) for text in ("protocol queue", "sort Item", "param room: int")
-        ]
-        self.spec.other_files["queue.spec"] = only(INLINED, False, *head, *contents)
+        with self.spec.in_file(MODULE, *MODULE_NAMES, "some"):
+            contents = self._module_contents(item.text)
+        self.spec.defaults.add("spare")
+        head = [Line(text, keep=True) for text in MODULE_HEAD]
+        self.spec.other_files[MODULE] = only(INLINED, False, *head, *contents)
 
         prefix = either(INLINED, f"{alias}.", "")
         owner.observed.append(Value(f"{prefix}items", dt.list_of("seq", item)))
@@ -233,10 +243,13 @@ class Declarations:
 
     def _module_contents(self, outer_name: str) -> list[Line]:
         written = either(INLINED, "Item", outer_name)
-        room = either(INLINED, "room", "1") + self.rng.choice(["", " + 1", " + 1"])
+        room = either(INLINED, *self.rng.choice([("room", "1"), ("room + 1", "2"), ("spare", "2")]))
         added = self.rng.choice(["items + [entry]", "[entry] + items"])
         put = [Line(f"require len(items) < {room}", keep=True), Line(f"items := {added}")]
         take = [Line("require items != [] and items[0] == entry"), Line("items := items[1:]")]
+        if self.chance(50):
+            counted = f"2 * len(items) > len({outer_name})"
+            take.append(Line(f"require not {either(INLINED, 'enough(len(items))', counted)}"))
         lines = [Line(f"var items: seq[{written}, {room}] = []", keep=True)]
         if self.chance(40):
             quorums = self.expressions.quorums

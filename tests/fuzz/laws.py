@@ -59,7 +59,7 @@ def verify_bounds(run: Run, survey: Survey) -> None:
     bounded = run.workspace.reference(run.base_text(), deadlock=False)
     if not survey.is_cut or bounded.verdict != "violated" or bounded.result.trace is None:
         raise Skipped
-    unbounded = run.text().without_lines("    bound .*")
+    unbounded = run.text().without_lines(r"    bound \(.*")
     run.workspace.survey(unbounded)
     actual = _check(run, unbounded)
     if actual.verdict == "holds":

@@ -48,7 +48,7 @@ LANGUAGE = {
     "byzantine": r"fault byzantine",
     "loss": r"fault loss",
     "duplication": r"fault duplication",
-    "bound": r"^    bound ",
+    "bound": r"^    bound \(",
     "fairness": r"\bfair ",
     "invariant": r"^(invariant|lemma) ",
     "step property": r"^step ",

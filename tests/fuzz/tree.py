@@ -11,14 +11,19 @@ import random
 import re
 from collections import Counter
 from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 
 from engines.open_specs import WORDS
 
+from fuzz import naming
 from spectrace.core.typed.operators import CALLS
 
 Switches = frozenset[str]
 
+CLASHING = "clashing names"
+INLINED = "module inlined"
+MODULE = "queue.spec"
 REWRITES = {
     "network in instance": "the instance sets the network, not the spec",
     "fairness in instance": "the instance sets the fairness, not the spec",
@@ -26,8 +31,9 @@ REWRITES = {
     "program counter": "`steps` are written as actions with a program counter",
     "procedure inlined": "the block of a definition stands where it is called",
     "definition inlined": "the expression of a definition stands where it is called",
-    "module inlined": "the text of a module stands where it is imported",
+    INLINED: "the text of a module stands where it is imported",
     "initial choice": "an identity parameter is a variable with any initial value",
+    CLASHING: "names come from a tiny pool, and are reused wherever that is allowed",
     "renamed": "all declarations have other names",
     "declarations reordered": "declarations come in another order",
     "members reordered": "the members of enums come in another order",
@@ -126,6 +132,9 @@ class Spec:
     conditions: list[str] = field(default_factory=list)  # on states, for scenarios to expect
     sizes: dict[str, int] = field(default_factory=dict)
     names: list[str] = field(default_factory=list)  # those that renaming replaces
+    drawn: list[str] = field(default_factory=list)  # all fresh names
+    own_names: dict[str, list[str]] = field(default_factory=dict)  # of each other file
+    defaults: set[str] = field(default_factory=set)  # their parameters that nothing sets
     forbidden: set[str] = field(default_factory=set)  # rewrites that would change this spec
     simplifications: list[str] = field(default_factory=list)
     counts: Counter[str] = field(default_factory=Counter)
@@ -133,7 +142,15 @@ class Spec:
     def fresh(self, prefix: str) -> str:
         """A new name for a parameter or a bound variable."""
         self.counts[prefix] += 1
-        return f"{prefix}{self.counts[prefix]}"
+        self.drawn.append(f"{prefix}{self.counts[prefix]}")
+        return self.drawn[-1]
+
+    @contextmanager
+    def in_file(self, file: str, *names: str) -> Iterator[None]:
+        """These names, and those that are drawn in the block, belong to another file."""
+        start = len(self.drawn)
+        yield
+        self.own_names[file] = [*names, *self.drawn[start:]]
 
     def declare(self, prefix: str) -> str:
         """A new name for a declaration."""
@@ -160,9 +177,9 @@ class Spec:
     def phrase(self, text: str, switches: Switches) -> str:
         """A name or an expression as it is written under these switches."""
         text = resolve(text, switches)
-        if "renamed" not in switches:
+        if not switches & {CLASHING, "renamed"}:
             return text
-        renaming = self._renaming()
+        renaming = self._clashing_names(switches) if CLASHING in switches else self._renaming()
         return re.sub(r"\w+", lambda word: renaming.get(word[0], word[0]), text)
 
     def render(self, switches: Switches) -> Rendered:
@@ -182,6 +199,21 @@ class Spec:
         if "sizes by flag" in switches:
             sizes = {self.phrase(name, switches): size for name, size in self.sizes.items()}
         return Rendered(files, faults, sizes)
+
+    def _clashing_names(self, switches: Switches) -> dict[str, str]:
+        rng = random.Random(len(self.names))
+        files = dict(self.own_names)
+        if INLINED in switches:
+            files.pop(MODULE, None)
+        elsewhere = {name for own in files.values() for name in own}
+        declared, drawn = ([x for x in xs if x not in elsewhere] for xs in (self.names, self.drawn))
+        main = naming.name_main(rng, declared, drawn)
+        names = dict(main)
+        for file, own in files.items():
+            text = " ".join(line.text for line in self.other_files[file].walk())
+            shared = set(re.findall(r"\w+", resolve(text, switches)))
+            names |= naming.name_other_file(rng, own, shared, self.defaults, main)
+        return names
 
     def _renaming(self) -> dict[str, str]:
         """New names in another alphabetical order.  They are words of SMT-LIB and of encodings."""
