@@ -89,6 +89,7 @@ nav:
       - reference/drive-protocol.md
       - reference/bindings.md
       - reference/watch.md
+      - reference/values.md
       - reference/tla-input.md
       - reference/audit.md
       - reference/coverage.md

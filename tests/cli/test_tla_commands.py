@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import shutil
 from dataclasses import replace
+from enum import Enum
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -22,6 +23,7 @@ from spectrace.loading.tla import OpenModel
 from spectrace.loading.tla_options import TlaOptions
 from spectrace.testing import Driver, action
 from spectrace.testing.tla_shapes import stands_for
+from spectrace.testing.values import ConversionError
 
 ENGINES = ["python", "compiled"]
 COUNTER = """
@@ -473,6 +475,15 @@ def test_the_forms_of_values_in_code(text: str, same: list, different: list) -> 
     value = opened.evaluator.evaluate(opened.parse(text))
     assert all(stands_for(given, value) for given in same)
     assert not any(stands_for(given, value) for given in different)
+
+
+def test_a_member_of_an_enum_stands_for_one_string() -> None:
+    strings = frozenset({"red", "green", "Commit", "committed"})
+    assert stands_for(Enum("State", {"COMMIT": "committed"}).COMMIT, "committed", strings)
+    assert stands_for(Enum("Light", "RED GREEN").RED, "red", strings)
+    for names in ({"red": "green"}, {"RED": "green", "GREEN": "red"}):
+        with pytest.raises(ConversionError, match="unambiguous"):
+            stands_for(next(iter(Enum("Light", names))), "green", strings)
 
 
 # ── trace specs ──

@@ -59,21 +59,21 @@ def draw_history(rng, size, write_kind, repeats_values=False):
     return transactions
 
 
-def satisfies(transactions, level):
+def satisfies(transactions, level, start=()):
     """Tries every set of committed transactions, and every order of their commits."""
     unknown = [t for t in transactions if t[0] == "info"]
     committed = [t for t in transactions if t[0] == "ok"]
     subsets = (subset for size in range(len(unknown) + 1) for subset in combinations(unknown, size))
     return any(
-        explains(order, level)
+        explains(order, level, start)
         for subset in subsets
         for order in permutations([*committed, *subset])
     )
 
 
-def explains(order, level):
+def explains(order, level, start):
     """Can each transaction have read from the states before its commit (Crooks and others, 2017)?"""
-    states = [{}]
+    states = [dict(start)]
     written = []
     for status, steps in order:
         own = {key for kind, key, _ in steps if kind != "r"}

@@ -272,14 +272,16 @@ def test_every_format_agrees_with_brute_force(tmp_path: Path, domain: str, count
     assert verdicts >= {"accept", "reject"}
 
 
-def test_a_cell_that_may_be_a_number_or_a_string_is_refused(tmp_path: Path) -> None:
+def test_a_cell_that_may_be_a_truth_value_or_a_string_is_refused(tmp_path: Path) -> None:
     file = tmp_path / "history.csv"
-    write = Call(0, "write", "k", "2.1", 1, 2, "ok")
-    file.write_text(table([write, Call(0, "cas", "k", ["2.1", "a"], 3, 4, "ok", True)]))
-    with pytest.raises(UsageError, match=r'csv:2: `value` is ambiguous.* line 3 .* string "2.1"'):
+    write = Call(0, "write", "k", "true", 1, 2, "ok")
+    file.write_text(table([write, Call(0, "cas", "k", ["true", "a"], 3, 4, "ok", True)]))
+    with pytest.raises(UsageError, match=r'csv:2: `value` is ambiguous.* line 3 .* string "true"'):
         spectrace.linearizable(file)
-    file.write_text(table([write, Call(0, "cas", "k", [2.1, "True"], 3, 4, "ok", True)]))
-    assert spectrace.linearizable(file).verdict == "accept"
+    write = Call(0, "write", "k", "2.1", 1, 2, "ok")
+    for old in (2.1, "2.1"):  # these are one value
+        file.write_text(table([write, Call(0, "cas", "k", [old, "True"], 3, 4, "ok", True)]))
+        assert spectrace.linearizable(file).verdict == "accept"
 
 
 def test_a_placeholder_that_a_cas_writes_is_a_value(tmp_path: Path) -> None:

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import asyncio
 import gc
 import gzip
 import io
 import json
+import logging
 import random
 import sys
 import threading
@@ -14,7 +16,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 import pytest
-from opentelemetry.sdk.trace import TracerProvider
+from opentelemetry.sdk.trace import SpanLimits, TracerProvider
 from opentelemetry.trace import StatusCode
 
 import spectrace
@@ -100,7 +102,7 @@ def attributes(span: Drawn) -> dict[str, str]:
 
 def traced(model: spectrace.Model, **options: Any) -> tuple[spectrace.Watcher, Any, Any]:
     watcher = spectrace.watch(model, per="Order", on_reject=options.pop("on_reject", None))
-    provider = TracerProvider(shutdown_on_exit=False)
+    provider = TracerProvider(shutdown_on_exit=False, span_limits=options.pop("limits", None))
     provider.add_span_processor(watcher.spans(key="order.id", **options))
     return watcher, provider, provider.get_tracer("shop")
 
@@ -201,7 +203,86 @@ def test_a_span_after_its_time_is_placed_or_counted(model: spectrace.Model) -> N
     assert watcher.verdict == "inconclusive"
 
 
+A = {"order.id": "a"}
+
+
+@pytest.mark.parametrize("names", [("Hold", "GET /"), ("GET /", "Hold"), ("Hold", "Expire")])
+def test_a_renamed_span_is_a_step(model: spectrace.Model, names: tuple[str, str]) -> None:
+    watcher, _, tracer = traced(model, on_reject=lambda _: None, lateness=0)
+    for verdict in ("accept", "reject"):
+        with tracer.start_as_current_span(names[0], attributes=A) as span:
+            span.update_name(names[1])
+        assert watcher.verdict == verdict
+
+
+@pytest.mark.parametrize("kind", [asyncio.CancelledError, KeyboardInterrupt, GeneratorExit])
+@pytest.mark.parametrize("after", ["Hold", "Pay"])
+def test_an_interrupted_span_may_have_had_an_effect(
+    model: spectrace.Model, kind: type[BaseException], after: str
+) -> None:
+    watcher, _, tracer = traced(model, on_reject=lambda _: None, lateness=0)
+    try:
+        with tracer.start_as_current_span("Hold", attributes=A):
+            raise kind
+    except kind:
+        tracer.start_span(after, attributes=A).end()
+        assert watcher.verdict == "accept"
+        tracer.start_span("Hold", attributes=A).end()  # a span in the handler is not interrupted
+    assert watcher.verdict == "reject"
+
+
+def test_a_span_is_unchecked_until_it_ends(model: spectrace.Model) -> None:
+    watcher, _, tracer = traced(model, lateness=0)
+    span = tracer.start_span("Hold", attributes=A)
+    assert watcher.verdict == "accept"
+    with watcher.watching():  # it began before the block
+        watcher.did("Hold", "b")
+    assert (watcher.verdict, watcher.seen.unchecked.total()) == ("inconclusive", 1)
+    span.end()
+    assert watcher.verdict == "accept"
+    with pytest.raises(AssertionError, match="not ended"), watcher.watching():
+        tracer.start_span("Pay", attributes=A)
+        gc.collect()
+        tracer.start_span("Pay", attributes={"order.id": "b"}).end()
+
+
+@pytest.mark.parametrize(
+    ("limits", "why"),
+    [({"max_span_attributes": 1}, "lost attributes"), ({"max_span_attribute_length": 8}, "cut")],
+)
+def test_what_limits_remove_is_counted(model: spectrace.Model, limits: Any, why: str) -> None:
+    watcher, _, tracer = traced(model, lateness=0, limits=SpanLimits(**limits))
+    with tracer.start_as_current_span("Hold", attributes={"order.id": "a long name"}) as span:
+        span.set_attribute("status", "held")
+        span.set_attribute("order.id", "a long name")  # some versions drop the oldest
+    assert watcher.verdict == "inconclusive" and why in str(watcher.seen)
+
+
+def test_events_with_a_key_that_are_no_steps_are_counted(model: spectrace.Model) -> None:
+    watcher, _, tracer = traced(model)
+    tracer.start_span("order.paid", attributes=A).end()
+    tracer.start_span("health").end()
+    processor = watcher.structlog("order.id")
+    processor(None, "info", {"event": "order.held", **A})
+    watcher.logging("order.id").handle(logging.makeLogRecord({"msg": "order.held", **A}))
+    assert watcher.seen.data()["ignored"] == {"order.paid": 1, "order.held": 2}
+    assert watcher.verdict == "accept" and "3 ignored" in str(watcher.seen)
+    processor(None, "info", "order.hold order.id=a")
+    assert watcher.verdict == "inconclusive"
+
+
 # OTLP JSON
+
+
+def test_incomplete_spans_in_a_file_are_counted(model: spectrace.Model, tmp_path: Path) -> None:
+    data = request([Drawn(key, "Hold", 1, 2, None) for key in "abc"])
+    first, second, third = data["resourceSpans"][0]["scopeSpans"][0]["spans"]
+    first["droppedAttributesCount"] = second["droppedAttributesCount"] = 1
+    del third["endTimeUnixNano"]
+    (tmp_path / "log").write_text(json.dumps(data))
+    for per in (None, "Order"):
+        text = str(spectrace.validate(model, tmp_path / "log", parse_binding(BINDING), per=per))
+        assert "2 events with attributes that" in text and "1 event with no start or no end" in text
 
 
 def request(spans: list[Drawn]) -> dict[str, Any]:

@@ -2,6 +2,7 @@
 
 Each subpackage imports only those listed before it:
 
+plain       plain values, read as those of a spec
 logs        log files: encodings, layouts, lines
 events      lines as events in one order, as a binding or a file of rules describes them
 monitor     a spec that runs along with given steps, and its properties

@@ -6,11 +6,11 @@ from collections.abc import Callable, Collection, Sequence
 from typing import Any, NamedTuple
 
 from spectrace.base.arguments import suggest_name
+from spectrace.conformance.plain.reader import TYPE, convert_fields, split_tagged
 from spectrace.core.typed.values import Rec, Value
 from spectrace.testing.errors import DriverError, Mismatch
-from spectrace.testing.shapes import convert_fields, split_tagged
 from spectrace.testing.specs import DrivenSpec, MessageKind, Move
-from spectrace.testing.values import TYPE, ConversionError, Record, show_plain, snapshot
+from spectrace.testing.values import ConversionError, Record, show_plain, snapshot
 
 EVERYONE = object()  # the receiver of a broadcast
 
@@ -77,7 +77,10 @@ class Mailbox:
         translated = self.translate(message)
         if translated is None and message is not None:
             return
-        name, fields = split_tagged(translated)
+        try:
+            name, fields = split_tagged(translated, self.spec.messages)
+        except ConversionError as error:
+            raise DriverError(f"the code sends a message whose name {error}") from None
         if isinstance(name, str) and name in self.ignored:
             return
         kind = self.spec.messages.get(name) if isinstance(name, str) else None

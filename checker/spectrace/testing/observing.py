@@ -9,7 +9,7 @@ from spectrace.base.arguments import suggest_name
 from spectrace.core.typed.values import Value
 from spectrace.testing.errors import DriverError, Mismatch
 from spectrace.testing.specs import DrivenSpec, Key, Variable
-from spectrace.testing.values import ConversionError, is_plain, show_plain, snapshot
+from spectrace.testing.values import ConversionError, fingerprint, is_plain, show_plain
 
 MAX_REMEMBERED = 100_000  # values of each variable
 _NEW = object()
@@ -21,7 +21,7 @@ class Observer:
     def __init__(self, spec: DrivenSpec) -> None:
         self.spec = spec
         self.observed: dict[str, tuple[Variable, dict[Value, Any]]] = {}
-        """For each variable that was observed, the plain form of each value that was right."""
+        """For each variable that was observed, a fingerprint of each value that was right."""
 
     def check_form(self, observation: object) -> Mapping[str, Any]:
         if type(observation) is not dict and not isinstance(observation, Mapping):
@@ -43,7 +43,7 @@ class Observer:
             variable, accepted = self.observed.get(name) or self._add_variable(name)
             expected = variable.read(key)
             known = accepted.get(expected, _NEW)
-            if type(known) is type(given) and known == given:
+            if known is not _NEW and known == fingerprint(given):
                 continue
             try:
                 actual = variable.shape.from_plain(given, expected)
@@ -59,7 +59,7 @@ class Observer:
             elif known is _NEW and is_plain(given):
                 if len(accepted) >= MAX_REMEMBERED:
                     accepted.clear()
-                accepted[expected] = snapshot(given)
+                accepted[expected] = fingerprint(given)
         return difference
 
     def _add_variable(self, name: object) -> tuple[Variable, dict[Value, Any]]:

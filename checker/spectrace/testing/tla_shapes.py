@@ -1,21 +1,28 @@
 """Converts between TLA+ values and plain Python values.
 
 There are no types to say what a list or a string of the code stands for. So a value of the code is
-compared with the one that the spec expects.
+compared with the one that the spec expects, by the rules of drivers of typed specs.
 """
 
 from __future__ import annotations
 
 import enum
-from collections.abc import Collection, Mapping
+import re
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
+from functools import lru_cache, partial
 from typing import Any
 
+from spectrace.conformance.plain.reader import is_collection, is_sequence
+from spectrace.conformance.plain.scalars import find_name, is_bool, read_integer, read_whole_number
 from spectrace.core.untyped.values import Boolean, Function, ModelValue, Value, is_record
 from spectrace.report.untyped.display import UntypedDisplay
 from spectrace.report.untyped.values import expand, to_python
-from spectrace.testing.shapes import COLLECTIONS, SEQUENCES
 from spectrace.testing.values import Record, show_plain
+
+STRING = re.compile(r'"([^"\n]*)"')
+
+Fits = Callable[[Any, Value], bool]
 
 
 @dataclass(frozen=True, eq=False)
@@ -30,12 +37,15 @@ class UntypedShape:
 
     def __init__(self, display: UntypedDisplay) -> None:
         self._display = display
+        model = display.model
+        literals = (text for source in model.sources for text in STRING.findall(source.text))
+        self._strings = frozenset([*literals, *model.model_values])
 
     def show(self, value: Value) -> str:
         return value.text if isinstance(value, Different) else self._display.value(value)
 
     def from_plain(self, given: Any, like: Value = None) -> Value:
-        return like if stands_for(given, like) else Different(show_plain(given))
+        return like if stands_for(given, like, self._strings) else Different(show_plain(given))
 
     def to_plain(self, value: Value) -> Any:
         match value := expand(value):
@@ -49,42 +59,63 @@ class UntypedShape:
         return to_python(value)
 
 
-def stands_for(given: Any, value: Value) -> bool:
-    """Is a value of the code a usual form of this one? `...` stands for anything."""
+def stands_for(given: Any, value: Value, strings: frozenset[str] = frozenset()) -> bool:
+    """Is a value of the code a usual form of this one? `...` stands for anything.
+
+    `strings`: those of the model. Raises ConversionError for an ambiguous member of an enum.
+    """
     if given is ...:
         return True
+    value = expand(value)
     if isinstance(given, enum.Enum):
-        return stands_for(given.name, value) or stands_for(given.value, value)
-    match value := expand(value):
+        if isinstance(value, str | ModelValue):
+            name = _find_string(given, strings) or find_name(given, [to_python(value)])
+            return bool(name == to_python(value))
+        given = given.value
+    fits = partial(stands_for, strings=strings)
+    match value:
         case Boolean():
-            return given is bool(value)
+            return is_bool(given) and bool(given) is bool(value)
         case int():
-            return isinstance(given, int) and not isinstance(given, bool) and given == value
+            return read_integer(given) == value
         case str() | ModelValue():
             return isinstance(given, str) and given == to_python(value)
         case frozenset():
-            return isinstance(given, COLLECTIONS) and _can_pair(given, value)
-        case tuple() if isinstance(given, SEQUENCES):
-            return len(given) == len(value) and all(map(stands_for, given, value))
+            return is_collection(given) and _can_pair(given, value, fits)
+        case tuple() if is_sequence(given):
+            return len(given) == len(value) and all(map(fits, given, value))
         case tuple():
-            return _is_function(given, dict(enumerate(value, 1)))
+            return _is_function(given, dict(enumerate(value, 1)), fits)
         case Function():
-            return _is_function(given, value)
+            return _is_function(given, value, fits)
     return False
 
 
-def _is_function(given: Any, function: Mapping[Value, Value]) -> bool:
+@lru_cache(maxsize=1024, typed=True)
+def _find_string(member: enum.Enum, strings: frozenset[str]) -> str | None:
+    """The string of the model that a member stands for.
+
+    The strings of all purposes are mixed, so `COMMIT = "committed"` is no doubt about "Commit".
+    """
+    value = member.value
+    if not isinstance(value, str) or value not in strings:
+        return member.name if member.name in strings else None
+    names_another = any(value.lower() == name.lower() for name in type(member).__members__)
+    return find_name(member, strings if names_another else strings & {member.name, value})
+
+
+def _is_function(given: Any, function: Mapping[Value, Value], fits: Fits) -> bool:
     if isinstance(given, Mapping):
-        has_numbers = all(type(key) is int for key in function)
-        if has_numbers and all(type(key) is str for key in given):  # as in JSON
-            function = {str(key): item for key, item in function.items()}
-        return _can_pair(given.items(), function.items())
+        items: Collection[Any] = given.items()
+        if all(type(key) is int for key in function):  # in JSON, keys are strings
+            items = [(read_whole_number(k) if type(k) is str else k, x) for k, x in items]
+        return _can_pair(items, function.items(), fits)
     if is_record(function) and all(hasattr(given, field) for field in function):
-        return all(stands_for(getattr(given, field), item) for field, item in function.items())
-    return isinstance(given, SEQUENCES) and _can_pair(given, function.items())
+        return all(fits(getattr(given, field), item) for field, item in function.items())
+    return is_sequence(given) and _can_pair(given, function.items(), fits)
 
 
-def _can_pair(given: Collection[Any], values: Collection[Value]) -> bool:
+def _can_pair(given: Collection[Any], values: Collection[Value], fits: Fits) -> bool:
     """Does each element of the code stand for a value of its own, with none left over?"""
     if len(given) != len(values):
         return False
@@ -93,7 +124,7 @@ def _can_pair(given: Collection[Any], values: Collection[Value]) -> bool:
     def find_partner(element: Any, tried: set[Value]) -> bool:
         # With `...` inside, an element may fit several values, so earlier choices are revised.
         for value in values:
-            if value not in tried and stands_for(element, value):
+            if value not in tried and fits(element, value):
                 tried.add(value)
                 if value not in partners or find_partner(partners[value], tried):
                     partners[value] = element

@@ -4,14 +4,26 @@ from __future__ import annotations
 
 import copy
 import dataclasses
+import marshal
 from collections import Counter
 from collections.abc import Collection, Mapping
 from enum import Enum
 from typing import Any
 
-TYPE = "type"  # the key for the name of a message or record; no field can have this name
+from spectrace.conformance.plain.scalars import ConversionError, show_plain
+
+__all__ = [
+    "SCALARS",
+    "ConversionError",
+    "Record",
+    "fingerprint",
+    "is_plain",
+    "show_plain",
+    "snapshot",
+    "to_json",
+]
+
 SCALARS = frozenset({bool, int, str, float, bytes, type(None), type(...)})
-MAX_SHOWN = 200  # characters of a value of the code in a message
 
 
 class Record(dict[str, Any]):
@@ -29,32 +41,14 @@ class Record(dict[str, Any]):
         return hash(frozenset(self.items()))
 
 
-class ConversionError(Exception):
-    """A value of the code stands for no value of the spec's type.
-
-    has_shape: it has the right shape, as a misspelt name has. So the code may be at fault, and not
-    the driver.
-    """
-
-    def __init__(self, given: object, wanted: str, has_shape: bool = False) -> None:
-        super().__init__(wanted)
-        self.given = show_plain(given)
-        self.wanted = wanted
-        self.has_shape = has_shape or given is None
-        self.path = ""
-
-    def within(self, part: str) -> ConversionError:
-        """The same error, one level further out."""
-        self.path = part + self.path
-        return self
-
-    def describe(self, name: str) -> str:
-        return f"`{name}{self.path}` is {self.given}, but it must be {self.wanted}"
-
-
-def show_plain(value: object) -> str:
-    text = repr(value)
-    return text if len(text) <= MAX_SHOWN else f"{text[:MAX_SHOWN]}…"
+def fingerprint(value: Any) -> object:
+    """Equal for two plain values only if their parts also have equal types: True is not 1."""
+    if type(value) is set and {str}.issuperset(map(type, value)):
+        return frozenset(value)  # marshal would sort it
+    try:
+        return marshal.dumps(value, 2)  # later versions also depend on which objects are shared
+    except ValueError:  # it has an instance of a subclass
+        return repr(value)
 
 
 def is_plain(value: Any) -> bool:

@@ -18,6 +18,7 @@ from spectrace.conformance.objects.linearize import (
     Subhistory,
 )
 from spectrace.conformance.objects.queue import without_unobserved
+from spectrace.conformance.objects.replies import resolve_outer_keys
 from spectrace.conformance.objects.spec_object import (
     OBJECTS,
     SpecObject,
@@ -25,6 +26,7 @@ from spectrace.conformance.objects.spec_object import (
 )
 from spectrace.conformance.objects.store import NAME, StoreObject, components
 from spectrace.conformance.objects.transactions import kind
+from spectrace.conformance.plain.scalars import normalize
 from spectrace.core.typed.model import Model
 from spectrace.loading.api import load, model_of
 from spectrace.loading.instances import locating_errors
@@ -49,7 +51,9 @@ def _find_matching_object(operations: list[ClientOperation]) -> str | None:
     # Without writes, only the type of the values read identifies the object.
     if not {"write", "cas"} & {n for f in names for n in possible_actions(f)}:
         candidates = [
-            n for n in candidates if all(isinstance(x, READ_TYPES.get(n, object)) for x in read)
+            n
+            for n in candidates
+            if all(isinstance(x, READ_TYPES.get(n, object)) for x in map(normalize, read))
         ]
     reads_empty = any(operation.answer == "" for operation in operations)
     writes_empty = any(operation.given == "" for operation in operations)
@@ -71,13 +75,16 @@ def choose_objects(
             operation.f = operation.f if kind(operation.f) == "txn" else "txn"
     spec = spec or _find_matching_object(operations)
     if spec == NAME:
-        store = StoreObject(operations, initial.everywhere, initial.keys)
+        resolve_outer_keys(operations, whole)
+        store = StoreObject(operations, initial)
         operations = list(filter(store.matters, operations))
         connected = [operations] if whole else components(store, operations)
         return [(store, {store.names(g): g for g in connected})]
     groups: dict[str, list[ClientOperation]] = {}
     for operation in operations:
-        groups.setdefault("" if whole else format_value(operation.key), []).append(operation)
+        groups.setdefault("" if whole else identity_name(operation.key), []).append(operation)
+    if not whole:  # by the first spelling of each key
+        groups = {format_value(group[0].key): group for group in groups.values()}
     if spec is not None or not operations:
         return [(_load_object(spec or OBJECTS[0], operations, instance, initial), groups)]
     # each key is an object of its own, perhaps of another kind

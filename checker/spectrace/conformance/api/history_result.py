@@ -98,7 +98,15 @@ class HistoryResult(CommandResult):
         self.reason = caveats.why_vacuous(history) if self.verdict == "accept" else None
         if self.reason:
             self.verdict = "inconclusive"
-        self.warnings = list(caveats.warnings(history, self.verdict))
+        objects = {obj, *(part.object for part in parts.values())}
+        specs = [x for x in objects if isinstance(x, SpecObject)]
+        parameters = {name for x in specs for name in x.parameters}
+        keys = [op.key for op in history.operations]
+        keys += obj.spellings if isinstance(obj, StoreObject) else []
+        self.warnings = [
+            *caveats.reading_warnings(history, self.verdict, keys, parameters),
+            *caveats.warnings(history, self.verdict),
+        ]
 
     # ── the witness ──
 
@@ -323,6 +331,8 @@ class HistoryResult(CommandResult):
             f"{history.unknown:,} without a known outcome, {history.failed:,} failed; "
         )
         counts += f"{count_of(configurations, 'configuration')}, {self.seconds:.2f} s"
+        if history.ignored:
+            counts += f"; {count_of(history.ignored, 'other line')} ignored"
         if witness:
             return [
                 truncate(x)

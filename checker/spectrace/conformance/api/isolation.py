@@ -20,9 +20,11 @@ from spectrace.conformance.isolation.anomalies import (
     Anomaly,
     Dependency,
 )
+from spectrace.conformance.isolation.any_initial import find_anomaly_from_any_start
 from spectrace.conformance.isolation.check import find_anomaly
 from spectrace.conformance.isolation.orders import TooManyOrders
 from spectrace.conformance.isolation.transactions import Transaction, key_text, read_transactions
+from spectrace.conformance.objects.caveats import reading_warnings
 from spectrace.conformance.objects.histories import History
 from spectrace.conformance.objects.initial_values import InitialValues
 
@@ -69,6 +71,7 @@ class IsolationResult(CommandResult):
         isolation: the level that was checked.
         anomaly: why the history is rejected, if it is.
         reason: why the result is inconclusive, if it is.
+        warnings: what else limits the verdict.
     """
 
     def __init__(self, history: History, transactions: list[Transaction], isolation: str) -> None:
@@ -78,6 +81,7 @@ class IsolationResult(CommandResult):
         self.outcomes = Counter(transaction.status for transaction in transactions)
         self.anomaly: Anomaly | None = None
         self.reason: str | None = None
+        self.warnings: list[str] = []
         self.seconds = 0.0
 
     def _names(self) -> dict[Transaction, str]:
@@ -99,12 +103,14 @@ class IsolationResult(CommandResult):
             f"{count_of(counts.total(), 'transaction')}: {counts['ok']:,} committed, "
             f"{counts['fail']:,} aborted, {counts['info']:,} unknown; {self.seconds:.2f} s"
         ]
+        if self.history.ignored:
+            facts.append(f"{count_of(self.history.ignored, 'other line')} ignored")
         is_certain = self.anomaly and not any(edge.is_inferred for edge in self.anomaly.cycle)
         if self.anomaly and is_certain and self.anomaly.level != self.isolation:
             facts.append(f"{TITLES[self.anomaly.level]} forbids this, too")
         if self.anomaly and self.anomaly.name == "garbage-read":
             facts.append("if a register began with this value, give --initial or --any-initial")
-        return facts + [f"warning: {warning}" for warning in self.history.warnings]
+        return facts + [f"warning: {warning}" for warning in self.warnings]
 
     def _describe(self, edge: Dependency) -> str:
         names = self._names()
@@ -152,8 +158,9 @@ class IsolationResult(CommandResult):
             "committed": self.outcomes["ok"],
             "aborted": self.outcomes["fail"],
             "unknown": self.outcomes["info"],
+            "ignored": self.history.ignored,
             "seconds": round(self.seconds, 3),
-            "warnings": self.history.warnings,
+            "warnings": self.warnings,
             "anomaly": self.anomaly and self._anomaly_data(self.anomaly),
         }
 
@@ -235,7 +242,11 @@ def check_isolation(
     result = IsolationResult(history, transactions, level)
     try:
         with enforce_deadline(deadline):
-            result.anomaly = find_anomaly(transactions, level, initial, deadline)
+            if initial.anything:
+                found = find_anomaly_from_any_start(transactions, level, initial, deadline)
+                result.anomaly, result.reason, result.warnings = found
+            else:
+                result.anomaly = find_anomaly(transactions, level, initial, deadline)
     except TimeLimitExceeded:
         result.reason = "time limit reached"
     except TooManyOrders as limit:
@@ -246,5 +257,7 @@ def check_isolation(
         result.verdict = "reject"
     elif result.reason:
         result.verdict = "inconclusive"
+    keys = (access.key for t in transactions for access in t.accesses)
+    result.warnings += reading_warnings(history, result.verdict, keys)
     result.seconds = time.perf_counter() - started
     return result

@@ -309,6 +309,9 @@ def _reading_warnings(logs: list[Log]) -> list[str]:
         if log.truncated_line:
             place = f"{log.name}:{log.truncated_line}"
             warnings.append(f"{place}: this last line is cut off, and left out")
+        warnings += [
+            f"{log.name}: {count_of(n, 'event')} with {gap}" for gap, n in log.gaps.items()
+        ]
         if isinstance(log, FollowedLog):
             warnings += log.source.warnings
             if rotations := log.source.rotations:

@@ -9,7 +9,7 @@ from math import inf
 from typing import Any
 
 from spectrace.conformance.events.binding import Binding
-from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Fields
+from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Fields, key_of
 from spectrace.conformance.logs.lines import LogLine
 
 
@@ -108,6 +108,6 @@ def _event(group: _OpenGroup) -> LogEvent:
 
 
 def make_hashable(x: Any) -> Any:
-    if x is MISSING:
-        return None
-    return str(x) if isinstance(x, (list, dict)) else x
+    """The name of a node or group; None if the line has none."""
+    name = key_of(x)
+    return None if name is MISSING else name

@@ -27,6 +27,7 @@ from spectrace.conformance.events.compiler import (
 from spectrace.conformance.events.functions import MISSING, ExpressionBudget
 from spectrace.conformance.events.regex import TooCostly, shorten
 from spectrace.conformance.events.toml_file import TomlFile
+from spectrace.conformance.plain.scalars import ConversionError, name_of
 
 Fields = dict[str, Any]
 Getter = Callable[[Fields], Any]
@@ -71,12 +72,13 @@ def get(base: Any, key: Any) -> Any:
 
 
 def key_of(x: Any) -> Any:
-    """A value as a dict key: null counts as missing, lists and objects become strings."""
-    if type(x) is str:
+    """A value as a dict key: its name, or MISSING if it has none, as null."""
+    if type(x) is str or x is MISSING:
         return x
-    if x is None:
+    try:
+        return str(x) if type(x) is int else name_of(x)
+    except ConversionError:
         return MISSING
-    return str(x) if isinstance(x, (list, dict)) else x
 
 
 class FieldCompiler:

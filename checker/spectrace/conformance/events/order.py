@@ -19,6 +19,7 @@ from spectrace.conformance.events.event import Grouping, LogEvent, make_hashable
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
 from spectrace.conformance.logs.lines import Log, LogLine
 from spectrace.conformance.logs.times import TimeReader
+from spectrace.conformance.plain.scalars import is_same
 
 DECIMAL = re.compile(r"-?\d+(\.\d+)?", re.ASCII)
 INTEGERS = frozenset([int, bool])
@@ -277,7 +278,7 @@ class Agreement:
             if key is MISSING or value is MISSING:
                 continue
             before, place = statements.setdefault((n, key), (value, event.place))
-            if before != value:
+            if not is_same(before, value):
                 rule = self.rules[n][0]
                 return (
                     f"`{rule.field}` is {value} here, but {before} at {place}, "

@@ -22,6 +22,7 @@ from spectrace.conformance.isolation.transactions import (
     key_text,
 )
 from spectrace.conformance.objects.initial_values import InitialValues
+from spectrace.conformance.objects.transactions import kind
 
 Writer = Transaction | None  # None stands for the initial version
 
@@ -88,21 +89,23 @@ def find_versions(transactions: list[Transaction], initial: InitialValues) -> li
     """The versions of all keys. Raises Anomaly, UsageError."""
     keys: dict[Any, _KeyAccesses] = {}
     for transaction in transactions:
-        for kind, key, value in transaction.accesses:
+        for step, key, value in transaction.accesses:
             accesses = keys.get(hashable(key))
             if accesses is None:
                 accesses = keys[hashable(key)] = _KeyAccesses(key)
-            if kind == "r":
+            if step == "r":
                 accesses.reads.append(
                     (transaction, value, len(accesses.writes.get(transaction, ())))
                 )
             else:
-                accesses.kinds.setdefault(kind, transaction)
+                accesses.kinds.setdefault(step, transaction)
                 accesses.writes.setdefault(transaction, []).append(value)
     has_lists = any("append" in accesses.kinds for accesses in keys.values())
     if has_lists and initial.given:
         raise UsageError("with --isolation, lists begin empty", "initial values are for registers")
     has_lists = has_lists or (not initial.given and _reads_only_empty_lists(keys.values()))
+    # Besides null, this is no value: as for the objects that strict serializability is checked by.
+    empty: Any = [] if has_lists else "" if _begins_with_empty_texts(transactions) else None
     versions = []
     for accesses in keys.values():
         if len(accesses.kinds) > 1:
@@ -110,7 +113,7 @@ def find_versions(transactions: list[Transaction], initial: InitialValues) -> li
             raise UsageError(f"{place}: {key_text(accesses.key)} is both written and appended to")
         is_list = has_lists and "w" not in accesses.kinds
         versions.append(
-            _list_versions(accesses) if is_list else _register_versions(accesses, initial)
+            _list_versions(accesses) if is_list else _register_versions(accesses, initial, empty)
         )
     return versions
 
@@ -123,6 +126,14 @@ def _reads_only_empty_lists(keys: Iterable[_KeyAccesses]) -> bool:
     )
 
 
+def _begins_with_empty_texts(transactions: list[Transaction]) -> bool:
+    """Do single reads return an empty string that nobody wrote, as in Porcupine's store?"""
+    if any(kind(t.operation.f) == "txn" for t in transactions):
+        return False
+    accesses = (access for t in transactions if t.status != "fail" for access in t.accesses)
+    return {access.kind for access in accesses if access.value == ""} == {"r"}
+
+
 def _possible_writers(accesses: _KeyAccesses) -> list[Transaction]:
     return [writer for writer in accesses.writes if writer.status != "fail"]
 
@@ -130,22 +141,24 @@ def _possible_writers(accesses: _KeyAccesses) -> list[Transaction]:
 # Registers
 
 
-def _register_versions(accesses: _KeyAccesses, initial: InitialValues) -> KeyVersions:
+def _register_versions(accesses: _KeyAccesses, initial: InitialValues, empty: Any) -> KeyVersions:
+    def identify(value: Any) -> Any:
+        return hashable(empty if value is None else value)
+
     versions = KeyVersions(accesses.key, _possible_writers(accesses))
     last_writers: dict[Any, list[Transaction]] = defaultdict(list)
     for writer in versions.writers:
-        last_writers[hashable(accesses.writes[writer][-1])].append(writer)
-    first = _initial_value(accesses, initial)
+        last_writers[identify(accesses.writes[writer][-1])].append(writer)
+    first = identify(_initial_value(accesses, initial))
     for reader, value, own_writes in accesses.reads:
+        identity = identify(value)
         if own_writes:
             own = accesses.writes[reader][own_writes - 1]
-            if hashable(value) != hashable(own):
+            if identity != identify(own):
                 raise accesses.missed_own_write(reader, value, own)
             continue
-        sources: list[Writer] = [
-            w for w in last_writers.get(hashable(value), ()) if w is not reader
-        ]
-        if hashable(value) == hashable(first):
+        sources: list[Writer] = [w for w in last_writers.get(identity, ()) if w is not reader]
+        if identity == first:
             sources.insert(0, None)
         if not sources:
             raise _unexplained_read(accesses, reader, value)
@@ -155,12 +168,7 @@ def _register_versions(accesses: _KeyAccesses, initial: InitialValues) -> KeyVer
 
 def _initial_value(accesses: _KeyAccesses, initial: InitialValues) -> Any:
     given = initial.of(accesses.key)
-    if given is not MISSING:
-        return given
-    if not initial.anything:
-        return None
-    written = {hashable(value) for values in accesses.writes.values() for value in values}
-    return next((value for _, value, _ in accesses.reads if hashable(value) not in written), None)
+    return None if given is MISSING else given
 
 
 def _unexplained_read(accesses: _KeyAccesses, reader: Transaction, value: Any) -> Anomaly:
@@ -192,8 +200,10 @@ def _list_versions(accesses: _KeyAccesses) -> KeyVersions:
         is_cut_short = len(list(run)) < len(accesses.writes[writer])
         if is_cut_short and writer is not versions.observed[-1]:
             versions.observed.append(writer)  # its other items come later, which closes a cycle
+    longest_identities = _identify_items(longest)
     for reader, items, own_writes in reads:
-        if items != longest[: len(items)]:
+        identities = _identify_items(items)
+        if identities != longest_identities[: len(items)]:
             _check_items(accesses, appenders, reader, items)
             text = "{0} read {3} from {2}, and {1} read {4}; neither begins with the other"
             who = [reader, longest_reader]
@@ -201,15 +211,21 @@ def _list_versions(accesses: _KeyAccesses) -> KeyVersions:
                 "incompatible-order", "diverging lists", who, text, items, longest
             )
         length = len(items) - own_writes
-        if own_writes and items[-own_writes:] != accesses.writes[reader][:own_writes]:
+        if own_writes and identities[-own_writes:] != _identify_items(
+            accesses.writes[reader][:own_writes]
+        ):
             raise accesses.missed_own_write(reader, items, accesses.writes[reader][own_writes - 1])
         source = writers[length - 1] if length else None
         if source is reader:
             raise accesses.future_read(reader, items[length - 1])
-        if source and items[length - 1] != accesses.writes[source][-1]:
+        if source and identities[length - 1] != hashable(accesses.writes[source][-1]):
             raise accesses.intermediate_read(reader, source, items[length - 1])
         versions.reads.append(Read(reader, [source]))
     return versions
+
+
+def _identify_items(items: list[Any]) -> list[Any]:
+    return items if {int}.issuperset(map(type, items)) else list(map(hashable, items))
 
 
 def _find_appenders(accesses: _KeyAccesses) -> dict[Any, Transaction]:
@@ -249,7 +265,7 @@ def _check_items(
             raise accesses.garbage_read(reader, item)
         if writer.status == "fail":
             raise accesses.aborted_read(reader, writer, item)
-        position = accesses.writes[writer].index(item)
+        position = _identify_items(accesses.writes[writer]).index(hashable(item))
         if position < counts[writer]:
             text = "{0} read {3} twice in {2}, but {1} appended it once"
             raise accesses.anomaly(

@@ -97,7 +97,12 @@ class FollowedLog(Log):
         if not self.is_otlp():
             return lines
         serials = count()
-        return (line for request in lines for line in flatten_otlp(request, f".{next(serials)}"))
+        self.gaps.clear()
+        return (
+            line
+            for request in lines
+            for line in flatten_otlp(request, self.gaps, f".{next(serials)}")
+        )
 
     def _numbered_rows(self) -> Iterator[tuple[int, Raw]]:
         number = 0

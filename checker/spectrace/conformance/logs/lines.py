@@ -11,6 +11,7 @@ import json
 import shutil
 import sys
 import tempfile
+from collections import Counter
 from collections.abc import Iterable, Iterator
 from contextvars import ContextVar
 from dataclasses import dataclass
@@ -76,6 +77,7 @@ class Log(metaclass=_LogType):
         self.table_rows: list[tuple[int, Any]] | None = None  # kept for the next pass
         self.decoder: msgspec.json.Decoder[Any] = DECODER
         self.truncated_line = 0  # number of a truncated last line: the writer was killed
+        self.gaps = Counter[str]()  # what the spans and log records of OTLP lack
         self.name = "<stdin>" if name == "-" else name
         self.path = self._locate(name)
         if not self.path.is_file():
@@ -210,7 +212,8 @@ class Log(metaclass=_LogType):
                 requests = [self._line(1, self.decoder.decode(content))]
             except msgspec.DecodeError as why:
                 raise UsageError(f"{self.name}: not JSON: {why}") from None
-        lines = [line for request in requests for line in flatten_otlp(request)]
+        self.gaps.clear()
+        lines = [line for request in requests for line in flatten_otlp(request, self.gaps)]
         for line in sorted(lines, key=lambda line: line.data[otlp.START]):
             self.at = line.number
             yield line
@@ -271,13 +274,13 @@ class MemoryLog(Log):
         return iter(self.lines)
 
 
-def flatten_otlp(request: LogLine, serial: str = "") -> list[LogLine]:
+def flatten_otlp(request: LogLine, gaps: Counter[str], serial: str = "") -> list[LogLine]:
     """The spans and log records in a line of OTLP JSON. Raises UsageError.
 
     `serial` tells it from other lines at the same place.
     """
     try:
-        items = otlp.flatten(request.data, request.place + serial)
+        items = otlp.flatten(request.data, request.place + serial, gaps)
     except otlp.NotOtlp as why:
         raise UsageError(f"{request.place}: not OTLP JSON: {why}") from None
     return [LogLine(request.file, request.number, item) for item in items]

@@ -7,6 +7,7 @@ the fields of the span or record under their names in OTLP.
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterator
 from functools import cache
 from typing import Any
@@ -32,13 +33,16 @@ def is_otlp(start: str) -> bool:
     return BEGINNING.match(start) is not None
 
 
-def flatten(request: Fields, place: str) -> list[Fields]:
+def flatten(request: Fields, place: str, gaps: Counter[str]) -> list[Fields]:
     """The spans and log records of one export request. Raises NotOtlp.
 
-    `place` tells this request from all others.
+    `place` tells this request from all others. `gaps` counts those that lack something.
     """
     try:
-        lines = [*_lines(request, "Spans", "spans"), *_lines(request, "Logs", "logRecords")]
+        lines = [
+            *_lines(request, "Spans", "spans", gaps),
+            *_lines(request, "Logs", "logRecords", gaps),
+        ]
     except (AttributeError, KeyError, TypeError, ValueError, OverflowError) as error:
         raise NotOtlp(f"{type(error).__name__}: {error}") from None
     if not lines and any(not is_otlp(f'{{"{name}":') for name in request):
@@ -48,12 +52,16 @@ def flatten(request: Fields, place: str) -> list[Fields]:
     return lines
 
 
-def _lines(request: Fields, signal: str, items: str) -> Iterator[Fields]:
+def _lines(request: Fields, signal: str, items: str, gaps: Counter[str]) -> Iterator[Fields]:
     for group in _get(request, f"resource{signal}") or ():
         resource = _attributes((group.get("resource") or {}).get("attributes"))
         scopes = _get(group, f"scope{signal}") or _get(group, f"instrumentationLibrary{signal}")
         for scope in scopes or ():
             for item in _get(scope, items) or ():
+                if int(_get(item, "droppedAttributesCount") or 0):
+                    gaps["attributes that a limit has dropped, and that are not compared"] += 1
+                if signal == "Spans" and not all(int(_get(item, t) or 0) for t in (START, END)):
+                    gaps["no start or no end, so the order is a guess"] += 1
                 yield _line(item, resource, signal == "Spans")
 
 

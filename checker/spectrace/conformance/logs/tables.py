@@ -19,6 +19,7 @@ import msgspec
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.logs.layouts import Row, parse_literal
+from spectrace.conformance.plain.scalars import ROUNDED
 
 SEPARATORS = ",;\t"
 SEPARATOR_LINE = re.compile(r'"?sep=([^\r\n"])"?[,;\t]*(?=[\r\n])')  # a first line for Excel
@@ -27,7 +28,6 @@ LINE_END = re.compile(r"\r\n|\r|\n")
 NAME = re.compile(r'"[^"]+"|(?:[^\W\d]|[@#%])[^,;\t{}"=]*')
 INTEGER = re.compile(r"0|-?[1-9]\d{0,300}", re.ASCII)
 NUMBER = re.compile(r"-?(?:0|[1-9]\d{0,300})(?:\.(\d+))?(?:[eE]([+-]?)\d{1,3})?", re.ASCII)
-ROUNDED = re.compile(r"-?\d(?:[.,]\d{1,5})?E\+(?:1[1-9]|[2-9]\d)", re.ASCII)
 ROUNDED_HINT = "export the table again, or import this column into the spreadsheet as text"
 WORDS: dict[str, bool | None] = {"null": None, "None": None}
 WORDS |= dict.fromkeys(("true", "True", "TRUE"), True)

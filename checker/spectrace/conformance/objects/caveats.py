@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from typing import Any
 
 from spectrace.conformance.logs.tables import NUMBER
 from spectrace.conformance.objects.fields import possible_actions
 from spectrace.conformance.objects.histories import ClientOperation, History
 from spectrace.conformance.objects.json_values import objects_in, value_text
+from spectrace.conformance.objects.unread import list_unread_fields
 
 GROUPED_DIGITS = re.compile(r"-?[1-9]\d{0,2}(?:[, ']\d{3})+(?:\.\d+)?", re.ASCII)
 
@@ -30,12 +31,22 @@ def why_vacuous(history: History) -> str | None:
     return None
 
 
-def warnings(history: History, verdict: str) -> Iterator[str]:
-    """The warnings to print with a verdict."""
+def reading_warnings(
+    history: History, verdict: str, keys: Iterable[Any], parameters: Collection[str] = ()
+) -> Iterator[str]:
+    """The warnings about how a history was read. `parameters`: the fields that its object reads."""
     yield from history.warnings
-    operations = history.operations
-    if pair := _find_look_alikes(operation.key for operation in operations):
+    yield from list_unread_fields(history, parameters, verdict)
+    keys = dict.fromkeys(key for key in keys if type(key) in (str, int, float))
+    if pair := _find_look_alikes(keys):
         yield f"{pair} are different keys"
+    for key in [key for key in keys if type(key) is not str and str(key) in keys][:1]:
+        yield f'{key} and "{key}" are taken for one key'
+
+
+def warnings(history: History, verdict: str) -> Iterator[str]:
+    """The warnings about a verdict on linearizability."""
+    operations = history.operations
     if verdict == "accept":
         if _all_overlap(operations):
             yield "all operations overlap in time, so their order was not checked"

@@ -3,8 +3,8 @@
 Tools write `NULL`, `NA` or `<nil>` where there is no value. Such a placeholder is an empty cell,
 unless an operation writes it. Two spellings that are both written are two values.
 
-A bare `2.1` is a number, but `"2.1"` inside a JSON cell is a string. If a table has both, the bare
-cell may be either, so the table is refused.
+A bare `true` is a truth value, but `"true"` inside a JSON cell is a string. If a table has both,
+the bare cell may be either, so the table is refused.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from typing import Any
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.logs.lines import LogLine
-from spectrace.conformance.logs.tables import ROUNDED, ROUNDED_HINT, CsvTable, cell_value
+from spectrace.conformance.logs.tables import ROUNDED_HINT, CsvTable, cell_value
 from spectrace.conformance.objects import fields
 from spectrace.conformance.objects.json_values import (
     canonical,
@@ -24,7 +24,7 @@ from spectrace.conformance.objects.json_values import (
     strings_in,
     value_text,
 )
-from spectrace.conformance.objects.transactions import kind
+from spectrace.conformance.plain.scalars import ROUNDED
 
 VALUES = {*fields.ARGUMENTS, *fields.ANSWERS, *fields.OLD, *fields.NEW}
 TIMES = {*fields.FIRST, *fields.LAST, *fields.LENGTHS, *fields.STAMPS} - VALUES
@@ -76,17 +76,13 @@ def _check_unambiguous(table: CsvTable, names: dict[str, str], lines: list[LogLi
                     line_of_string.setdefault(string, line.number)
     if not line_of_string:
         return
-    # Only in transactions does a string of digits differ from its number.
-    operations = [column for column in table.columns if names[column] in fields.NAMES]
-    has_transactions = any(kind(line.data[c]) == "txn" for line in lines for c in operations)
-    identify = value_text if has_transactions else identity_name
     for line, (_, row) in zip(lines, table.rows, strict=True):
         for column in columns:
             cell = row.get(column)
             if not cell or cell not in line_of_string:
                 continue
             value = line.data[column]
-            if identify(value) == identify(cell):
+            if identity_name(value) == identity_name(cell):
                 continue
             if names[column] in fields.ANSWERS and not _returns_stored_value(row, names):
                 continue

@@ -54,7 +54,7 @@ ARGUMENTS = (
 )
 ANSWERS = ("output", "result", "answer", "returned", "return_value", "reply", "response")
 # did the operation change anything?
-CHANGED = ("succeeded", "success", "swapped", "applied", "acquired")
+CHANGED = ("succeeded", "success", "swapped", "applied", "acquired", "committed")
 OLD = ("old", "expected", "expect", "from", "prev", "previous", "old_value")
 NEW = ("new", "desired", "to", "update", "new_value", "value", "val", "v")
 TIMES = (
@@ -221,6 +221,19 @@ def first(data: dict[str, Any], names: tuple[str, ...], default: Any = None) -> 
 
 def first_name(data: dict[str, Any], names: tuple[str, ...]) -> str | None:
     return next((n for n in names if n in data), None)
+
+
+def find_answer(data: dict[str, Any]) -> str | None:
+    """The field with the result. A table may have several such columns, and fill one of them."""
+    names = [name for name in ANSWERS if name in data]
+    return next((name for name in names if data[name] is not None), names[0]) if names else None
+
+
+def find_flag(reply: Any) -> Any:
+    """The field of a reply that says whether it had an effect; MISSING if there is none."""
+    if not isinstance(reply, dict):
+        return MISSING
+    return first(normalize_fields(reply), (*CHANGED, "ok"), MISSING)
 
 
 def is_placeholder(x: Any) -> bool:

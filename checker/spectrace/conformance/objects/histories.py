@@ -48,7 +48,6 @@ from spectrace.conformance.objects.envelopes import (
     resolve_sole_fields,
 )
 from spectrace.conformance.objects.fields import (
-    ANSWERS,
     ARGUMENTS,
     BEGIN,
     CALL_IDS,
@@ -61,6 +60,8 @@ from spectrace.conformance.objects.fields import (
     STAMPS,
     arguments,
     field_name,
+    find_answer,
+    find_flag,
     find_unread_keys,
     first,
     first_name,
@@ -75,6 +76,7 @@ from spectrace.conformance.objects.fields import (
 )
 from spectrace.conformance.objects.json_values import canonical, is_nan, value_text
 from spectrace.conformance.objects.transactions import from_micro_operations, kind, transaction
+from spectrace.conformance.plain.scalars import is_same
 
 CODES = ("get", "put", "append")  # the numbers of operations in Porcupine's key-value store
 CHANGING = {"write", "append", "cas", "enqueue", "add", "remove", "acquire", "release"}
@@ -118,6 +120,7 @@ class History:
     ignored: int = 0  # lines that belong to no operation
     several: bool = False  # it was read from several files
     unread: tuple[str, ...] = ()  # fields that could be keys, if no operation has one
+    time_fields: tuple[str, ...] = ()  # of operations with two times
     order_lost: bool = False  # only the uncertainty of the clocks makes all operations overlap
     warnings: list[str] = field(default_factory=list)
     aborted: list[ClientOperation] = field(default_factory=list)  # those that `failed` counts
@@ -165,10 +168,11 @@ def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequenc
     clock = HistoryClock(units, uncertainty)
     names = find_interval_fields(lines)
     if names:
+        history.time_fields = names
         spans = _read_complete(history, lines, names, clock)
     else:
         spans = _read_events(history, lines, clock)
-    _read_values(spans, initial)
+    _read_values(spans, initial, history.warnings)
     _rank_times(history, spans, clock.margin)
     if not history.operations and not history.failed:
         fields = ", ".join(f"`{k}`" for k in lines[0].data)
@@ -394,7 +398,7 @@ def _check_same_operation(operation: ClientOperation, response: LogLine) -> None
         name = first_name(operation.at.data, names) or ""
         in_call = operation.at.data.get(name)
         in_response = response.data.get(name)
-        if is_blank(in_call) or is_blank(in_response) or in_call == in_response:
+        if is_blank(in_call) or is_blank(in_response) or is_same(in_call, in_response):
             continue
         if names is NAMES and (
             not is_operation(in_response)
@@ -543,8 +547,9 @@ class TimedOperation:
     def complete(self, data: dict[str, Any], line: LogLine, status: str, end: int | None) -> None:
         operation = self.operation
         operation.done = line
-        operation.answer = first(data, (*ANSWERS, "value"), None if "number" in data else MISSING)
-        operation.explicit = any(x in data for x in ANSWERS)
+        name = find_answer(data)
+        operation.answer = data.get(name or "value", None if "number" in data else MISSING)
+        operation.explicit = name is not None
         operation.changed = next(
             (data[name] for name in CHANGED if name in data and not is_blank(data[name])), MISSING
         )
@@ -583,7 +588,7 @@ def _rank_times(history: History, spans: list[TimedOperation], margin: int) -> N
 # ── arguments and results ──
 
 
-def _read_values(spans: list[TimedOperation], initial: Sequence[Any]) -> None:
+def _read_values(spans: list[TimedOperation], initial: Sequence[Any], warnings: list[str]) -> None:
     """Decides what arguments and results stand for, which depends on what the history writes.
 
     Raises UsageError.
@@ -601,8 +606,8 @@ def _read_values(spans: list[TimedOperation], initial: Sequence[Any]) -> None:
     written += initial
     answered = [span for span in spans if span.status == "ok"]
     _read_outcome_words(answered, written)
-    _read_success_flags(answered)
     objects = WrittenObjects(written)
+    warnings += _read_success_flags(answered, objects)
     writes_nan = any(map(is_nan, written))
     by_name: dict[tuple[str, str], list[ClientOperation]] = defaultdict(list)
     for span in answered:
@@ -667,13 +672,32 @@ def _read_outcome_words(spans: list[TimedOperation], written: list[Any]) -> None
             span.set_status(status)
 
 
-def _read_success_flags(spans: list[TimedOperation]) -> None:
-    """A write with `success: false` has an unknown outcome, if other writes have `true` there."""
-    writes = [s for s in spans if s.status == "ok" and kind(s.operation.f) in ("w", "append")]
-    if any(parse_bool(s.operation.changed) for s in writes):
-        for span in writes:
-            if parse_bool(span.operation.changed) is False:
-                span.set_status("info")
+def _read_success_flags(spans: list[TimedOperation], objects: WrittenObjects) -> list[str]:
+    """A write with `success: false` has an unknown outcome, if other writes have `true` there.
+
+    Otherwise the field may be for other operations, as in Go's structs, and there is a warning.
+    """
+    flags: dict[bool | None, list[TimedOperation]] = defaultdict(list)
+    for span in spans:
+        operation = span.operation
+        flag = operation.changed
+        if flag is MISSING and type(operation.answer) is dict and operation.answer not in objects:
+            flag = find_flag(operation.answer)
+        if flag is not MISSING and span.status == "ok" and _is_unconditional_write(operation):
+            flags[parse_bool(flag)].append(span)
+    if flags[False] and not flags[True]:
+        operation = flags[False][0].operation
+        place = (operation.done or operation.at).place
+        return [f"{place}: no `{operation.f}` says that it succeeded, but each counts as done"]
+    for span in flags[False]:
+        span.set_status("info")
+    return []
+
+
+def _is_unconditional_write(operation: ClientOperation) -> bool:
+    if kind(operation.f) == "txn":
+        return from_micro_operations(operation.given) is not None
+    return not {"write", "append", "enqueue"}.isdisjoint(possible_actions(operation.f))
 
 
 # ── keys ──
@@ -692,8 +716,21 @@ def _split_keys(operations: list[ClientOperation], aborted: list[ClientOperation
         return  # [old, new], and not [key, [old, new]]
     for operation in [*operations, *(op for op in aborted if _is_pair(op.given))]:
         operation.key, operation.given = operation.given
-        if _is_pair(operation.answer) and operation.answer[0] == operation.key:
+        if not _is_pair(operation.answer):
+            continue
+        if is_same(operation.answer[0], operation.key):
             operation.answer = operation.answer[1]
+        elif (
+            operation.done
+            and operation.known
+            and not operation.explicit
+            and "f" in operation.done.data
+        ):
+            what = f"this response has the key {value_text(operation.answer[0]):.60}"
+            raise UsageError(
+                f"{operation.done.place}: {what}, "
+                f"but its call at {operation.at.place} has {value_text(operation.key):.60}"
+            )
 
 
 def _is_transaction(operation: ClientOperation) -> bool:
@@ -704,9 +741,7 @@ def _is_transaction(operation: ClientOperation) -> bool:
 
 def are_transactions(operations: list[ClientOperation]) -> bool:
     """Are all arguments lists of micro-operations, whatever the operations are called?"""
-    if not all(
-        operation.key is None and from_micro_operations(operation.given) for operation in operations
-    ):
+    if not all(from_micro_operations(operation.given) for operation in operations):
         return False
     return any(operation.given for operation in operations)
 

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Any
 
 from spectrace.conformance.events.expressions import MISSING
-from spectrace.conformance.objects.json_values import canonical
+from spectrace.conformance.objects.json_values import NestedKey, canonical, identity_name
 
 Json = bool | int | float | str | Sequence[object] | Mapping[object, object]
 
@@ -45,6 +46,12 @@ class InitialValues:
         values = tuple(value for _, value in self.keys)
         return values if self.everywhere is MISSING else (*values, self.everywhere)
 
+    @cached_property
+    def _by_name(self) -> dict[str, Any]:
+        return {identity_name(key): value for key, value in reversed(self.keys)}
+
     def of(self, key: Any) -> Any:
-        """The value under a key. The key 1 is also found as "1", and the other way round."""
-        return next((v for k, v in self.keys if k == key or str(k) == str(key)), self.everywhere)
+        """The value under a key. On the command line, a key that is a list is given as its text."""
+        spellings = (key, str(key), key[-1]) if isinstance(key, NestedKey) else (key, str(key))
+        names = map(identity_name, spellings if self.keys else ())
+        return next((self._by_name[n] for n in names if n in self._by_name), self.everywhere)

@@ -4,25 +4,26 @@ from __future__ import annotations
 
 import json
 import math
-import re
 from collections.abc import Iterator
 from typing import Any
 
 import msgspec
 
 from spectrace.conformance.events.expressions import MISSING
+from spectrace.conformance.plain.scalars import normalize
 
-MAX_EXACT = 1 << 53  # floats are exact up to here
-NUMBER = re.compile(r"-?(0|[1-9]\d{0,17})", re.ASCII)
+
+class NestedKey(list[Any]):
+    """The key of a whole transaction, and a key within the store that it names."""
 
 
 def canonical(x: Any) -> Any:
-    """JSON in which equal numbers are written alike: 1.0 becomes 1."""
-    if isinstance(x, float):
-        return int(x) if x.is_integer() and abs(x) < MAX_EXACT else float(x)
-    if isinstance(x, list):
-        return [canonical(y) for y in x]
-    return {str(k): canonical(v) for k, v in x.items()} if isinstance(x, dict) else x
+    """A value as it is shown: 1.0 becomes 1, and a string stays one."""
+    if type(x) is int or type(x) is str or x is None or x is MISSING:
+        return x
+    if isinstance(x, list | tuple):
+        return [y if type(y) is int else canonical(y) for y in x]
+    return {str(k): canonical(v) for k, v in x.items()} if isinstance(x, dict) else normalize(x)
 
 
 def value_text(x: Any) -> str:
@@ -35,11 +36,10 @@ def value_text(x: Any) -> str:
 
 
 def identity_name(x: Any) -> str:
-    """A value as the name of an identity.
-
-    A string of digits equals its number, since many stores answer with strings.
-    """
-    return x if isinstance(x, str) and NUMBER.fullmatch(x) else value_text(x)
+    """The text by which values and keys are compared: that of "1" and of 1.0 is `1`."""
+    if type(x) is int:
+        return str(x)
+    return "" if x is MISSING else value_text(normalize(x))
 
 
 def is_nan(x: Any) -> bool:

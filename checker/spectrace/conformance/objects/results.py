@@ -7,13 +7,21 @@ from typing import Any
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.expressions import MISSING
-from spectrace.conformance.objects.fields import CHANGED, first, normalize_fields, parse_bool
+from spectrace.conformance.objects.fields import (
+    CHANGED,
+    find_flag,
+    first,
+    normalize_fields,
+    parse_bool,
+)
 from spectrace.conformance.objects.histories import ClientOperation
-from spectrace.conformance.objects.json_values import value_text
+from spectrace.conformance.objects.json_values import identity_name, value_text
+from spectrace.conformance.plain.scalars import is_same
 
-DONE = ("ok", "done", "success")  # results that only acknowledge
+DONE = ("ok", "done", "success", "committed")  # results that only acknowledge
 FAILURE = re.compile(
-    r"err(or)?\b|fail|denied|refus|reject|timeout|timed.out|abort|conflict|exception|unavailable",
+    r"err(or)?\b|fail|denied|refus|reject|timeout|timed.out|abort|conflict|exception|unavailable"
+    r"|cancel|roll(ed)?.?back|^false$",
     re.IGNORECASE,
 )
 OUTCOME_HINT = "set `status` to `fail` if it had no effect, or to `unknown` if it may have had one"
@@ -27,7 +35,7 @@ def is_echo(operation: ClientOperation) -> bool:
     """Does the result only repeat the argument, as in Jepsen's histories?"""
     if operation.explicit or operation.answer is MISSING:
         return False
-    return value_text(operation.answer) == value_text(operation.given)
+    return operation.given is not MISSING and is_same(operation.answer, operation.given)
 
 
 def succeeded(operation: ClientOperation) -> bool:
@@ -59,19 +67,29 @@ def succeeded(operation: ClientOperation) -> bool:
 def check_acknowledged(operation: ClientOperation, written: set[str]) -> None:
     """Raises UsageError if an operation that has no result reports a failure in its place.
 
-    `written`: the history's values as JSON, which a write may return.
+    `written`: the history's values by `identity_name`, which a write may return.
     """
-    if operation.done is None or operation.envelope is not None:
-        return
-    is_failure = operation.answer is False or (
-        isinstance(operation.answer, str) and FAILURE.search(operation.answer)
-    )
-    if is_failure and value_text(operation.answer) not in written:
-        what = (
-            f"the result of `{operation.f}` is {value_text(operation.answer):.60}: "
-            "did it take effect?"
-        )
-        raise UsageError(f"{place_of(operation)}: {what}", OUTCOME_HINT)
+    reply = operation.answer if operation.envelope is None else operation.envelope
+    if operation.done and is_failure(reply) and identity_name(reply) not in written:
+        raise doubtful_result(operation)
+
+
+def is_failure(reply: Any) -> bool:
+    """Is it false, an error message, or an object that says one of these and has no value?"""
+    if isinstance(reply, dict):
+        parts = normalize_fields(reply)
+        if len(parts) == 1 and parse_bool(find_flag(parts)) is False:
+            return True
+        return any(is_failure(parts.get(name)) for name in ("status", "outcome"))
+    return reply is False or (isinstance(reply, str) and FAILURE.search(reply) is not None)
+
+
+def doubtful_result(operation: ClientOperation) -> UsageError:
+    """The error for an operation that is logged as done, with a reply that says otherwise."""
+    reply = operation.answer if operation.envelope is None else operation.envelope
+    shown = value_text(False if parse_bool(operation.changed) is False else reply)
+    what = f"the result of `{operation.f}` is {shown:.60}: did it take effect?"
+    return UsageError(f"{place_of(operation)}: {what}", OUTCOME_HINT)
 
 
 def missing_result(operation: ClientOperation) -> UsageError:

@@ -9,9 +9,10 @@ numbers.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from itertools import pairwise
 from typing import Any
 
@@ -20,7 +21,7 @@ import msgspec
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.expressions import MISSING
-from spectrace.conformance.events.values import Decoder, UnreadableValue
+from spectrace.conformance.events.values import Decoder
 from spectrace.conformance.monitor.clauses import reads_at
 from spectrace.conformance.monitor.properties import expressions
 from spectrace.conformance.monitor.start import start_states
@@ -29,7 +30,6 @@ from spectrace.conformance.objects import results
 from spectrace.conformance.objects.fields import action_key, old_and_new, possible_actions
 from spectrace.conformance.objects.histories import ClientOperation
 from spectrace.conformance.objects.json_values import (
-    NUMBER,
     canonical,
     identity_name,
     objects_in,
@@ -37,6 +37,8 @@ from spectrace.conformance.objects.json_values import (
 )
 from spectrace.conformance.objects.queue import Queue
 from spectrace.conformance.objects.single_value import OTHER, NamedValues, Overwriting, SingleValue
+from spectrace.conformance.plain.reader import Converter, UnreadableValue
+from spectrace.conformance.plain.scalars import ConversionError
 from spectrace.core.instantiate.bind import bind
 from spectrace.core.semantics.interpreter import EvaluationError, State
 from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
@@ -51,13 +53,11 @@ from spectrace.core.typed.types import (
     Option,
     Record,
     Seq,
-    Set,
     Sort,
-    Tuple,
     Type,
     card,
 )
-from spectrace.core.typed.values import REST, Id, Rec, Value
+from spectrace.core.typed.values import Id, Value
 from spectrace.engines.python.compiled import CompiledInstance
 from spectrace.report.trace import JsonEncoder
 
@@ -66,6 +66,42 @@ OBJECTS = ("register", "mutex", "append_register", "counter", "element_set", "fi
 ARGUMENT_HINT = "name the field `value`, `arg`, `args` or `input`"
 MAX_SHOWN = 60  # characters of a text that are shown
 MAX_RESULTS = 4096  # values to enumerate for an unknown result
+
+
+class _HistoryDecoder(Decoder):
+    """Reads the values of a history, each of which is an identity of every sort."""
+
+    def __init__(
+        self, instance: Instance, ids: dict[str, int], split: Callable[[str], list[str]]
+    ) -> None:
+        super().__init__(instance, {})
+        self._ids = ids
+        self._split = split
+
+    def list_names(self, t: Type) -> Mapping[str, Value] | None:
+        return None if isinstance(t, Sort) else super().list_names(t)
+
+    def read_identity(self, t: Sort, given: Any) -> Id:
+        index = self._ids.get(identity_name(given))
+        if index is None:
+            raise ConversionError(given, "a value of the history")
+        return Id(t.name, index)
+
+    def of(self, t: Type) -> Converter:
+        convert = super().of(t)
+        match t:
+            case Bool():  # stores and tables have 1 and 0
+                return lambda x: bool(x) if type(x) is int and x in (0, 1) else convert(x)
+            case Int(0, 1):
+                return lambda x: int(x) if isinstance(x, bool) else convert(x)
+            case Seq(Sort(), _):
+                return partial(self._convert_text, convert)
+        return convert
+
+    def _convert_text(self, convert: Converter, given: Any) -> Value:
+        if _is_text(given) or given is None:  # in a table, 12 and null are texts, too
+            given = self._split("" if given is None else str(given))
+        return convert(given)
 
 
 class SpecObject:
@@ -89,7 +125,7 @@ class SpecObject:
         # a value of the history, as `identity_name` writes it → the index of its identity
         self.ids: dict[str, int] = {}
         written = [*(operation.given for operation in operations), *initial]
-        self.written = {value_text(x) for x in written}
+        self.written = {identity_name(x) for x in written}
         self.written_texts = {str(x) for x in written if _is_text(x) and x != ""}
         self.argument_objects = {
             value_text(x)
@@ -110,13 +146,14 @@ class SpecObject:
             if operation.known and _has_implicit_result(operation)
         }
         self.has_sequences = any(isinstance(t, Seq) for a in model.actions for _, t in a.params)
+        self.parameters = {base_name(n) for action in model.actions for n, _ in action.params}
         self._pattern = self._make_splitter()
         self._collect_identities(operations, initial)
         self.instance = self._bind_instance(instance)
         self.compiled = CompiledInstance(replace(self.instance, properties=(), bound=None))
         self.actions = {action_key(a.name): a for a in self.instance.actions}
         self.plain = JsonEncoder(self.instance)
-        self.decoder = Decoder(self.instance, {})
+        self.decoder = _HistoryDecoder(self.instance, self.ids, self._split_text)
         self.shown = [n for n, v in self.instance.vars.items() if not v.ghost and not v.hidden]
         self.texts = False  # the history writes sequences as texts
         self.overwriting: dict[str, bool] = {}
@@ -145,12 +182,11 @@ class SpecObject:
         self, operations: list[ClientOperation], initial: tuple[Any, ...]
     ) -> None:
         """Makes an identity of every value that a parameter or variable may have to hold."""
-        parameters = {base_name(n) for action in self.model.actions for n, _ in action.params}
-        argument_names = parameters - {"process", "result"}
+        argument_names = self.parameters - {"process", "result"}
         for operation in operations:
             self._collect(operation.given)
             self._collect(operation.answer)
-            if "process" in parameters:
+            if "process" in self.parameters:
                 self._collect(operation.process)
             if operation.given is MISSING:
                 for name in argument_names.intersection(operation.at.data):
@@ -317,7 +353,7 @@ class SpecObject:
         if not isinstance(t.elem if isinstance(t, Option) else t, Record | MapOf):
             return False
         try:
-            self._value(t, x)
+            self.decoder.read(t, x)
         except UnreadableValue:
             return False
         return True
@@ -363,51 +399,20 @@ class SpecObject:
 
     def _read(self, operation: ClientOperation, t: Type, encoded: Any) -> Value:
         try:
-            return self._value(t, encoded)
+            return self.decoder.read(t, encoded)
         except UnreadableValue as why:
             raise UsageError(
                 f"{operation.at.place}: `{operation.f}`: {why}, as {self.model.name} requires",
                 why.hint,
             ) from None
 
-    def _value(self, t: Type, encoded: Any) -> Value:
-        match t:
-            case Option(e):
-                return None if encoded is None else self._value(e, encoded)
-            case Sort(s, _):
-                return Id(s, self.ids[identity_name(encoded)])
-            case Set(e, _) if isinstance(encoded, list):
-                return frozenset(self._value(e, x) for x in encoded)
-            case Bool() if encoded in (0, 1):
-                return bool(encoded)
-            case Int() if isinstance(encoded, bool):
-                return int(encoded)
-            # in a table, 12 and null are texts, too
-            case Seq(Sort(), _) if _is_text(encoded) or encoded is None:
-                self.texts = True
-                return self._pieces(t.elem, "" if encoded is None else str(encoded))
-            case Seq(e, _) if isinstance(encoded, list):
-                return tuple(self._value(e, x) for x in encoded)
-            case Tuple(es) if isinstance(encoded, list) and len(encoded) == len(es):
-                return tuple(self._value(e, x) for e, x in zip(es, encoded, strict=True))
-            case Record(name, parts) if isinstance(encoded, dict) and all(
-                n in encoded for n, _ in parts
-            ):
-                return Rec(name, tuple(self._value(e, encoded[n]) for n, e in parts))
-            case MapOf(Int(), _) if isinstance(encoded, dict) and not all(
-                map(NUMBER.fullmatch, encoded.keys() - {REST})
-            ):
-                raise UnreadableValue(f"{value_text(encoded):.60} has keys that are not numbers")
-        return self.decoder.read(t, encoded)
-
-    def _pieces(self, t: Type, text: str) -> Value:
+    def _split_text(self, text: str) -> list[str]:
         """A string as a sequence of written pieces, or as a single piece if that fails."""
-        if not text:
-            return ()
-        if text in self.written_texts:
-            return (self._value(t, text),)
+        self.texts = True
+        if not text or text in self.written_texts:
+            return [text] if text else []
         pieces = self._pattern.findall(text)
-        return tuple(self._value(t, x) for x in (pieces if "".join(pieces) == text else [text]))
+        return pieces if "".join(pieces) == text else [text]
 
     def changes_nothing(self, action: Transition) -> bool:
         """Does an action change nothing, whatever its result?"""
@@ -453,7 +458,7 @@ class SpecObject:
         values_by_variable = dict[str, Value]()
         for n in self.shown:
             try:
-                values_by_variable[n] = self._value(self.instance.vars[n].type, given[n])
+                values_by_variable[n] = self.decoder.read(self.instance.vars[n].type, given[n])
             except UnreadableValue as why:
                 raise UsageError(
                     f"--initial: {why}, as `{n}` of {self.name} requires", why.hint
@@ -480,8 +485,8 @@ class SpecObject:
 
     def _states_with_value(self, t: Type, value: Any) -> list[int]:
         """The state in which the only variable has this value; none if it cannot have it."""
-        with suppress(UnreadableValue, LookupError):
-            state = {**self.states[self.initial[0]], self.shown[0]: self._value(t, value)}
+        with suppress(UnreadableValue):
+            state = {**self.states[self.initial[0]], self.shown[0]: self.decoder.read(t, value)}
             return [self._number_or_other(state)]
         return []
 

@@ -18,29 +18,19 @@ from typing import Any
 
 import msgspec
 
-from spectrace.base.errors import UsageError
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.conformance.events.expressions import MISSING
-from spectrace.conformance.objects.fields import old_and_new
 from spectrace.conformance.objects.histories import ClientOperation
-from spectrace.conformance.objects.json_values import value_text
-from spectrace.conformance.objects.results import (
-    check_acknowledged,
-    missing_result,
-    place_of,
-    succeeded,
-)
-from spectrace.conformance.objects.transactions import Txn, from_micro_operations, kind, transaction
+from spectrace.conformance.objects.initial_values import InitialValues
+from spectrace.conformance.objects.json_values import identity_name, value_text
+from spectrace.conformance.objects.replies import list_written, read_transaction
+from spectrace.conformance.objects.transactions import Txn
 
 # children of a tree node; bits of a key that select one
 CHILDREN = 16
 BITS = 4
 NIL = 0  # a key without a value, or an empty list
 UNOBSERVED = object()  # stands for all values that nobody observed
-FORMS_HINT = (
-    'a transaction is [["r", key, null], ["w", key, value], ["append", key, item], …]; '
-    "see `spectrace docs linearizable`"
-)
 NAME = "transactions"
 
 
@@ -54,46 +44,37 @@ class StoreCall:
 
 
 class StoreObject:
-    """The store for the keys and values of some operations.
-
-    `initial`: the initial value of all keys.
-    `keys`: (key, value) for those that begin with another one. Raises UsageError.
-    """
+    """The store for the keys and values of some operations. Raises UsageError."""
 
     name = NAME
 
     def __init__(
-        self,
-        operations: list[ClientOperation],
-        initial: Any = MISSING,
-        keys: tuple[tuple[Any, Any], ...] = (),
+        self, operations: list[ClientOperation], initial: InitialValues | None = None
     ) -> None:
-        self.lists = any(k == "append" for operation in operations for k in _kinds(operation))
+        written = list_written(operations)
+        replies = [read_transaction(operation, written) for operation in operations]
+        self.lists = any(step[0] == "append" for txn, _ in replies for step in txn.steps)
         self.values: dict[Any, int] = {None: NIL}
         # by number: a value, or for a list (the list before, the new item)
         self.shown: list[Any] = [None]
         self.keys: dict[str, int] = {}
+        self.spellings: list[Any] = []  # by number: a key as it was first written
         self.classes: dict[StoreCall, int] = {}
         self.calls: list[StoreCall] = []
         self.known: list[dict[int, tuple[int, ...]]] = []
         self.shown_keys: list[int] = []
-        self.arguments = {
-            value_text(operation.given) for operation in operations if kind(operation.f) != "txn"
+        self.call_of = {
+            id(operation): self._call(*reply)
+            for operation, reply in zip(operations, replies, strict=True)
         }
-        self.call_of = {id(operation): self._call(operation) for operation in operations}
         self.read = set[tuple[int, int]]()
         self.items = set[tuple[int, int]]()
         self.keys_of_failed_conditions: set[int] = set()
         steps = [step for c in self.call_of.values() for step in c.txn.steps]
         self.appended_keys = {k for step_kind, k, _ in steps if step_kind == "append"}
         self.written = {(k, v) for step_kind, k, v in steps if step_kind == "w"}
-        first = {
-            k: self._value(None if initial is MISSING else initial) for k in self.keys.values()
-        }
-        for key, value in keys:
-            for text in (_text(key), _text(str(key))):
-                if text in self.keys:
-                    first[self.keys[text]] = self._value(value)
+        given = map((initial or InitialValues()).of, self.spellings)
+        first = {k: self._value(None if x is MISSING else x) for k, x in enumerate(given)}
         self.written |= set(first.items())
         self.needed = self._find_needed(operations)
         self.required_prefixes = self._longest_lists()
@@ -221,13 +202,12 @@ class StoreObject:
 
     def key_values(self, operations: list[ClientOperation]) -> list[Any]:
         """The keys of some operations, as the history writes them."""
-        names = list(self.keys)
         touched_keys = dict.fromkeys(k for operation in operations for k in self.touched(operation))
-        return [msgspec.json.decode(names[k]) for k in touched_keys]
+        return [self.spellings[k] for k in touched_keys]
 
     def names(self, operations: list[ClientOperation]) -> str:
         """The keys of some operations, as text."""
-        return _text(self.key_values(operations))
+        return value_text(self.key_values(operations))
 
     def _class(self, c: StoreCall) -> int:
         if c not in self.classes:
@@ -236,61 +216,19 @@ class StoreObject:
             self.known.append({})
         return self.classes[c]
 
-    def _call(self, operation: ClientOperation) -> StoreCall:
-        txn = transaction_of(operation)
-        if txn is None:
-            raise UsageError(
-                f"{operation.at.place}: `{operation.f}` of {_text(operation.given)} "
-                "is not a transaction",
-                FORMS_HINT,
-            )
-        done, read_values = self._decode_result(operation, txn)
+    def _call(self, txn: Txn, done: bool | None) -> StoreCall:
         key = self._key
         value = self._value
+        read_values = tuple(value(v) if done and k == "r" else None for k, _, v in txn.steps)
         steps = tuple((k, key(x), value(v) if k != "r" else NIL) for k, x, v in txn.steps)
-        return StoreCall(
-            Txn(tuple((key(x), value(v)) for x, v in txn.expects), steps), done, read_values
-        )
-
-    def _decode_result(
-        self, operation: ClientOperation, txn: Txn
-    ) -> tuple[bool | None, tuple[int | None, ...]]:
-        """Whether a transaction was done, and what each step read, as far as that is known."""
-        unknown = (None,) * len(txn.steps)
-        result = operation.answer
-        if not operation.known:
-            return None, unknown
-        if txn.expects and result is False:
-            return False, unknown
-        if kind(operation.f) == "cas":
-            return succeeded(operation), unknown
-        if kind(operation.f) in ("w", "append"):
-            check_acknowledged(operation, self.arguments)
-            return True, unknown
-        if kind(operation.f) == "r":
-            if result is MISSING:
-                raise missing_result(operation)
-            return True, (self._value(result),)
-        if result is MISSING or result is None:
-            if any(k == "r" for k, _, _ in txn.steps):
-                raise missing_result(operation)
-            return True, unknown
-        filled = from_micro_operations(result) if from_micro_operations(operation.given) else None
-        is_other = filled is not None and _without_reads(filled) != _without_reads(txn)
-        if not isinstance(result, list) or len(result) != len(txn.steps) or is_other:
-            raise UsageError(
-                f"{place_of(operation)}: {_text(result)} is not a response "
-                f"to {_text(operation.given)}",
-                FORMS_HINT,
-            )
-        read = [v for _, _, v in filled.steps] if filled else result
-        return True, tuple(
-            self._value(v) if k == "r" else None
-            for (k, _, _), v in zip(txn.steps, read, strict=True)
-        )
+        expects = tuple((key(x), value(v)) for x, v in txn.expects)
+        return StoreCall(Txn(expects, steps), done, read_values)
 
     def _key(self, x: Any) -> int:
-        return self.keys.setdefault(_text(x), len(self.keys))
+        number = self.keys.setdefault(identity_name(x), len(self.keys))
+        if number == len(self.spellings):
+            self.spellings.append(x)
+        return number
 
     def _value(self, v: Any) -> int:
         if self.lists and isinstance(v, list):
@@ -298,7 +236,7 @@ class StoreObject:
             for x in v:
                 n = self._append(n, self._value(x))
             return n
-        return self._number(None if v is None else _text(v), v)
+        return self._number(None if v is None else identity_name(v), v)
 
     def _append(self, before: int, item: int) -> int:
         return self._number((before, item), (before, item))
@@ -386,7 +324,7 @@ class StoreObject:
         self.shown_keys = list(dict.fromkeys(self.calls[c].txn.keys))
 
     def state(self, s: int) -> str:
-        names = list(self.keys)
+        names = list(map(value_text, self.spellings))
         return ", ".join(
             f"{names[k]} = {self._value_text(self.value_of(s, k))}" for k in self.shown_keys
         )
@@ -394,7 +332,7 @@ class StoreObject:
     def call(self, operation: ClientOperation, c: int) -> str:
         """An operation with its arguments and answer, for messages."""
         call = self.call_of[id(operation)]
-        names = list(self.keys)
+        names = list(map(value_text, self.spellings))
         parts = [f"if {names[k]} = {self._value_text(v)}" for k, v in call.txn.expects]
         for (k, key, v), x in zip(call.txn.steps, call.read_values, strict=True):
             if k != "r":
@@ -437,34 +375,6 @@ def components(
     for operation, keys in zip(operations, touched, strict=True):
         groups.setdefault(find_root(keys[0]) if keys else -1, []).append(operation)
     return list(groups.values())
-
-
-def _without_reads(t: Txn) -> list[tuple[str, Any, Any]]:
-    """The steps of a transaction without the values that were read."""
-    return [(k, key, None if k == "r" else value) for k, key, value in t.steps]
-
-
-def _kinds(operation: ClientOperation) -> list[str]:
-    txn = transaction_of(operation)
-    return [k for k, _, _ in txn.steps] if txn else []
-
-
-def transaction_of(operation: ClientOperation) -> Txn | None:
-    match kind(operation.f):
-        case "txn":
-            return from_micro_operations(operation.given) or transaction("txn", operation.given)
-        case "r":
-            return transaction("r", [operation.key])
-        case "cas":
-            pair = old_and_new(operation.given)
-            return transaction("cas", [operation.key, *pair]) if isinstance(pair, list) else None
-        case "w" | "append" if operation.given is not MISSING:
-            return transaction(operation.f, [operation.key, operation.given])
-    return None
-
-
-def _text(x: Any) -> str:
-    return "nothing" if x is MISSING else value_text(x)
 
 
 __all__ = ["NAME", "StoreObject", "components"]

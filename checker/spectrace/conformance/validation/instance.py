@@ -16,9 +16,9 @@ from typing import Any
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import BindError
 from spectrace.conformance.events.binding import Binding
-from spectrace.conformance.events.expressions import MISSING, FieldCompiler
-from spectrace.conformance.events.values import NUMBER, text_of
+from spectrace.conformance.events.expressions import MISSING, FieldCompiler, key_of
 from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.plain.scalars import name_of, read_whole_number
 from spectrace.core.instantiate.bind import bind
 from spectrace.core.typed import ir
 from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
@@ -139,7 +139,7 @@ def _sizes(
         if isinstance(v, dict):
             v = derived[key]
         if key in model.sorts and isinstance(v, list):
-            every = [text_of(x) for x in v]
+            every = [name_of(x) for x in v]
             if v is binding.sizes[key] and (
                 twice := [x for i, x in enumerate(every) if x in every[:i]]
             ):
@@ -177,17 +177,13 @@ def _sizes_from_logs(binding: Binding, logs: list[Log], reader: FieldCompiler) -
                 continue
             for x in (raw,) if type(raw) is str or type(raw) is int else _flat(raw):
                 if how == "from":
-                    out[key][x] = None
-                elif (n := _number(x)) is not None and n > out[key]:
-                    out[key] = n
+                    out[key][x if type(x) is str else name_of(x)] = None
+                elif (n := x if type(x) is int else read_whole_number(x)) is not None:
+                    out[key] = max(n, out[key])
     return {
         k: list(out[k]) if how == "from" else out[k] + int(binding.sizes[k].get("plus", 0))
         for k, (how, _) in wanted.items()
     }
-
-
-def _number(x: Any) -> int | None:
-    return int(x) if isinstance(x, int) or (isinstance(x, str) and NUMBER.fullmatch(x)) else None
 
 
 def _flat(x: Any) -> Iterator[Any]:
@@ -195,5 +191,5 @@ def _flat(x: Any) -> Iterator[Any]:
     if isinstance(x, list):
         for y in x:
             yield from _flat(y)
-    elif x is not MISSING and x is not None and not isinstance(x, dict):
+    elif not isinstance(x, dict) and key_of(x) is not MISSING:
         yield x

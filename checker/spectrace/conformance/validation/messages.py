@@ -17,7 +17,8 @@ from spectrace.base.arguments import suggest_name
 from spectrace.conformance.events.binding import Binding
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
-from spectrace.conformance.events.values import Decoder, FieldReader, UnreadableValue
+from spectrace.conformance.events.values import Decoder, FieldReader
+from spectrace.conformance.plain.reader import UnreadableValue
 from spectrace.core.typed.instance import Instance, MessageType
 from spectrace.core.typed.types import Type
 from spectrace.core.typed.values import Rec, Value

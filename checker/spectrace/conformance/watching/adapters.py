@@ -2,21 +2,23 @@
 
 from __future__ import annotations
 
+import enum
 import logging
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Any
 
 from spectrace.base.arguments import InvalidArgumentError, suggest_name
-from spectrace.conformance.events.values import UnreadableValue
+from spectrace.conformance.plain.reader import UnreadableValue
 from spectrace.conformance.watching.key_types import is_key
-from spectrace.conformance.watching.reports import ReportReader
+from spectrace.conformance.watching.monitor import Monitor
 from spectrace.conformance.watching.timeline import Interval
 from spectrace.core.typed import types
 
 # Fields that the libraries write themselves, so that they are no variables of the same name.
 LOGGING_FIELDS = frozenset((*vars(logging.makeLogRecord({})), "message", "asctime"))
 STRUCTLOG_FIELDS = frozenset(("event", "level", "logger", "timestamp", "exc_info", "stack_info"))
+RENDERED = "structlog has rendered an event; put the processor before the renderer"
 SEPARATORS = re.compile(r"[._\- :/]")
 
 Fields = Mapping[str, Any]
@@ -38,14 +40,16 @@ class Translator:
 
     def __init__(
         self,
-        reader: ReportReader,
+        monitor: Monitor,
         key: str | None,
         events: Mapping[str, str] | None,
         fields: Mapping[str, str | None] | None,
         reserved: Collection[str] = (),
     ) -> None:
+        reader = monitor.reader
         if key is None and reader.sort:
             raise InvalidArgumentError(f"`key` must name the field with the {reader.sort}")
+        self.monitor = monitor
         self.reader = reader
         self.key = key
         self.events = dict(events) if events is not None else None
@@ -98,10 +102,22 @@ class Translator:
 
     def find_step(self, event: object) -> str | None:
         if not isinstance(event, str):
-            return None
+            if not isinstance(event, enum.Enum):
+                return None
+            return self.find_step(event.value) or self.find_step(event.name)
         if self.events is not None:
             return self.events.get(event)
         return self._by_spelling.get(event) or self._by_spelling.get(_normalise(event))
+
+    def ignore(self, event: object, fields: Fields) -> None:
+        """Counts an event that is no step if it has a key, as its name may be misspelt."""
+        if self.key in fields:
+            self.monitor.note_ignored(event)
+
+    def lacks_field(self, step: str, fields: Fields) -> bool:
+        """Could the event say more about its step?"""
+        given = {name for name, field, _ in self._sources[step] if field in fields}
+        return any(name not in given for name, _, _ in self._sources[step])
 
     def read_call(self, step: str, fields: Fields) -> Call:
         """Raises UnreadableValue if there is no key."""
@@ -130,9 +146,14 @@ class StructlogProcessor:
 
     def __call__(self, logger: Any, method: str, event: Any) -> Any:
         __tracebackhide__ = True
-        name = event.get("event") if isinstance(event, Mapping) else None
-        if step := self._translator.find_step(name):
-            self._report(step, lambda: self._translator.read_call(step, event), None)
+        translator = self._translator
+        if not isinstance(event, Mapping):
+            with translator.monitor.lock:
+                translator.monitor.note_unchecked(RENDERED)
+        elif step := translator.find_step(event.get("event")):
+            self._report(step, lambda: translator.read_call(step, event), None)
+        else:
+            translator.ignore(event.get("event"), event)
         return event
 
 
@@ -159,8 +180,13 @@ class LoggingHandler(logging.Handler):
         __tracebackhide__ = True
         translator = self._translator
         logged = record.msg if isinstance(record.msg, dict) else vars(record)
-        if step := translator.find_step(logged.get("event")) or translator.find_step(record.msg):
+        name = logged.get("event") or getattr(record, "event", None)
+        if step := translator.find_step(name) or translator.find_step(record.msg):
             self._report(step, lambda: translator.read_call(step, _record_fields(record)), None)
+        else:
+            translator.ignore(
+                name or record.msg, record.args if type(record.args) is dict else logged
+            )
 
 
 def _record_fields(record: logging.LogRecord) -> Fields:

@@ -11,8 +11,9 @@ from spectrace.base.errors import UsageError
 from spectrace.conformance.events.binding import Binding, SilentSteps
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, Fields, Getter
-from spectrace.conformance.events.values import ForeignValue, text_of
+from spectrace.conformance.events.values import ForeignValue
 from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.plain.scalars import name_of
 from spectrace.conformance.validation.instance import UNLIMITED
 from spectrace.conformance.validation.rules import BindingRules, DecodedEvent, EventRule, calls_in
 from spectrace.conformance.validation.validate import Validation
@@ -113,7 +114,7 @@ class KeyedReader:
         self.sort = binding.per
         self.renamed = binding.values.get(self.sort, {})
         self.field_names: set[str] = set()
-        rules.decoder.key_sort = self.sort
+        rules.decoder.read_as_keys(self.sort)
         size = binding.sizes.get(self.sort)
         listed = size.get("from", []) if isinstance(size, dict) else []
         self.key_texts: list[Any] = list(listed) if isinstance(listed, list) else [listed]
@@ -210,6 +211,6 @@ class KeyedReader:
 
     def _key_from_sizes(self, data: Fields) -> str | None:
         for getter in self._size_fields:
-            if type(value := getter(data)) in (str, int):
-                return self.renamed.get(text_of(value), text_of(value))
+            if type(value := getter(data)) in (str, int, float):
+                return self.renamed.get(name_of(value), name_of(value))
         return None

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import threading
 import time
-from collections.abc import Callable, Sequence
-from typing import Any
+from collections.abc import Sequence
+from typing import Any, Protocol
 
 from spectrace.base.errors import Error, UnsupportedError
-from spectrace.conformance.events.values import UnreadableValue
+from spectrace.conformance.plain.reader import UnreadableValue
+from spectrace.conformance.plain.scalars import ConversionError
 from spectrace.conformance.watching.automaton import Edge, Node
 from spectrace.conformance.watching.explanation import Explanation
 from spectrace.conformance.watching.keys import KeyRecord, KeyTable
@@ -22,16 +23,27 @@ from spectrace.core.typed.instance import Instance
 
 UNDO = 8  # settled spans of a key before which a late one can still be placed
 MAX_WAITING = 100_000  # spans that wait for others, in all keys
+MAX_NAME = 80  # characters of the name of an ignored event
 FEW_KEYS = 32  # waiting keys that are revisited after every span
 SWEEP_SECONDS = 0.2  # between two visits if there are more
 
 MAY_BE_FORGOTTEN = "earlier steps of a key may have been forgotten (`max_keys`, `max_finished`)"
 TOO_LATE = f"a span arrived after more than {UNDO} later spans of its key"
 TOO_MANY_WAITING = f"more than {MAX_WAITING:,} spans wait for overlapping spans to end"
+FORGOTTEN_EARLY = "a span still waited for others at `forget` or `reset`"
 STILL_OPEN = "the verdict on a span depends on another that has not ended"
 
 Finding = Error | str  # a rejection, a limit that fails a test, or a warning
-IsOpen = Callable[[str, float], bool]  # has a span of this key started by then, and not ended?
+
+
+class SpanSource(Protocol):
+    """The spans that have started and not ended."""
+
+    def has_started(self, key: str, moment: float) -> bool:
+        """Has one that may be of this key started by then?"""
+
+    def count_as_unchecked(self) -> None:
+        """Counts each as unchecked until it ends."""
 
 
 class Monitor:
@@ -45,7 +57,7 @@ class Monitor:
         self.keys = KeyTable(self.stepper, options)
         self.tallies = [self.new_tally()]  # the total, then one for each open `watching` block
         self.findings: list[Finding] = []
-        self.span_sources: list[IsOpen] = []
+        self.span_sources: list[SpanSource] = []
         self.waiting: dict[str, KeyRecord] = {}  # the keys with unsettled spans
         self._waiting_spans = 0
         self._next_sweep = 0.0
@@ -60,13 +72,13 @@ class Monitor:
         return self.options.on_reject is None or len(self.tallies) > 1
 
     def reset(self) -> None:
+        for key, record in list(self.waiting.items()):
+            self._give_up(key, record, FORGOTTEN_EARLY)
         self.keys = KeyTable(self.stepper, self.options)
-        self.waiting.clear()
-        self._waiting_spans = 0
 
     def forget(self, key: str) -> None:
         if record := self.waiting.get(key):
-            self._give_up(key, record, STILL_OPEN)
+            self._give_up(key, record, FORGOTTEN_EARLY)
         self.keys.discard(key)
 
     def check(self, key: str, form: Form, values: Sequence[Any], span: Interval | None) -> None:
@@ -148,10 +160,16 @@ class Monitor:
             tally.add_rejection(rejection)
         self.findings.append(rejection)
 
-    def note_unchecked(self, why: str, steps: int = 1) -> None:
-        is_new = [tally.add_unchecked(why, steps) for tally in self.tallies]
+    def note_unchecked(self, why: str, steps: int = 1, tallies: Sequence[Seen] = ()) -> None:
+        is_new = [tally.add_unchecked(why, steps) for tally in tallies or self.tallies]
         if is_new[0]:
             self.findings.append(f"{self.stepper.instance.model.name}: not checked: {why}")
+
+    def note_ignored(self, name: object) -> None:
+        """Counts an event that has a key but is no step. This takes the lock itself."""
+        with self.lock:
+            for tally in self.tallies:
+                tally.add_ignored(describe_value(name)[:MAX_NAME])
 
     # Spans. Once there are any, every step is an interval.
 
@@ -191,7 +209,7 @@ class Monitor:
         timeline = record.timeline
         assert timeline is not None
         while (first := timeline.first()) is not None and first.due <= now:
-            is_blocked = any(is_open(key, first.end) for is_open in self.span_sources)
+            is_blocked = any(spans.has_started(key, first.end) for spans in self.span_sources)
             if is_blocked and not is_final:
                 break
             why = self._settle_first(key, record, first, is_blocked)
@@ -262,6 +280,8 @@ class Monitor:
 def describe_error(error: Exception) -> str:
     if isinstance(error, UnreadableValue):
         return f"{error}; {error.hint}" if error.hint else str(error)
+    if isinstance(error, ConversionError):
+        return describe_value(error)
     return f"{type(error).__name__}: {describe_value(error)}"
 
 

@@ -2,27 +2,26 @@
 
 from __future__ import annotations
 
-import enum
-import reprlib
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from numbers import Number
+from enum import EnumType
 from typing import Any, NamedTuple
 
 from spectrace.base.arguments import suggest_name
-from spectrace.conformance.events.values import NUMBER, UnreadableValue
+from spectrace.conformance.plain.reader import PlainReader, UnreadableValue
+from spectrace.conformance.plain.scalars import is_bool, name_of
 from spectrace.conformance.watching.key_types import is_key
 from spectrace.core.typed import ir, types
 from spectrace.core.typed.instance import Instance, Transition, Var
 from spectrace.core.typed.traversal import statements
 from spectrace.core.typed.types import Type
-from spectrace.core.typed.values import Bag, Id, Map, Rec, Value
+from spectrace.core.typed.values import Id, Value
+from spectrace.report.display import Display
 
 MAX_FORMS = 1_000  # ways to call `did` that are remembered
 MAX_STEPS = 10_000  # readings of plain values that are remembered
 MAX_SHARED_NAMES = 16  # a key with more has no readings in common with others
 SCALARS = frozenset((str, int, bool, type(None)))
-COLLECTIONS = (list, tuple, set, frozenset)
 
 Names = Mapping[tuple[str, str], Id]  # a sort and a name in the code → the identity
 NO_NAMES: Names = {}
@@ -64,17 +63,8 @@ class Form:
     variables: tuple[tuple[int, Var], ...]
 
 
-def name_of(value: Any) -> str:
-    """The text that identifies a key or an identity. Raises UnreadableValue."""
-    if isinstance(value, enum.Enum):
-        value = value.value
-    kind: Any = type(value)
-    if isinstance(value, bytes):
-        return value.decode(errors="backslashreplace")
-    has_text = kind.__repr__ is not object.__repr__ or kind.__str__ is not object.__str__
-    if value is None or value is ... or not has_text:
-        raise UnreadableValue(f"{reprlib.repr(value)} is not an id", "pass a string or a number")
-    return str(value)
+def _is_scalar(kind: type) -> bool:
+    return kind in SCALARS or (isinstance(kind, EnumType) and kind.__hash__ is not None)
 
 
 class ReportReader:
@@ -95,6 +85,7 @@ class ReportReader:
             for spelling in dict.fromkeys(spellings):
                 self._actions.setdefault(spelling, []).append(action)
         self._forms: dict[tuple[Any, ...], Form] = {}
+        self._idle_readers: list[ValueReader] = []  # a method of a value may report a step, too
         self._signatures: dict[str, Signature] = {}
         self._steps: dict[tuple[Any, ...] | None, tuple[Step, Names, Names]] = {}
 
@@ -185,12 +176,18 @@ class ReportReader:
         if form.key_position is not None:
             del others[form.key_position]
         kinds = [type(value) for value in others]  # tell True from 1
-        is_plain = SCALARS.issuperset(kinds) and len(names) <= MAX_SHARED_NAMES
-        call = (form, id(names), *others, *kinds) if is_plain else None
+        is_plain = SCALARS.issuperset(kinds) or all(map(_is_scalar, kinds))
+        is_shared = is_plain and len(names) <= MAX_SHARED_NAMES
+        call = (form, id(names), *others, *kinds) if is_shared else None
         if known := self._steps.get(call):
             return known[0], known[1]
-        reader = ValueReader(self.instance, self.sort, key, names)
-        step = self._read(form, values, reader)
+        idle = self._idle_readers
+        reader = idle.pop() if idle else ValueReader(self.instance, self.sort)
+        reader.begin(key, names)
+        try:
+            step = self._read(form, values, reader)
+        finally:
+            idle.append(reader)
         if call is not None and not reader.has_read_key:
             if len(self._steps) >= MAX_STEPS:
                 self._steps.clear()
@@ -214,12 +211,16 @@ class ReportReader:
         return Step(form.signature.name, tuple(arguments.items()), tuple(observed))
 
 
-class ValueReader:
-    """Reads the Python values of one report, by their types in the spec."""
+class ValueReader(PlainReader):
+    """Reads the Python values of one report at a time. Any name may be that of an identity."""
 
-    def __init__(self, instance: Instance, sort: str | None, key: str, names: Names) -> None:
+    def __init__(self, instance: Instance, sort: str | None) -> None:
+        super().__init__(Display(instance))
         self.instance = instance
         self.sort = sort
+        self.begin("", NO_NAMES)
+
+    def begin(self, key: str, names: Names) -> None:
         self.key = key
         self.names = names
         self.has_read_key = False  # then the values mean something else for another key
@@ -235,8 +236,8 @@ class ValueReader:
         """A dict gives some entries of a map. Another value is the entry that the step is about."""
         if value is ...:
             return []
-        if isinstance(t, types.Set) and isinstance(value, bool):
-            return [Observation(variable, (*path, self._subject(t.elem, arguments)), value)]
+        if isinstance(t, types.Set) and is_bool(value):
+            return [Observation(variable, (*path, self._subject(t.elem, arguments)), bool(value))]
         if not isinstance(t, types.MapOf):
             return [Observation(variable, path, self.read(t, value))]
         if isinstance(value, Mapping) and self._lists_entries(t, value):
@@ -268,40 +269,12 @@ class ValueReader:
             )
         return matching.pop()
 
-    def read(self, t: Type, value: Any) -> Value:
-        match t:
-            case types.Enum():
-                for spelling in _spellings(value):
-                    if spelling in t.members:
-                        return str(spelling)
-                hint = f"there are {', '.join(t.members)}"
-                raise UnreadableValue(f"{reprlib.repr(value)} is not of type {t.name}", hint)
-            case types.Sort():
-                return self._identity(t.name, name_of(value))
-            case types.Int() if (number := _integer(value)) is not None:
-                return number
-            case types.Bool() if isinstance(value, bool):
-                return value
-            case types.Option():
-                return None if value is None else self.read(t.elem, value)
-            case types.Record() if (fields := _fields(t, value)) is not None:
-                return Rec(t.name, tuple(map(self.read, types.children(t), fields)))
-            case types.Union() if (variant := _variant(t, value)) is not None:
-                return self.read(variant, value)
-            case types.Tuple() if isinstance(value, list | tuple) and len(value) == len(t.elems):
-                return tuple(map(self.read, t.elems, value))
-            case types.Seq() if isinstance(value, Sequence) and not isinstance(value, str | bytes):
-                return tuple(self.read(t.elem, item) for item in value)
-            case types.Set() if isinstance(value, COLLECTIONS):
-                return frozenset(self.read(t.elem, item) for item in value)
-            case types.BagOf() if isinstance(value, COLLECTIONS):
-                items = [self.read(t.elem, item) for item in value]
-                return Bag({item: items.count(item) for item in set(items)})
-            case types.MapOf() if isinstance(value, Mapping) and len(value) == types.card(t.key):
-                return Map({self.read(t.key, k): self.read(t.val, v) for k, v in value.items()})
-        raise UnreadableValue(f"{reprlib.repr(value)} is not of type {types.show(t)}")
+    def list_names(self, t: Type) -> Mapping[str, Value] | None:
+        return None if isinstance(t, types.Sort) else super().list_names(t)
 
-    def _identity(self, sort: str, name: str) -> Id:
+    def read_identity(self, t: types.Sort, given: Any) -> Id:
+        sort = t.name
+        name = name_of(given)
         if sort == self.sort:
             self.has_read_key = True
             if name != self.key:
@@ -319,38 +292,3 @@ class ValueReader:
                 )
             self.names = {**self.names, (sort, name): Id(sort, used)}
         return self.names[sort, name]
-
-
-def _spellings(value: Any) -> list[str]:
-    """The names that a Python value may stand for in an enum of the spec."""
-    if isinstance(value, enum.Enum):
-        return [*_spellings(value.value), value.name, value.name.lower()]
-    return [value] if isinstance(value, str) else []
-
-
-def _integer(value: Any) -> int | None:
-    if isinstance(value, str):
-        return int(value) if NUMBER.fullmatch(value) else None
-    if isinstance(value, bool) or not isinstance(value, Number):
-        return None
-    number: Any = value
-    try:
-        return int(number) if int(number) == number else None
-    except (ValueError, OverflowError, TypeError):
-        return None
-
-
-def _fields(t: types.Record, value: Any) -> list[Any] | None:
-    """The fields of a record, from a dict, an object or a tuple."""
-    names = [name for name, _ in t.fields]
-    if isinstance(value, Mapping):
-        return [value[name] for name in names] if value.keys() >= set(names) else None
-    if not isinstance(value, str) and all(hasattr(value, name) for name in names):
-        return [getattr(value, name) for name in names]
-    return list(value) if isinstance(value, list | tuple) and len(value) == len(names) else None
-
-
-def _variant(t: types.Union, value: Any) -> types.Record | None:
-    """The record that the field `type` of a dict, or the class of an object, names."""
-    name = value.get("type") if isinstance(value, Mapping) else type(value).__name__
-    return next((variant for variant in t.variants if variant.name == name), None)

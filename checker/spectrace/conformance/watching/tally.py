@@ -15,7 +15,8 @@ from spectrace.report.coverage import SpecCoverage
 
 MAX_REJECTIONS = 100  # that are kept
 MAX_REASONS = 100  # for unchecked steps; they can contain values
-OTHER_REASONS = "other reasons"
+MAX_LISTED = 5  # names of ignored events
+OTHERS = "other reasons"
 
 
 class Seen(CommandResult):
@@ -27,8 +28,10 @@ class Seen(CommandResult):
         self.rejected = 0
         self.rejections: list[Rejection] = []  # the first ones
         self.unchecked = Counter[str]()  # steps that may be wrong although they passed, by reason
+        self.ignored = Counter[str]()  # events that have a key but are no step, by name
         self.edges = Counter[int]()  # by what they cover
         self._runner = runner
+        self._reasons: set[str] = set()
 
     def add_rejection(self, rejection: Rejection) -> None:
         self.rejected += 1
@@ -37,10 +40,17 @@ class Seen(CommandResult):
 
     def add_unchecked(self, why: str, steps: int) -> bool:
         """Returns whether the reason is new."""
-        if why not in self.unchecked and len(self.unchecked) >= MAX_REASONS:
-            why = OTHER_REASONS
-        self.unchecked[why] += steps
-        return self.unchecked[why] == steps
+        why = _add_bounded(self.unchecked, why, steps)
+        is_new = why not in self._reasons
+        self._reasons.add(why)
+        return is_new
+
+    def remove_unchecked(self, why: str) -> None:
+        """A step is checked after all."""
+        self.unchecked -= Counter([why if why in self.unchecked else OTHERS])
+
+    def add_ignored(self, name: str) -> None:
+        _add_bounded(self.ignored, name, 1)
 
     @property
     def verdict(self) -> str:  # type: ignore[override]
@@ -69,6 +79,9 @@ class Seen(CommandResult):
         steps = f"{self.steps:,} step{'' if self.steps == 1 else 's'}"
         lines = [f"{self.verdict.upper()}  {self.spec}: {steps}, {self.rejected:,} rejected"]
         lines += [f"  {n:,} not checked: {why}" for why, n in self.unchecked.copy().items()]
+        if ignored := self.ignored.copy():
+            names = ", ".join(f"`{name}`" for name, _ in ignored.most_common(MAX_LISTED))
+            lines.append(f"  {ignored.total():,} ignored, with a key but no step: {names}")
         for rejection in self.rejections[:1]:
             lines += rejection.text.split("\n")
         return lines + self.coverage.lines()
@@ -81,6 +94,7 @@ class Seen(CommandResult):
             "rejected": self.rejected,
             "rejections": [rejection.data() for rejection in list(self.rejections)],
             "unchecked": dict(self.unchecked),
+            "ignored": dict(self.ignored),
             "coverage": self.coverage.data(),
         }
 
@@ -89,3 +103,11 @@ class Seen(CommandResult):
 
     def draw(self, form: str = "html") -> str:
         return self.coverage_html() if form == "html" else super().draw(form)
+
+
+def _add_bounded(counts: Counter[str], name: str, count: int) -> str:
+    """Returns the name under which it is counted."""
+    if name not in counts and len(counts) >= MAX_REASONS:
+        name = OTHERS
+    counts[name] += count
+    return name

@@ -13,11 +13,11 @@ from math import inf
 from typing import Any
 
 from spectrace.base.arguments import validate_arguments, validate_seconds
+from spectrace.conformance.plain.scalars import name_of
 from spectrace.conformance.watching import adapters
 from spectrace.conformance.watching.monitor import SWEEP_SECONDS, Finding, Monitor, describe_value
 from spectrace.conformance.watching.options import WatchOptions
 from spectrace.conformance.watching.rejection import Rejection
-from spectrace.conformance.watching.reports import name_of
 from spectrace.conformance.watching.tally import Seen
 from spectrace.conformance.watching.timeline import Interval
 from spectrace.core.typed.instance import Instance
@@ -200,8 +200,9 @@ class Watcher:
             fields: Arguments and variables → their fields, or None to leave one out. By default
                 each is read from the field of its own name, if the event has that.
         """
-        reader = self._monitor.reader
-        translator = adapters.Translator(reader, key, events, fields, adapters.STRUCTLOG_FIELDS)
+        translator = adapters.Translator(
+            self._monitor, key, events, fields, adapters.STRUCTLOG_FIELDS
+        )
         return adapters.StructlogProcessor(translator, self._report)
 
     @validate_arguments
@@ -215,8 +216,9 @@ class Watcher:
 
         The name of an event is its message before formatting, and its fields are those of `extra`.
         """
-        reader = self._monitor.reader
-        translator = adapters.Translator(reader, key, events, fields, adapters.LOGGING_FIELDS)
+        translator = adapters.Translator(
+            self._monitor, key, events, fields, adapters.LOGGING_FIELDS
+        )
         return adapters.LoggingHandler(translator, self._report)
 
     @validate_arguments
@@ -236,12 +238,12 @@ class Watcher:
 
         seconds = validate_seconds(over=True, lateness=lateness) or 0.0
         monitor = self._monitor
-        translator = adapters.Translator(monitor.reader, key, events, fields)
+        translator = adapters.Translator(monitor, key, events, fields)
         report = self._keeping_rejection(self._report)
         flush = self._keeping_rejection(self._flush)
-        processor = StepSpanProcessor(translator, report, lambda: monitor.lock, flush, seconds)
+        processor = StepSpanProcessor(translator, report, flush, seconds)
         with monitor.lock:
-            monitor.span_sources.append(processor.open.has_started)
+            monitor.span_sources.append(processor.open)
         return processor
 
     def _keeping_rejection(self, function: Callable[..., None]) -> Callable[..., None]:
@@ -292,6 +294,8 @@ class Watcher:
     def flush(self) -> None:
         """Judges the spans that only wait because others may be late.
 
+        A span that is still open counts as unchecked until it ends.
+
         Also raises the first rejection that was raised at the end of a span since the last call,
         as OpenTelemetry catches those.
         """
@@ -305,6 +309,8 @@ class Watcher:
     def _flush(self, is_final: bool) -> None:
         __tracebackhide__ = True
         with self._monitor.lock:
+            for spans in self._monitor.span_sources:
+                spans.count_as_unchecked()
             findings = self._finish(inf, is_final)
         self._deliver(findings)
 

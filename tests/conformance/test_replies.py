@@ -1,0 +1,186 @@
+"""No reply or key of a history is dropped, with or without an isolation level."""
+
+import json
+import random
+from collections import Counter
+from itertools import product
+
+import pytest
+
+import spectrace
+from spectrace.conformance.isolation.anomalies import LEVELS
+
+from .isolation_histories import draw_history, satisfies, write_history
+from .test_plain_values import write_calls
+
+BOTH = pytest.mark.parametrize("level", [None, "serializable"])
+WRITE = {"op": "txn", "value": [["w", "x", 1]]}
+READ = {"op": "txn", "value": [["r", "x", None]], "result": [["r", "x", 1]]}
+PUT = {"op": "put", "key": "x", "value": 1}
+GET = {"op": "get", "key": "x", "result": 1}
+
+
+def write_events(folder, *values):
+    """Each pair of values is a call and its response."""
+    events = [
+        {"process": 0, "type": ("invoke", "ok")[i % 2], **fields} for i, fields in enumerate(values)
+    ]
+    (folder / "log").write_text("".join(json.dumps(event) + "\n" for event in events))
+    return folder / "log"
+
+
+@BOTH
+@pytest.mark.parametrize(
+    "call",
+    [
+        *({**WRITE, "result": x} for x in (False, "aborted", {"ok": False}, [False], 0)),
+        {**WRITE, "result": {"value": [["w", "x", 1]], "ok": False}},
+        {**WRITE, "result": [["w", "x", True]]},
+        {**WRITE, "result": [["w", "x", 1, False]]},
+        {**WRITE, "committed": False},
+        {"op": "txn", "value": [[], [["put", "x", 1]]], "result": ["conflict"]},
+        {"op": "txn", "value": [["r", "y"]]},
+        *({**PUT, "result": x} for x in (False, "rolled back", {"ok": False}, {"status": "error"})),
+    ],
+    ids=str,
+)
+def test_a_doubtful_reply_is_refused(tmp_path, call, level):
+    with pytest.raises(spectrace.UsageError, match="log:1"):
+        spectrace.linearizable(write_calls(tmp_path, call, READ), isolation=level)
+
+
+@BOTH
+@pytest.mark.parametrize("result", [None, 7, "OK", [True], {"ok": True}, [["w", "x", "1"]]])
+def test_an_acknowledgement_is_read(tmp_path, result, level):
+    log = write_calls(tmp_path, {**WRITE, "result": result}, {**READ, "output": None})
+    result = spectrace.linearizable(log, isolation=level)
+    assert (result.verdict, result.warnings) == ("accept", [])
+
+
+@BOTH
+@pytest.mark.parametrize(
+    ("calls", "warning"),
+    [
+        ([{**PUT, "res": "no"}, GET], "`res`"),
+        ([{**PUT, "stored": False}, GET], "`stored` is false"),
+        ([{**WRITE, "aborted": True}, READ], "`aborted`"),
+        ([{**WRITE, "type": "ok", "status": "fail"}, READ], "`status`"),
+        ([{"op": "txn", "value": [["r", "x", None]], "seen": [["r", "x", 3]]}], "`seen`"),
+        ([PUT, {**GET, "response": 2}], "`response`"),
+        ([{**GET, "result": None, "value": 2}], "`value`"),
+        ([{**PUT, "success": False}, GET], "each counts as done"),
+        ([{**PUT, "table": "a"}, {**GET, "table": "b"}], "`table` is not read"),
+        ([{**call, "shop": x} for x in "ab" for call in (WRITE, READ)], "`shop` is not read"),
+        ([{**PUT, "key": 4}, {**GET, "key": "4"}], "one key"),
+    ],
+)
+def test_what_is_not_read_is_named(tmp_path, calls, warning, level):
+    result = spectrace.linearizable(write_calls(tmp_path, *calls), isolation=level)
+    assert warning in "".join(result.warnings) and warning in str(result)
+
+
+@BOTH
+def test_the_response_of_an_event(tmp_path, level):
+    read = {"f": "read", "key": "x", "value": None}
+    log = write_events(tmp_path, read, {**read, "found": 3, "node": "n1"})
+    assert len(spectrace.linearizable(log, isolation=level).warnings) == 1
+    log = write_events(tmp_path, *({"f": "write", "value": [key, 1]} for key in "ab"))
+    with pytest.raises(spectrace.UsageError, match='has the key "b"'):
+        spectrace.linearizable(log, isolation=level)
+
+
+@BOTH
+@pytest.mark.parametrize(("outer", "verdict"), [("1", "accept"), (2, "reject")])
+def test_outer_keys_separate_stores(tmp_path, outer, verdict, level):
+    log = write_calls(tmp_path, {**WRITE, "key": 1}, {**READ, "key": outer})
+    assert spectrace.linearizable(log, isolation=level).verdict == verdict
+    assert spectrace.linearizable(log, isolation=level, initial={"x": 1}).verdict == "accept"
+    values = [[1, WRITE["value"]]] * 2 + [[outer, READ["value"]], [outer, READ["result"]]]
+    for names in (["txn"] * 4, ["write", "write", "read", "read"]):
+        log = write_events(tmp_path, *({"f": f, "value": x} for f, x in zip(names, values)))
+        assert spectrace.linearizable(log, isolation=level).verdict == verdict
+    log = write_calls(tmp_path, {**WRITE, "key": 1}, {**WRITE, "key": 2}, GET)
+    with pytest.raises(spectrace.UsageError, match="which store"):
+        spectrace.linearizable(log, isolation=level)
+
+
+def draw_serial_calls(rng):
+    """Calls of a store in turn, in mixed notations, with some wrong reads; and its initial value."""
+    style = rng.choice(["txn", "txn", "lists", "single", "texts"])
+    initial = rng.choice([None, 0, 1]) if style in ("txn", "single") else None
+    outer_keys = rng.choice([[None], [1, 2]]) if style in ("txn", "lists") else [None]
+    stores = {key: {} for key in outer_keys}
+    calls = []
+
+    def spell(x):
+        if isinstance(x, list):
+            return [spell(item) for item in x]
+        return rng.choice([x, x, str(x), float(x)]) if type(x) is int else x
+
+    for number in range(rng.randint(2, 7)):
+        outer = rng.choice(outer_keys)
+        store = dict(stores[outer])
+        steps = []
+        for i in range(1 if style in ("single", "texts") else rng.randint(1, 3)):
+            key = rng.choice([1, 2])
+            if rng.random() < 0.5:
+                value = store.get(key, initial) if rng.random() < 0.95 else rng.choice([None, 1])
+                if value is None:
+                    value = rng.choice([None, {"lists": [], "texts": ""}.get(style)])
+                steps.append(["r", key, [1] if (style, key, value) == ("lists", 1, 1) else value])
+            elif style == "lists" and key == 1:
+                store[key] = [*store.get(key, []), 3 * number + i]
+                steps.append(["append", key, 3 * number + i])
+            else:
+                store[key] = rng.choice([0, 1, 2, "a", *([] if style == "texts" else [True])])
+                steps.append(["w", key, store[key]])
+        status = rng.choice(["ok"] * 6 + ["fail", "timeout"])
+        if status == "ok" or rng.random() < (0.5 if status == "timeout" else 0.1):
+            stores[outer] = store
+        if style in ("single", "texts"):
+            op, key, value = spell(steps[0])
+            call = {"op": op, "key": key, "result" if op == "r" else "value": value}
+        else:
+            asked = [[op, key, None if op == "r" else value] for op, key, value in steps]
+            call = {"op": "txn", "key": spell(outer), "value": spell(asked), "result": spell(steps)}
+        calls.append({**call, "status": status})
+    return calls, initial
+
+
+@pytest.mark.parametrize("rounds", [60, pytest.param(600, marks=pytest.mark.slow)])
+def test_no_level_rejects_what_the_strict_check_accepts(rounds, tmp_path):
+    seen = Counter()
+    for seed in range(rounds):
+        calls, initial = draw_serial_calls(random.Random(seed))
+        log = write_calls(tmp_path, *calls)
+        strict = spectrace.linearizable(log, initial=initial).verdict
+        seen[strict] += 1
+        starts = [
+            {"initial": initial},
+            *([] if "append" in str(calls) else [{"any_initial": True}]),
+        ]
+        for level, start in product(LEVELS if strict == "accept" else (), starts):
+            result = spectrace.linearizable(log, isolation=level, **start)
+            assert result.verdict != "reject", (seed, start, calls, str(result))
+    assert seen["accept"] > rounds / 2 and seen["reject"] > rounds / 50
+
+
+@pytest.mark.parametrize("rounds", [40, pytest.param(400, marks=pytest.mark.slow)])
+def test_any_initial_value_against_brute_force(rounds, tmp_path):
+    seen = Counter()
+    for seed in range(rounds):
+        rng = random.Random(seed)
+        transactions = draw_history(rng, rng.randint(2, 4), "w", repeats_values=seed % 2)
+        start = {key: rng.choice([1, 2, 9]) for key in "xyz"}
+        reads = {}
+        for step in (step for _, steps in transactions for step in steps if step[0] == "r"):
+            step[2] = step[2] or start[step[1]]
+            reads.setdefault(step[1], set()).add(step[2])
+        path = write_history(tmp_path / "h.ndjson", transactions)
+        level = rng.choice(LEVELS)
+        starts = (dict(zip(reads, values)) for values in product(*reads.values()))
+        expected = any(satisfies(transactions, level, start) for start in starts)
+        result = spectrace.linearizable(path, isolation=level, any_initial=True)
+        assert (result.verdict != "reject") == expected, (seed, level, transactions)
+        seen[result.verdict, bool(result.warnings)] += 1
+    assert {("accept", True), ("accept", False), ("reject", False)} <= seen.keys()
