@@ -90,9 +90,10 @@ def test_tlc_confirms_the_outcomes_and_counts(name: str, tmp_path: Path) -> None
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("mistakes", [0, 0.3], ids=["typed", "ill-typed"])
 @pytest.mark.parametrize("seed", seeds())
-def test_random_expressions_have_tlcs_values(seed: int, tmp_path: Path) -> None:
-    generator = RandomTla(random.Random(seed), old_tlc=not CURRENT_JAR)
+def test_random_expressions_have_tlcs_values(seed: int, mistakes: float, tmp_path: Path) -> None:
+    generator = RandomTla(random.Random(seed), old_tlc=not CURRENT_JAR, mistakes=mistakes)
     texts = [generator.expression() for _ in range(EXPRESSIONS_PER_SEED)]
     # with a parameter, because TLC evaluates other definitions before it starts
     definitions = "".join(f"E{n}(u) == {text}\nV{n} == E{n}(0)\n" for n, text in enumerate(texts))
@@ -105,7 +106,7 @@ def test_random_expressions_have_tlcs_values(seed: int, tmp_path: Path) -> None:
             values[text] = show(evaluator.evaluate(loaded.definition(f"V{number}")))
         except EvaluationError:
             failing.append(text)
-    assert len(values) > 0.7 * len(set(texts))
+    assert len(values) > (0.7 - mistakes) * len(set(texts))
 
     def assume(claims: list[str]) -> str:
         lines = "".join(f"ASSUME {claim}\n" for claim in claims)
@@ -116,9 +117,10 @@ def test_random_expressions_have_tlcs_values(seed: int, tmp_path: Path) -> None:
 
     output = assume([f"{text} = {value}" for text, value in values.items()])
     assert "No error has been found" in output, output
-    for text in failing[:FAILING_PER_SEED]:
-        output = assume([f"PrintT({text})"])
-        assert "Evaluating assumption" in output, text + output
+    outputs = {text: assume([f"PrintT({text})"]) for text in failing[:FAILING_PER_SEED]}
+    overlooked = [text for text in outputs if "Evaluating assumption" not in outputs[text]]
+    # TLC misses a mistake in a set that it never has to sort
+    assert len(overlooked) <= (1 if mistakes else 0), overlooked
 
 
 @pytest.mark.slow

@@ -120,9 +120,13 @@ HOLE = re.compile(r"<(!?)((?:(?:set|seq|fun|rec|pair) )?(?:[TEU]|int|bool|str|no
 
 
 class RandomTla:
-    """`old_tlc` avoids what the TLC of 2020 orders in another way: functions and lazy sets."""
+    """`old_tlc` avoids what the TLC of 2020 orders in another way: functions and lazy sets.
 
-    def __init__(self, rng: random.Random, old_tlc: bool = False) -> None:
+    `mistakes` is the chance that an expression has another type than the wanted one.
+    """
+
+    def __init__(self, rng: random.Random, old_tlc: bool = False, mistakes: float = 0) -> None:
+        self.mistakes = mistakes
         self.rng = rng
         self.old_tlc = old_tlc
         self.names = 0
@@ -131,6 +135,15 @@ class RandomTla:
         if depth == 0 or self.rng.random() < 0.5:
             return self.rng.choice(SCALARS)
         return self.rng.choice(CONTAINERS), self.draw_type(depth - 1)
+
+    def mistake_type(self, wanted: Type) -> Type:
+        """Mostly one that differs only deep inside, which fewer operators notice."""
+        if wanted in SCALARS or self.rng.random() < 0.1:
+            return self.draw_type(1)
+        kind, element = wanted
+        if self.rng.random() < 0.2:
+            return self.rng.choice(CONTAINERS), element
+        return kind, self.mistake_type(element)
 
     def fresh(self) -> str:
         self.names += 1
@@ -142,6 +155,8 @@ class RandomTla:
         rng = self.rng
         wanted = wanted or self.draw_type()
         scope = scope or {}
+        if self.mistakes and rng.random() < self.mistakes * (0.2 if wanted in SCALARS else 1):
+            wanted = self.mistake_type(wanted)
         if depth <= 0 or rng.random() < 0.1:
             return self.leaf(wanted, scope)
         kind, element = (wanted, None) if wanted in SCALARS else wanted

@@ -56,6 +56,31 @@ CASES = {
         10,
         definitions="RECURSIVE Pick(_)\nPick(n) == x' = n \\/ (n > 0 /\\ Pick(n - 1))",
     ),
+    "a recursive operator assigns its arguments": Case(
+        r"\E k \in 1..2 : Turn(x', y', k)",
+        "complete",
+        2,
+        5,
+        init="Turn(x, y, 3)",
+        definitions="RECURSIVE Turn(_, _, _)\n"
+        "Turn(a, b, n) == IF n = 0 THEN a = 4 /\\ b = a + 1 ELSE Turn(b, a, n - 1)",
+    ),
+    "an action as an argument keeps its bound names": Case(
+        r"y' = y /\ Widen(2, x' = 0)",
+        "complete",
+        5,
+        61,
+        definitions="RECURSIVE Widen(_, _)\nWiden(n, A) == "
+        r"IF n = 0 THEN A ELSE \E k \in {n, n + 2} : Widen(n - 1, A \/ x' = 10 * k + n)",
+    ),
+    "a tuple of names must match": Case(
+        r"\E <<a, b>> \in {<<1, 2>>, <<x, y, 3>>} : x' = a /\ y' = b", "error"
+    ),
+    "parts of two kinds are incomparable": Case(rf'<<x, y>> # <<0, "s">> /\ {KEEP}', "error"),
+    "but not behind a difference": Case(rf'<<x, y>> # <<1, "s">> /\ {KEEP}', "complete", 1, 2),
+    "a set has comparable elements": Case(r"""x' = {<<y>>, <<"s">>} /\ y' = y""", "error"),
+    "a written set is searched in order": Case(rf'x \in {{y, "s"}} /\ {KEEP}', "complete", 1, 2),
+    "a listed part of a union comes first": Case(rf'x \in Nat \cup {{"s"}} /\ {KEEP}', "error"),
     "enabled needs not assign all": Case(
         rf"IF ENABLED (x < 2 /\ x' = 0) THEN {COUNT} ELSE {KEEP}", "complete", 3, 4
     ),

@@ -82,6 +82,15 @@ def test_outcome_and_counts(name: str) -> None:
         ('"a" \\in {1, 2}', "cannot compare"),
         ('"a" \\in Nat', "cannot decide"),
         ("t_1 = 1", "cannot compare the model value"),
+        ('[a |-> {1}] = [a |-> {"b"}]', 'the number 1 with the string "b", in [a |-> {1}] and'),
+        ("[a |-> 1] = <<1, 2>>", "cannot compare the record"),
+        ("<<1>> = (m1 :> 1)", "cannot compare the sequence"),
+        ("<<TRUE>> \\in {<<n>> : n \\in 1..20}", "cannot compare the Boolean"),
+        ('(1 :> 2) @@ ("a" :> 2)', "cannot compare"),
+        ('[(2 :> 1) EXCEPT !["a"] = 0]', "cannot compare"),
+        ("{a : <<a, b>> \\in {<<1>>}}", "<<a, b>> does not match <<1>>"),
+        ("CHOOSE <<a>> \\in Nat \\cap {1} : TRUE", "expected a function"),
+        ("[<<a, b>> \\in Seq(Nat) |-> a][<<1, 2, 3>>]", "does not match"),
         ("1 \\in 2", "expected a set"),
         ("<<1>>[2]", "2 is not in the domain"),
         ("[a |-> 1].b", 'no field b, only {"a"}'),
@@ -105,6 +114,28 @@ def test_errors_say_what_and_where(expression: str, message: str) -> None:
         value_of(expression)
     assert message in caught.value.text
     assert caught.value.place == "Test.tla:4"
+
+
+def test_ksubset_has_an_order_of_its_own() -> None:
+    pairs = "kSubset(2, 5..8)"
+    chosen = f"CHOOSE s \\in {pairs} : SumSet(s) = 13"
+    folded = f"FoldSet(LAMBDA s, r : Append(r, Max(s)), <<>>, {pairs})"
+    value = value_of(f"<<{chosen}, {folded}>>", "Integers, Sequences, FiniteSetsExt")
+    assert value == ({6, 7}, (6, 7, 7, 8, 8, 8))
+
+
+def test_tlccache_evaluates_a_constant_once() -> None:
+    lines: list[str] = []
+    text = "{TLCCache(Print(1, 2), 0) + n : n \\in 1..3}"
+    options = EvaluatorOptions(print=lines.append)
+    assert value_of(text, "Integers, TLC, TLCExt", options) == {3, 4, 5}
+    assert len(lines) == 1
+
+
+def test_an_invariant_counts_its_own_state() -> None:
+    counted = 'Inv == TLCGet("distinct") = x + 1'
+    case = Case(rf"x < 3 /\ {COUNT}", "", definitions=counted, config="INVARIANT Inv")
+    assert run(case).outcome == "deadlock"
 
 
 def test_an_assertion_shows_its_message() -> None:
@@ -199,5 +230,5 @@ def test_a_quiet_copy_prints_nothing() -> None:
 
 def test_an_infinite_set_is_named_in_tla_syntax() -> None:
     with pytest.raises(EvaluationError) as caught:
-        value_of('CHOOSE s \\in Seq(Nat \\X BOOLEAN \\X {<<"a">>, [b |-> 1]}) : TRUE')
-    assert 'Seq((Nat \\X {FALSE, TRUE} \\X {("b" :> 1), <<"a">>}))' in str(caught.value)
+        value_of('CHOOSE s \\in Seq(Nat \\X BOOLEAN \\X {<<"a", [b |-> 1]>>}) : TRUE')
+    assert 'Seq((Nat \\X {FALSE, TRUE} \\X {<<"a", ("b" :> 1)>>}))' in str(caught.value)

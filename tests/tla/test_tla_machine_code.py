@@ -73,10 +73,10 @@ def draw_tuning(rng: random.Random) -> Tuning:
     return Tuning(memos=rng.random() < 0.7, interpreted=frozenset(interpreted))
 
 
-def compare_random_specs(seeds: range) -> None:
+def compare_random_specs(seeds: range, mistakes: float = 0) -> None:
     for seed in seeds:
         rng = random.Random(seed)
-        module, config = RandomTla(rng).spec()
+        module, config = RandomTla(rng, mistakes=mistakes).spec()
         compare(module, config + "CHECK_DEADLOCK FALSE\n" * (seed % 4 > 0), draw_tuning(rng))
 
 
@@ -90,20 +90,30 @@ def test_random_specs(chunk: int) -> None:
     compare_random_specs(range(50 * chunk + 5, 50 * chunk + 55))
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("chunk", chunks(4, seconds=7))
+def test_ill_typed_random_specs(chunk: int) -> None:
+    compare_random_specs(range(60 * chunk, 60 * chunk + 60), mistakes=0.05)
+
+
 # operators on values of all kinds
 
 VALUES = r"""
     0; 1; 2; -3; 1073741823; -1073741824; 2147483647; TRUE; "a"; "b"; m1; t_1; u_1;
-    {}; {1}; {1, 2}; {2, 5, 2147483647}; {m1, 3}; {"b", "a"}; {t_1}; {1, "a"}; {{}, {1}, {2, 3}};
+    {}; {1}; {1, 2}; {2, 5, 2147483647}; {m1, 3}; {"b", "a"}; {t_1}; {{"a"}}; {{}, {1}, {2, 3}};
     1..200; <<>>; <<1>>; <<1, 2>>; <<2, 1, 2>>; <<"a", 1>>; <<{1}, {2}>>; (0 :> 1); (m1 :> 2 @@ 1 :> 3);
     [a |-> 1]; [a |-> 1, b |-> "a"]; [n \in 2..150 |-> n];
-    {[a |-> 1], [a |-> 2, b |-> 1], [a |-> m1]}; {[a |-> 1, b |-> 1], [b |-> 2]}; {<<1, 2>>, <<2, 2>>}
+    {[a |-> 1], [a |-> 2, b |-> 1], [a |-> m1]}; {[a |-> 1, b |-> 1], [b |-> 2]}; {<<1, 2>>, <<2, 2>>};
+    <<"a">>; <<1, "a">>; <<{"a"}, 1>>; [a |-> "a"]; [a |-> "a", c |-> 1]; (m1 :> 1); (<<1>> :> 1);
+    {<<1, "a">>}; {[a |-> <<1>>], [a |-> <<2, "a">>]}; {<<n, 1>> : n \in 1..150}
 """
 EXPRESSIONS = r"""
     x + y; x - y; x * y; x \div y; x % y; -x; x < y; x >= y; x = y; x = "a"; x # m1; t_1 = x;
     x /\ y; x \/ y; x => y; x <=> y; IF x THEN 1 ELSE y; <<x, y>> = <<y, x>>;
     {x, y}; x \cup y; x \cap y; x \ y; x \cup {y}; x \ {y}; UNION x; Cardinality(x);
     x \in y; x \in {y, 1}; x \in 1..y; x \in Nat; x \in Int; x \in STRING; x \in Nat \cup {"a"};
+    x \subseteq y; x \in [a : Nat, b : Nat]; x \in [y -> Nat]; {<<m, n>> \in x : m = y}; [a |-> y, b |-> "a"] \in x;
+    {<<x>>, <<y>>}; x \in {<<1>>, <<"a">>}; CHOOSE s \in kSubset(2, 1..(x % 6)) : SumSet(s) > 4;
     x \in Seq(Nat); x \in BoundedSeq({1, 2}, 2); x \in [a : Nat]; x \in Nat \X Nat;
     x \in SUBSET Nat; x \in [{1} -> Nat]; x \in {n \in Int : n > 0}; x \in Nat \ {1};
     x \in UNION {[1..n -> Nat] : n \in 1..2}; x \cap Nat; x \ Nat;

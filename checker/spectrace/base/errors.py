@@ -218,6 +218,13 @@ class AssumptionFails(BindError):
     kind = "assumption"
 
 
+class UndefinedAssumption(AssumptionFails):
+    """An assumption of a TLA+ module cannot be evaluated."""
+
+    exit = Exit.FAULT
+    kind = "evaluation"
+
+
 class UnsupportedError(Error):
     """An instance that an engine cannot represent, or cannot encode within the time limit."""
 

@@ -176,7 +176,7 @@ class Inspector:
         allowed: list[Step] = []
         cut: list[Step] = []
         try:
-            for step in self.list_steps(state, level):
+            for step in self._iterate_steps(state, level):
                 is_allowed = self.allows_step(state, step.state, level)
                 (allowed if is_allowed else cut).append(step)
                 if failure := self._check_step(state, step.state, level, is_allowed):
@@ -186,6 +186,17 @@ class Inspector:
         if self.model.check_deadlock and not allowed and not cut:
             return Expansion(failure=Failure("deadlock", behaviour))
         return Expansion(allowed, cut)
+
+    def _iterate_steps(self, state: State, level: int) -> Iterator[Step]:
+        """The steps before an error come first, since a search checks them before it gets there."""
+        steps: list[Step] = []
+        self.evaluator.level = level
+        try:
+            self.evaluator.visit_successors(state, steps.append)
+        except EvaluationError:
+            yield from steps
+            raise
+        yield from steps
 
     def _check_step(
         self, before: State, after: State, level: int, is_allowed: bool

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from spectrace.base.errors import AssumptionFails, BindError
+from spectrace.base.errors import AssumptionFails, BindError, UndefinedAssumption
 from spectrace.core.untyped.errors import EvaluationError, UnsupportedOperator
 from spectrace.core.untyped.evaluator import Evaluator, EvaluatorOptions
 from spectrace.core.untyped.model import Formula, Model
+from spectrace.core.untyped.printing import show_briefly
 from spectrace.core.untyped.terms import Location, Term
+from spectrace.core.untyped.values import TRUE
 from spectrace.engines.untyped_replay import silence
 from spectrace.language.tla.load import load
 from spectrace.loading.tla_options import TlaOptions
@@ -57,6 +59,18 @@ class OpenModel:
         for assumption in self.model.assumptions:
             _check_assumption(self.model, self.evaluator, assumption)
 
+    def check_constant_conditions(self) -> None:
+        """Raises BindError for a false one, with which a search finds no violation or no state."""
+        for condition in self.model.constant_conditions:
+            try:
+                value = self.evaluator.evaluate(condition.term)
+            except EvaluationError:
+                continue  # as in TLC, it is an error only where a state needs it
+            if value is not TRUE:
+                message = f"{condition.name} is {show_briefly(value)}, whatever the state"
+                hint = "check the values of the constants"
+                raise _locate(BindError(message, hint=hint), condition.location)
+
 
 def _check_assumption(model: Model, evaluator: Evaluator, assumption: Formula) -> None:
     name = f"the assumption {assumption.name}" if assumption.name else "an assumption"
@@ -65,7 +79,7 @@ def _check_assumption(model: Model, evaluator: Evaluator, assumption: Formula) -
             return
     except EvaluationError as error:
         reject_unsupported(error)
-        failure = AssumptionFails(f"{name} cannot be evaluated: {error.text}", hint=error.hint)
+        failure = UndefinedAssumption(f"{name} cannot be evaluated: {error.text}", hint=error.hint)
         raise _locate(failure, [*locate_error(error), assumption.location][0]) from None
     explainer = UntypedExplainer(model, silence(evaluator))
     reason = explainer.explain(replace(assumption, name=""), Scope())

@@ -38,6 +38,8 @@ def check_module(
     pristine = opened.evaluator.copy(quiet=True)
     try:
         conclusion = ModelSearch(opened, options, end).run()
+        if conclusion.holds and not conclusion.result.depth:
+            opened.check_constant_conditions()
         result = conclusion.report(opened, limits, watched)
         if every:
             opened.evaluator = pristine

@@ -19,10 +19,13 @@ from spectrace.core.untyped.errors import EvaluationError
 from spectrace.engines.native.ids.run import IdExploration, IdOutcome
 from spectrace.engines.native.ids.run import NotCompilable as NotCompilable
 from spectrace.engines.native.searching.checkpoint import SearchFolder
+from spectrace.engines.native.searching.memory import UNLIMITED, address_space_left
 from spectrace.engines.results import Result, Verdict
 from spectrace.engines.untyped_replay import Failure, Inspector, ReplayError, rehearse
 
 MAX_REPEATED_STATES = 10_000_000  # a larger search keeps the counterexample of its threads
+ORDER_WARNING = "one thread was used: with a VIEW, output or registers, the order of states matters"
+ADDRESS_WARNING = "fewer threads were used: each needs 600 MB of what `ulimit -v` allows"
 
 
 class NativeModelSearch:
@@ -116,9 +119,8 @@ class NativeModelSearch:
             result.message = f"{obstacle} needs all states in memory"
         result.threads = search.threads
         if outcome.threads < self.options.threads and not self.options.all_cores:
-            result.warnings.append(
-                "one thread was used: with a VIEW, output or registers, the order of states matters"
-            )
+            is_confined = address_space_left() < UNLIMITED
+            result.warnings.append(ADDRESS_WARNING if is_confined else ORDER_WARNING)
         statistics = self.evaluator.statistics
         statistics.generated = outcome.generated
         statistics.distinct = search.distinct

@@ -8,13 +8,15 @@ witness of `\\E` is a way of its own, even if it assigns nothing.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import cache
 
 from spectrace.core.untyped import sets
 from spectrace.core.untyped.closures import FAILURES, Environment, Test, blame_argument, locate
+from spectrace.core.untyped.comparison import equal
 from spectrace.core.untyped.errors import EvaluationError
 from spectrace.core.untyped.expressions import Expressions
-from spectrace.core.untyped.operands import equal, expand
-from spectrace.core.untyped.terms import Kind, Term, conjuncts, make
+from spectrace.core.untyped.operands import expand
+from spectrace.core.untyped.terms import Kind, Term, conjuncts, make, new_bound, substitute
 from spectrace.core.untyped.values import Function, Value
 
 Solver = Callable[[Environment], Iterable[Environment]]
@@ -43,6 +45,7 @@ class Actions:
         self._assigned = assigned
         self._solvers: dict[Term, Solver] = {}
         self._steps: dict[Term, Test | None] = {}
+        self._pass_by_name = cache(_pass_by_name)
 
     def solver(self, term: Term) -> Solver:
         solver = self._solvers.get(term)
@@ -249,15 +252,22 @@ class Actions:
 
     def _solve_call(self, term: Term) -> Solver:
         bind = self._expressions.bind_arguments(term)
-        assigned = [name for name in term.data.free if name.kind is self._assigned]
+        assigned = {name for name in term.free if name.kind is self._assigned}
+        arguments = list(zip(term.data.parameters, term.operands, strict=True))
+        assigning = [pair for pair in arguments if not assigned.isdisjoint(pair[1].free)]
 
         def solve(env: Environment) -> Iterator[Environment]:
             inner, errors = bind(env)
-            inner[_DEPTH] = env.get(_DEPTH, 0) + 1
-            if inner[_DEPTH] > _DEEPEST_CALL:
+            depth = inner[_DEPTH] = env.get(_DEPTH, 0) + 1
+            if depth > _DEEPEST_CALL:
                 raise RecursionError
+            body = term.data.body
+            for parameter, argument in assigning:
+                if not env.keys() >= assigned & argument.free:
+                    body, copies = self._pass_by_name(body, parameter, argument, depth)
+                    inner.update((copy, env[name]) for name, copy in copies.items() if name in env)
             try:
-                for solved in self.solver(term.data.body)(inner):
+                for solved in self.solver(body)(inner):
                     yield env | {name: solved[name] for name in assigned if name in solved}
             except FAILURES as error:
                 raise blame_argument(error, errors, term) from None
@@ -326,6 +336,17 @@ def incomplete_state(names: Sequence[Term], env: Environment) -> EvaluationError
     if action:
         error.add_term(action)
     return error
+
+
+def _pass_by_name(
+    body: Term, parameter: Term, argument: Term, _depth: int
+) -> tuple[Term, dict[Term, Term]]:
+    """The body of a recursive operator with an argument in it that it may have to assign.
+
+    The body may bind the argument's bound names again, so they get copies for each depth.
+    """
+    copies = {name: new_bound(name.data.text) for name in argument.free if name.kind is Kind.BOUND}
+    return substitute(body, {parameter: substitute(argument, copies)}), copies
 
 
 def _in_conjunct_order(elements: Iterable[Value]) -> list[Value]:

@@ -177,6 +177,9 @@ OVERRIDDEN = frozenset(
 )
 """The community operators that TLC computes in Java, even in a user's own copy of the module."""
 
+SUBSETS_IN_ORDER = "FiniteSetsExt!kSubset in order"
+"""The elements of a `kSubset` as a sequence, in TLC's order. No spec can name this operator."""
+
 
 @cache
 def defined_in(module: str) -> dict[str, Builtin]:

@@ -95,7 +95,7 @@ class Evaluator:
         outer = self._in_session
         self._in_session = True
         try:
-            with limit_call_depth(_CALL_DEPTH):
+            with limit_call_depth(_CALL_DEPTH), self.order.activate():
                 yield
         finally:
             self._in_session = outer

@@ -27,10 +27,11 @@ from spectrace.core.untyped.closures import (
     once,
     strict,
 )
+from spectrace.core.untyped.comparison import equal, make_set
 from spectrace.core.untyped.context import Context
 from spectrace.core.untyped.errors import EvaluationError
 from spectrace.core.untyped.library import find_implementation
-from spectrace.core.untyped.operands import as_number, as_set, as_truth, equal, settle
+from spectrace.core.untyped.operands import as_number, as_set, as_truth, settle
 from spectrace.core.untyped.printing import show_briefly
 from spectrace.core.untyped.terms import BINDERS, LITERALS, NAMES, Kind, Term
 from spectrace.core.untyped.values import (
@@ -48,6 +49,7 @@ from spectrace.core.untyped.values import (
 _MEMO_COST = 24
 """A term with this many operators has a memo. A loop counts as that many."""
 _LARGEST_EAGER_FUNCTION = 100_000
+_LONGEST_SEARCHED_LIST = 16
 
 _FORMULAS = frozenset(
     {
@@ -66,7 +68,6 @@ _NEVER_LAZY = frozenset(
 """Terms whose value is no lazy set, or one that has been settled before."""
 _STRICT: dict[Kind, Callable[..., Any]] = {
     Kind.EQUAL: equal,
-    Kind.IN: sets.member,
     Kind.SUBSETEQ: sets.is_subset,
     Kind.CUP: sets.cup,
     Kind.CAP: sets.cap,
@@ -169,6 +170,8 @@ class Expressions:
         return translate(term)
 
     def _remember(self, term: Term, code: Code) -> Code:
+        if term.data == "TLCExt!TLCCache" and not term.free:
+            return once(code)
         if term.has_effects or not (term.operands or term.kind is Kind.BUILTIN):
             return code
         if not term.free:
@@ -339,7 +342,7 @@ class Expressions:
         elements = self.context.elements
 
         def build(base: Value, image: Callable[[Value], Value]) -> Value:
-            return frozenset([image(element) for element in elements(base)])
+            return make_set([image(element) for element in elements(base)])
 
         return self._over_set(term, self.item(term.operands[1]), build)
 
@@ -367,7 +370,18 @@ class Expressions:
     # Sets and functions
 
     def _translate_set(self, term: Term) -> Code:
-        return strict(term, lambda *items: frozenset(items), list(map(self.item, term.operands)))
+        return strict(term, lambda *items: make_set(items), list(map(self.item, term.operands)))
+
+    def _translate_in(self, term: Term) -> Test:
+        """TLC does not sort a written set to look into it, so `1 \\in {1, "a"}` is true."""
+        element, collection = term.operands
+        items = collection.operands
+        if collection.kind is not Kind.SET or len(items) > _LONGEST_SEARCHED_LIST:
+            return strict(term, sets.member, [self.value(element), self.value(collection)])
+        listed = strict(collection, lambda *values: values, list(map(self.item, items)))
+        if not (collection.free or collection.has_effects):
+            listed = once(listed)
+        return strict(term, _is_listed, [self.value(element), listed])
 
     def _translate_tuple(self, term: Term) -> Code:
         return strict(term, lambda *items: items, list(map(self.item, term.operands)))
@@ -516,6 +530,10 @@ class Expressions:
                 code = memoize(body.free, code, is_required=True)
             self._bodies[body, is_applied] = code
         return self._bodies[body, is_applied]
+
+
+def _is_listed(value: Value, items: tuple[Value, ...]) -> bool:
+    return any(equal(item, value) for item in items)
 
 
 def _may_build_function(term: Term) -> bool:

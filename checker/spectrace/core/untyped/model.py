@@ -56,6 +56,8 @@ class Model:
     """The values of the declared constants that have no parameters."""
     assumptions: tuple[Formula, ...] = ()
     """The name of an unnamed one is empty."""
+    constant_conditions: tuple[Formula, ...] = ()
+    """What the configuration requires that does not depend on a state. TLC refuses a false one."""
     init: Term | None = None
     """None if the configuration names no behaviour, so that only assumptions are checked."""
     next: Term | None = None

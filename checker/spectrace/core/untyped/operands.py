@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from spectrace.core.untyped.errors import EvaluationError
 from spectrace.core.untyped.printing import describe
 from spectrace.core.untyped.values import (
@@ -14,15 +12,10 @@ from spectrace.core.untyped.values import (
     Function,
     LazyFunction,
     LazySet,
-    ModelValue,
     Value,
     is_set,
 )
 
-_PLACEHOLDER_HINT = (
-    "only a model value can be compared with values of every kind: for a placeholder, declare "
-    "`CONSTANT None` and write `None = None` in the configuration"
-)
 _LARGEST_SETTLED = 4096
 
 
@@ -106,38 +99,3 @@ def settle(value: Value) -> Value:
 def expand(value: Value) -> Value:
     """A value to put into a state."""
     return value.expand() if isinstance(value, (LazySet, LazyFunction)) else value
-
-
-def equal(left: Value, right: Value) -> bool:
-    """The operator `=`. Like TLC it fails for values of two kinds, but only at the top level."""
-    if type(left) is not type(right) or type(left) is ModelValue:
-        require_comparable(left, right)
-    return left == right  # type: ignore[no-any-return]
-
-
-def require_comparable(left: Value, right: Value) -> None:
-    left_kind = comparable_kind(left)
-    right_kind = comparable_kind(right)
-    if left_kind != right_kind and left_kind != "" and right_kind != "":
-        raise EvaluationError(
-            f"cannot compare {describe(left)} with {describe(right)}", _PLACEHOLDER_HINT
-        )
-
-
-def comparable_kind(value: Value) -> Any:
-    """Equal for values that can be compared; "" for a model value without a type."""
-    kind = type(value)
-    if kind is ModelValue:
-        return value.type
-    if kind is tuple or kind is LazyFunction:
-        return Function
-    return frozenset if isinstance(value, LazySet) else kind
-
-
-def reject_element(value: Value, collection: Value) -> bool:
-    """The answer to `value \\in collection` for a value of another kind than its elements."""
-    if type(value) is ModelValue and not value.type:
-        return False
-    raise EvaluationError(
-        f"cannot decide whether {describe(value)} is in {describe(collection)}", _PLACEHOLDER_HINT
-    )

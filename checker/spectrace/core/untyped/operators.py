@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from spectrace.core.untyped.comparison import require_insertable
 from spectrace.core.untyped.errors import EvaluationError
 from spectrace.core.untyped.operands import as_number, wrong_operand
 from spectrace.core.untyped.printing import describe, show_briefly
@@ -29,7 +30,12 @@ def look_up(function: Value, key: Value) -> Value | None:
     """`function[key]`, or None outside the domain."""
     kind = type(function)
     if kind is Function:
-        return function.get(key)
+        value = function.get(key)
+        if value is None and type(key) is not str and is_record(function):
+            raise wrong_operand("the name of a field", key)
+        if value is None:
+            require_insertable(key, frozenset(function))
+        return value
     if kind is tuple:
         return function[key - 1] if 0 < as_number(key) <= len(function) else None
     if kind is LazyFunction:

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from contextvars import ContextVar
 from functools import lru_cache
 from typing import Any
 
@@ -40,6 +42,15 @@ class Order:
         self._sorted: dict[frozenset[Value], tuple[Value, ...]] = {}
         for name in names:
             self.rank(name)
+
+    @contextmanager
+    def activate(self) -> Iterator[None]:
+        """Makes this the order in which comparisons look for the first difference."""
+        token = _ACTIVE.set(self)
+        try:
+            yield
+        finally:
+            _ACTIVE.reset(token)
 
     def rank(self, text: str) -> int:
         """The position of a string. One that has not been seen comes after all others."""
@@ -89,3 +100,11 @@ class Order:
         if isinstance(function, tuple):
             return list(enumerate(function, 1))
         return [(key, function[key]) for key in self.sort(frozenset(function))]
+
+
+_ACTIVE: ContextVar[Order] = ContextVar("order")
+
+
+def active_order() -> Order:
+    """The order of the model that is being evaluated."""
+    return _ACTIVE.get(None) or Order()

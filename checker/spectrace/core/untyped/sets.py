@@ -7,22 +7,20 @@ import math
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import lru_cache
 
-from spectrace.core.untyped.errors import SetTooLarge
-from spectrace.core.untyped.operands import (
-    as_number,
-    as_set,
-    comparable_kind,
+from spectrace.core.untyped.comparison import (
     equal,
+    has_no_fields,
+    make_set,
     reject_element,
-    require_comparable,
-    wrong_operand,
+    require_insertable,
 )
-from spectrace.core.untyped.order import Order
+from spectrace.core.untyped.errors import SetTooLarge
+from spectrace.core.untyped.operands import as_number, as_set, wrong_operand
+from spectrace.core.untyped.order import Order, active_order
 from spectrace.core.untyped.values import (
     Function,
     LazyFunction,
     LazySet,
-    ModelValue,
     Value,
     is_set,
 )
@@ -44,18 +42,8 @@ def member(value: Value, collection: Value) -> bool:
         return collection.contains(value)
     if value in collection:
         return True
-    kind = type(value)
-    if kind is ModelValue and not value.type:
-        return False
-    for element in collection if len(collection) < 8 else _one_of_each_kind(collection):
-        if type(element) is not kind or kind is ModelValue:
-            require_comparable(value, element)
+    require_insertable(value, collection)
     return False
-
-
-@lru_cache(maxsize=256)
-def _one_of_each_kind(collection: frozenset[Value]) -> Iterable[Value]:
-    return {comparable_kind(element): element for element in collection}.values()
 
 
 def elements(collection: Value, order: Order) -> Iterable[Value]:
@@ -106,20 +94,26 @@ def is_subset(left: Value, right: Value) -> bool:
         return is_subset(left.base, right.base)
     if type(left) is Interval and type(right) is Interval:
         return right.low <= left.low and left.high <= right.high
-    # no early exit: whether there is an error must not depend on Python's order of a set
-    return all([member(element, right) for element in _members(as_set(left))])  # noqa: C419
+    return all(member(element, right) for element in elements(left, active_order()))
 
 
 def cup(left: Value, right: Value) -> Value:
-    if type(left) is frozenset and type(right) is frozenset:
-        return left | right
-    return union([left, right])
+    if type(left) is not frozenset or type(right) is not frozenset:
+        return union([left, right])
+    if len(left) < len(right):
+        left, right = right, left
+    if len(right) > 1:
+        return make_set(left | right)
+    for element in right - left:
+        require_insertable(element, left)
+    return left | right
 
 
 def union(sets: Sequence[Value]) -> Value:
     if all(type(as_set(part)) is frozenset for part in sets):
-        return frozenset().union(*sets)
-    return Union(tuple(map(as_set, sets)))
+        return make_set(frozenset().union(*sets))
+    # TLC looks into a listed set first, so `1 \in Nat \cup {"none"}` is an error
+    return Union(tuple(sorted(map(as_set, sets), key=lambda part: type(part) is not frozenset)))
 
 
 def cap(left: Value, right: Value) -> Value:
@@ -333,12 +327,11 @@ class FunctionSet(OrderedSet):
             items: Iterable[Value] = value
         elif type(value) is Function:
             keys = frozenset(value)
-            items = value.values()
+            items = map(value.get, active_order().sort(keys))
         else:
             return reject_element(value, self)
         target = self.target
-        # no early exit, as in `is_subset`
-        return equal(keys, self.domain) and all([member(item, target) for item in items])  # noqa: C419
+        return equal(keys, self.domain) and all(member(item, target) for item in items)
 
     def is_finite(self) -> bool:
         return is_finite(self.domain) and (is_finite(self.target) or self.domain == frozenset())
@@ -418,12 +411,13 @@ class RecordSet(Product):
     def contains(self, value: Value) -> bool:
         if type(value) is LazyFunction:
             value = value.expand()
-        if type(value) is not Function:
+        if type(value) is not Function or has_no_fields(value):
             return value != () and reject_element(value, self)
         if len(value) != len(self.fields):
             return False
-        for field, allowed in self.fields.items():
-            if field not in value or not member(value[field], allowed):
+        keys = active_order().sort(frozenset(value))
+        for key, (field, allowed) in zip(keys, self.fields.items(), strict=True):
+            if key != field or not member(value[field], allowed):
                 return False
         return True
 
@@ -445,9 +439,6 @@ class Union(LazySet):
         self.sets = sets
 
     def contains(self, value: Value) -> bool:
-        # `x \in S \cup {c}` tests the listed set first, as TLC does
-        if any(type(part) is frozenset and value in part for part in self.sets):
-            return True
         return any(member(value, part) for part in self.sets)
 
     def is_finite(self) -> bool:
@@ -455,6 +446,12 @@ class Union(LazySet):
 
     def members(self) -> Iterable[Value]:
         return dict.fromkeys(itertools.chain.from_iterable(map(_members, self.sets)))
+
+    def expand(self) -> frozenset[Value]:
+        if self._expanded is None:
+            self.require_finite()
+            self._expanded = make_set(self.collect(self.members()))
+        return self._expanded
 
     def max_size(self) -> int:
         return sum(map(max_size, self.sets))

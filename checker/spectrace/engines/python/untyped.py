@@ -188,6 +188,7 @@ class _Search:
         result.violated = None
         result.cut += not is_inside and not is_initial
         if not is_inside or self._insert(step):
+            self._update_statistics()
             self._require("invariant", model.invariants, state)
             if is_initial:
                 self._require("initial_property", model.initial_properties, state)

@@ -10,9 +10,9 @@ from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import SpecErrors, UsageError
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.source import Source
-from spectrace.core.untyped.terms import FALSE, TRUE, Kind, Location, Term, make, number, string
+from spectrace.core.untyped.terms import FALSE, TRUE, Kind, Location, Term, make, string
 from spectrace.language.tla import errors
-from spectrace.language.tla.text import STRING, locate_offset, skip_comment
+from spectrace.language.tla.text import STRING, locate_offset, parse_number, skip_comment
 
 _SINGLE = ("SPECIFICATION", "INIT", "NEXT", "VIEW", "SYMMETRY", "ALIAS", "CHECK_DEADLOCK")
 _PLURALS = {
@@ -193,8 +193,8 @@ class _Parser:
         if not self.in_section() or not re.fullmatch(rf"{STRING}|-[0-9]+|\w+", text):
             raise self.expected("a value", _VALUE_HINT)
         self.words.pop()
-        if re.fullmatch(r"-?[0-9]{1,1000}", text):
-            return number(int(text))
+        if re.fullmatch(r"-?[0-9]+", text):
+            return parse_number(text, 10, location)
         if text in ("TRUE", "FALSE"):
             return TRUE if text == "TRUE" else FALSE
         # TLC does not interpret escapes in a configuration.

@@ -34,7 +34,7 @@ class Overrides:
     """What the configuration puts in place of symbols."""
 
     by_name: dict[Symbol, Symbol | Table] = field(default_factory=dict)
-    """These do not reach `I!Op`, through which a replacement can call the original."""
+    """These reach neither `I!Op` nor what a LOCAL INSTANCE brings into another module."""
     by_module: dict[Symbol, Symbol | Table] = field(default_factory=dict)
 
 
@@ -214,7 +214,8 @@ class Expander:
             assert bound.domain is not None
             domain = self.expand(bound.domain, frame)
             if bound.is_tuple:
-                factors.append(_Factor(bound.names, True, domain))
+                tuples = _require_tuples(domain, bound.names, bound.domain.location)
+                factors.append(_Factor(bound.names, True, tuples))
             else:
                 factors += [_Factor([name], False, domain) for name in bound.names]
         return factors
@@ -275,6 +276,8 @@ class Expander:
                 kind = Kind.EFFECT if symbol.builtin.impure else Kind.BUILTIN
                 operands = self.as_terms(arguments, location)
                 return make(kind, *operands, data=symbol.builtin.key, location=location)
+            case syntax.LocalCopy():
+                return self.apply_original(symbol.original, arguments, frame, location)
             case syntax.Imported():
                 count = len(symbol.instance.parameters)
                 context = self.enter(symbol.instance, arguments[:count], frame.home_of(symbol))
@@ -484,6 +487,23 @@ def _product(factors: list[_Factor], location: Location) -> Term:
     if len(factors) == 1:
         return factors[0].domain
     return make(Kind.PRODUCT, *(factor.domain for factor in factors), location=location)
+
+
+def _require_tuples(domain: Term, names: list[syntax.Parameter], location: Location) -> Term:
+    """The same set, in a form that fails for an element that does not match a tuple of names."""
+    whole = domain
+    while whole.kind in (Kind.FILTER, Kind.DIFFERENCE):
+        whole = whole.operands[0]
+    if whole.kind is Kind.PRODUCT and len(whole.operands) == len(names):
+        return domain
+    element = new_bound("element")
+    positions = make(Kind.SET, *(terms.number(i + 1) for i in range(len(names))), location=location)
+    keys = make(Kind.DOMAIN, element, location=location)
+    matches = make(Kind.EQUAL, keys, positions, location=location)
+    pattern = ", ".join(name.name for name in names)
+    failure = make(Kind.FAIL, element, data=f"<<{pattern}>> does not match", location=location)
+    test = make(Kind.IF, matches, terms.TRUE, failure, location=location)
+    return make(Kind.FILTER, domain, test, data=element, location=location)
 
 
 def _split_tuple(term: Term, length: int, location: Location) -> list[Term]:

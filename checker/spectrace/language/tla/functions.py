@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from spectrace.core.untyped import terms
 from spectrace.core.untyped.terms import Function, Kind, Level, Term, make
+from spectrace.language.tla.tlc_order import follow_subset_order
 
 
 class _Summary(NamedTuple):
@@ -87,6 +88,8 @@ class FunctionCloser:
             result = _apply(term, *operands)
         else:
             result = terms.with_operands(term, operands)
+            if is_final:
+                result = follow_subset_order(result)
         done[term] = result
         return result
 

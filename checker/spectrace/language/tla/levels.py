@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from spectrace.core.untyped.terms import Kind, Level
 from spectrace.language.tla import errors, syntax
+from spectrace.language.tla.resolve import FIXED_MODULES
 from spectrace.language.tla.syntax import Expression, Reference, Symbol
 
 DESCRIPTIONS = {
@@ -49,6 +50,27 @@ _SIGNATURES = {
     "\\cdot": (Level.ACTION, _ACTION),
 }
 _STEP_FORMS = {"[]": Kind.STEP_OR_STUTTER, "<>": Kind.CHANGING_STEP, "~>": None, "-+->": None}
+_STEP_HINT = "write `[][A]_vars` or `<><<A>>_vars`"
+_CONNECTIVES = frozenset({Kind.AND, Kind.OR, "/\\", "\\/", "=>", "<=>"})
+# These take temporal formulas, or have rules of their own.
+_UNRESTRICTED = frozenset(
+    {
+        *("~", Kind.IF, Kind.FORALL, Kind.EXISTS, Kind.FUNCTION, Kind.RECORD),
+        *(*_SIGNATURES, *_STEP_FORMS, Kind.STEP_OR_STUTTER, Kind.CHANGING_STEP),
+        *(Kind.WEAK_FAIRNESS, Kind.STRONG_FAIRNESS),
+    }
+)
+
+
+def _operator_of(expression: Expression) -> Kind | str | None:
+    """None unless it is a part of the language or of a basic module."""
+    if isinstance(expression, syntax.Construct | syntax.Binding):
+        return expression.kind
+    if not isinstance(expression, Reference):
+        return Kind.EXCEPT if isinstance(expression, syntax.Except) else None
+    symbol = syntax.original_of(expression.symbol)
+    is_basic = isinstance(symbol, syntax.Native) and symbol.builtin.module in FIXED_MODULES
+    return symbol.name if is_basic or isinstance(symbol, syntax.Primitive) else None
 
 
 def _join(estimates: Iterable[Estimate]) -> Estimate:
@@ -117,6 +139,7 @@ class LevelChecker:
                 self.check_unit(unit)
         parts = syntax.parts_of(expression)
         estimates = [self.estimate(part) for part in parts]
+        self.check_operands(_operator_of(expression), parts, estimates)
         if isinstance(expression, syntax.Construct):
             if expression.kind in (Kind.STEP_OR_STUTTER, Kind.CHANGING_STEP):
                 self.limit(parts[0], estimates[0], Level.ACTION, "the action")
@@ -134,10 +157,24 @@ class LevelChecker:
                     self.limit(domain, estimate, Level.STATE, "the set of a temporal formula")
         return _join(estimates)
 
+    def check_operands(
+        self, operator: Kind | str | None, operands: list[Expression], estimates: list[Estimate]
+    ) -> None:
+        """Only logical operators take temporal formulas, and never together with an action."""
+        has_temporal = any(estimate.base is Level.TEMPORAL for estimate in estimates)
+        for operand, estimate in zip(operands, estimates, strict=True):
+            if operator in _CONNECTIVES:
+                if has_temporal and estimate.base is Level.ACTION:
+                    message = "an action cannot be combined with a temporal formula"
+                    raise errors.error(errors.LEVEL, message, operand.location, _STEP_HINT)
+            elif operator and operator not in _UNRESTRICTED:
+                self.limit(operand, estimate, Level.ACTION, "this operand")
+
     def estimate_reference(self, reference: Reference) -> Estimate:
         symbol = reference.symbol
         arguments = reference.arguments
         estimates = [self.estimate(argument) for argument in arguments]
+        self.check_operands(_operator_of(reference), arguments, estimates)
         if isinstance(symbol, syntax.Primitive) and arguments:
             if symbol.name in _SIGNATURES:
                 highest, result = _SIGNATURES[symbol.name]
@@ -193,5 +230,4 @@ def _check_temporal_operand(operator: str, operand: Expression, estimate: Estima
     if isinstance(operand, syntax.Let | syntax.Label):
         return
     message = f"`{operator}` cannot be applied to this action"
-    hint = "write `[][A]_vars` or `<><<A>>_vars`"
-    raise errors.error(errors.LEVEL, message, operand.location, hint)
+    raise errors.error(errors.LEVEL, message, operand.location, _STEP_HINT)

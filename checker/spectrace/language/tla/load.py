@@ -13,7 +13,7 @@ from spectrace.base.errors import SpecErrors, UsageError
 from spectrace.base.source import Source
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.core.untyped.model import Action, Formula, Model
-from spectrace.core.untyped.terms import Kind, Level, Location, Term, Variable, make
+from spectrace.core.untyped.terms import Kind, Level, Location, Term, Variable, make, walk
 from spectrace.language.tla import errors, formulas, syntax
 from spectrace.language.tla.config import (
     Config,
@@ -229,9 +229,9 @@ class LoadedSpec:
                 continue
             assert declaration.location is not None
             (constant,) = self._finish_all([self._expand_symbol(declaration, declaration.location)])
-            if _level_without_effects(constant.term) > Level.CONSTANT:
+            if _level_without_effects(constant.term) > Level.CONSTANT or _reads_search(constant):
                 message = f"the configuration replaces `{constant.name}` by a non-constant"
-                hint = "the replacement of a constant must not depend on variables"
+                hint = "the replacement of a constant must not depend on variables or the search"
                 raise errors.error(errors.CONFIGURATION, message, constant.location, hint)
             constants.append(constant)
         return tuple(constants)
@@ -288,6 +288,7 @@ class LoadedSpec:
                     "so it is checked in the initial states only; did you mean INVARIANT?"
                 )
         self._check_behavior(behavior)
+        initial_properties = self._finish_all(properties.initial)
         possible = map(formulas.track_possibility, self._section("_POSSIBLE", Level.ACTION))
         constraints = self._section("CONSTRAINT", Level.STATE)
         action_constraints = self._section("ACTION_CONSTRAINT", Level.ACTION)
@@ -304,6 +305,9 @@ class LoadedSpec:
         if behavior.init and behavior.next:
             init = _conjoin(self._finish_all(behavior.init))
             relation, actions = formulas.split_actions(behavior.next, self._finish)
+        required = [*invariants, *initial_properties, *constraints, *action_constraints]
+        required += self._finish_all(behavior.init)
+        required += self._section("NEXT", Level.ACTION)
         modules = self._loader.sources
         positions = {variable.name: variable.index for variable in self._variables}
         order = order_variables(self._root, self._loader.modules)
@@ -317,12 +321,13 @@ class LoadedSpec:
             model_values=tuple(dict.fromkeys(model_values)),
             constants=constants,
             assumptions=self._finish_all(assumptions),
+            constant_conditions=tuple(f for f in required if f.term.level is Level.CONSTANT),
             init=init,
             next=relation,
             actions=tuple(actions),
             fairness=self._finish_all(behavior.fairness),
             invariants=invariants + self._finish_all(properties.invariants),
-            initial_properties=self._finish_all(properties.initial),
+            initial_properties=initial_properties,
             action_properties=self._finish_all(properties.actions),
             temporal_properties=self._finish_all(properties.temporal),
             constraints=constraints,
@@ -350,6 +355,13 @@ def _level_without_effects(term: Term) -> Level:
     if term.level is Level.STATE and not term.free:
         return Level.CONSTANT
     return term.level
+
+
+def _reads_search(formula: Formula) -> bool:
+    """Does it ask TLCGet for something that has no value before the search?"""
+    effects = walk([formula.term]) if formula.term.has_effects else ()
+    keys = {term.operands[0].data for term in effects if term.data == "TLC!TLCGet"}
+    return not keys.isdisjoint({"diameter", "distinct", "generated", "queue"})
 
 
 def _conjoin(parts: Sequence[Formula]) -> Term:

@@ -17,6 +17,23 @@ from spectrace.language.tla.syntax import Module, Reference, Symbol
 
 # Their files define numbers in terms that no model checker evaluates.
 NUMBER_MODULES = ("Naturals", "Integers", "Reals")
+# The one standard module with a variable. As in TLC, its formulas cannot be evaluated.
+REAL_TIME = r"""---- MODULE RealTime ----
+EXTENDS Reals
+VARIABLE now
+RTBound(action, vars, least, most) ==
+    \EE timer :
+        LET restarts == <<action>>_vars \/ ~(ENABLED <<action>>_vars)'
+        IN  /\ timer = 0
+            /\ [][timer' = IF restarts THEN 0 ELSE timer + (now' - now)]_<<timer, vars, now>>
+            /\ [](timer <= most)
+            /\ [][action => least <= timer]_vars
+RTnow(vars) ==
+    LET passes == now' \in {later \in Real : now < later} /\ UNCHANGED vars
+    IN  /\ now \in Real
+        /\ [][passes]_now
+        /\ \A moment \in Real : WF_now(passes /\ moment < now')
+===="""
 
 
 class ModuleLoader:
@@ -56,9 +73,7 @@ class ModuleLoader:
         if name in builtins.MODULES:
             return self._load_builtin(reference)
         if name == "RealTime":
-            message = "the module RealTime is not supported, as in TLC"
-            hint = "count time in a variable with whole numbers"
-            raise errors.error(errors.UNSUPPORTED, message, reference.location, hint)
+            return self._load(text.make_source("<RealTime>", REAL_TIME), 0, reference)
         known = [path.stem for folder in self.folders for path in folder.glob("*.tla")]
         hint = f"put {name}.tla beside the spec, or name its folder with --library"
         if suggestion := suggest_name(name, [*known, *sorted(builtins.MODULES)]):
@@ -112,6 +127,8 @@ class ModuleLoader:
         for builtin in builtins.exported_by(name).values():
             module.exports[builtin.name] = self._native(builtin)
         module.symbols = module.exports
+        if name in ("TLC", "Bags"):
+            module.fixed_modules = {"TLC", name}
         module.uses_proof_library = not builtins.defined_in(name)
         self.modules[name] = module
         return module

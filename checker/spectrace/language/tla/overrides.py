@@ -52,6 +52,8 @@ def collect_overrides(config: Config, root: Module, loader: ModuleLoader) -> Ove
         replacements = overrides.by_name
         if assignment.module and not isinstance(symbol, syntax.Declaration):
             replacements = overrides.by_module
+            while isinstance(symbol, syntax.LocalCopy):
+                symbol = symbol.original
         if isinstance(value, Word) and value.text in ("TRUE", "FALSE"):
             replacements[symbol] = {(): TRUE if value.text == "TRUE" else FALSE}
         elif isinstance(value, Word):

@@ -8,13 +8,13 @@ from collections.abc import Callable
 from tree_sitter import Node
 
 from spectrace.base.source import Source
-from spectrace.core.untyped.terms import Kind, Location, number, string
+from spectrace.core.untyped.terms import Kind, Location, string
 from spectrace.language.tla import errors, syntax
 from spectrace.language.tla.grammar import parse_tree
 from spectrace.language.tla.operators import OPERATORS, SYNONYMS
 from spectrace.language.tla.precedence import Occurrence, Operand, group
 from spectrace.language.tla.syntax import Construct, Expression, Parameter, Reference
-from spectrace.language.tla.text import Code, locate_offset
+from spectrace.language.tla.text import Code, locate_offset, parse_number
 
 # Tokens that tree-sitter names, but which carry no information.
 _PUNCTUATION = frozenset(
@@ -25,6 +25,7 @@ _PUNCTUATION = frozenset(
 _NAMED_SETS = {"nat_number_set": "Nat", "int_number_set": "Int", "real_number_set": "Real"}
 _WORDS = ("identifier_ref", "prev_func_val", *_NAMED_SETS)
 _SYMBOLS = ("infix_op_symbol", "prefix_op_symbol", "postfix_op_symbol")
+_FACTS = ("identifier_ref", "bound_op", "prefixed_op", "subexpression", "module_ref")
 _BASES = {"binary_number": 2, "octal_number": 8, "hex_number": 16}
 _POSITIONS = {"langle_bracket": "<<", "rangle_bracket": ">>"}
 _ESCAPES = {'"': '"', "\\": "\\", "n": "\n", "t": "\t", "r": "\r", "f": "\f"}
@@ -133,8 +134,18 @@ class _Reader:
             case "module":
                 return [self.read_module(node)]
             case "use_or_hide":
+                self.check_hidden_facts(node)
                 return []
         raise errors.error(errors.SYNTAX, "this cannot stand in a module", self.locate(node))
+
+    def check_hidden_facts(self, node: Node) -> None:
+        body = _children(_children(node)[0])[0]
+        if not self.text_of(node).startswith("HIDE") or body.type != "use_body_expr":
+            return
+        for fact in _children(body):
+            if fact.type not in _FACTS or self.text_of(fact) in ("TRUE", "FALSE"):
+                hint = "name a theorem or an assumption"
+                raise errors.error(errors.SYNTAX, "this cannot be hidden", self.locate(fact), hint)
 
     def read_parameter(self, node: Node) -> Parameter:
         if node.type != "operator_declaration":
@@ -189,10 +200,9 @@ class _Reader:
 
     def read_number(self, node: Node) -> Expression:
         text = self.text_of(node)
-        if len(text) > 1000:
-            raise errors.error(errors.UNSUPPORTED, "this number is too long", self.locate(node))
-        value = int(text[2:], _BASES[node.type]) if node.type in _BASES else int(text)
-        return syntax.Literal(self.locate(node), number(value))
+        location = self.locate(node)
+        digits = text[2:] if node.type in _BASES else text
+        return syntax.Literal(location, parse_number(digits, _BASES.get(node.type, 10), location))
 
     def read_real(self, node: Node) -> Expression:
         return syntax.Unevaluable(self.locate(node), "real numbers cannot be evaluated")
@@ -201,6 +211,11 @@ class _Reader:
         return syntax.Unevaluable(self.locate(node), "ASSUME ... PROVE cannot be evaluated")
 
     def read_string(self, node: Node) -> Expression:
+        for escape in re.findall(r"\\(.)", self.text_of(node)):
+            if escape not in _ESCAPES:
+                message = f"`\\{escape}` is no escape sequence"
+                hint = "a backslash is written `\\\\`"
+                raise errors.error(errors.SYNTAX, message, self.locate(node), hint)
         return syntax.Literal(self.locate(node), string(unescape(self.text_of(node))))
 
     def read_parentheses(self, node: Node) -> Expression:

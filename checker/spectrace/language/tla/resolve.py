@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Container, Iterable
 
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import SpecErrors
@@ -30,9 +30,11 @@ PRIMITIVE_SYMBOLS: dict[str, Symbol] = {
 FIXED_MODULES = frozenset({"Naturals", "Integers", "Reals", "Sequences", "FiniteSets"})
 
 
-def _may_be_shadowed(symbol: Symbol) -> bool:
+def _may_be_shadowed(symbol: Symbol, fixed: Container[str] = ()) -> bool:
     original = original_of(symbol)
-    return isinstance(original, syntax.Native) and original.builtin.module not in FIXED_MODULES
+    if not isinstance(original, syntax.Native):
+        return False
+    return original.builtin.module not in FIXED_MODULES and original.builtin.module not in fixed
 
 
 def _describe_origin(symbol: Symbol) -> str:
@@ -69,10 +71,12 @@ class Resolver:
                 self.add_import(symbol, name.location, is_local=False)
             module.assumptions += [a for a in extended.assumptions if a not in module.assumptions]
             module.parameter_free |= extended.parameter_free
+            module.fixed_modules |= extended.fixed_modules
             module.submodules |= extended.submodules
             self.submodules |= extended.submodules
         for unit in module.units:
             self.resolve_unit(unit, module.units, is_local=False)
+        _check_recursive_sections(module.units)
         module.symbols = self.scope
         if not module.declarations and not module.is_nested:
             module.parameter_free.update(module.exports.values())
@@ -114,7 +118,7 @@ class Resolver:
 
     def add(self, symbol: Symbol, is_local: bool = True) -> None:
         known = self.scope.get(symbol.name)
-        if known is not None and known is not symbol and not _may_be_shadowed(known):
+        if known and known is not symbol and not _may_be_shadowed(known, self.module.fixed_modules):
             assert symbol.location is not None
             message = f"`{symbol.name}` is already defined {_describe_origin(known)}"
             raise errors.error(errors.DECLARED_TWICE, message, symbol.location, "rename one")
@@ -146,6 +150,10 @@ class Resolver:
                     message = f"`{unit.name}` is defined with {count_arguments(len(unit.arities))}"
                     hint = "write one `_` for each parameter"
                     raise errors.error(errors.ARITY, message, operator.location, hint)
+                if self.scope.get(unit.name) is unit:
+                    message = f"`{unit.name}` is already defined or declared RECURSIVE"
+                    hint = "declare it once, above its definition"
+                    raise errors.error(errors.DECLARED_TWICE, message, operator.location, hint)
                 unit.is_recursive = True
                 self.add(unit)
                 return
@@ -200,6 +208,10 @@ class Resolver:
             if not isinstance(symbol, Declaration):
                 is_shared = symbol in module.parameter_free or isinstance(symbol, syntax.Native)
                 imported = symbol if is_shared else instance.member(symbol)
+                if is_shared and is_local:
+                    imported = syntax.LocalCopy(
+                        symbol.name, symbol.location, symbol.arities, instance, symbol
+                    )
                 self.add_import(imported, instance.location, is_local)
         self.module.parameter_free |= module.parameter_free
 
@@ -329,6 +341,21 @@ class Resolver:
         return errors.error(
             errors.UNKNOWN_NAME, f"unknown name `{shown}`", reference.location, hint
         )
+
+
+def _check_recursive_sections(units: list[syntax.Unit]) -> None:
+    """Only definitions may stand between a RECURSIVE and the definitions that it announces."""
+    pending: set[str] = set()
+    for unit in units:
+        if isinstance(unit, syntax.Recursive):
+            pending.update(operator.name for operator in unit.operators)
+        elif isinstance(unit, Definition | Instance):
+            pending.discard(unit.name)
+        elif pending:
+            location = (unit.definition if isinstance(unit, syntax.Statement) else unit).location
+            assert location is not None
+            message = f"this stands between RECURSIVE and the definition of `{min(pending)}`"
+            raise errors.error(errors.SYNTAX, message, location, "move it above or below")
 
 
 def _not_an_operator(argument: Expression, arity: int) -> SpecErrors:

@@ -115,6 +115,11 @@ class Imported(Symbol):
 
 
 @dataclass(eq=False)
+class LocalCopy(Imported):
+    """A second symbol for what a LOCAL INSTANCE leaves unchanged. `<-` replaces only one."""
+
+
+@dataclass(eq=False)
 class Literal(Expression):
     term: Term
 
@@ -261,6 +266,8 @@ class Module:
     """The symbols that come from modules without declarations. No INSTANCE changes them."""
     replaced: set[Definition] = field(default_factory=set)
     """Its definitions for which built-in operators stand. They are not resolved."""
+    fixed_modules: set[str] = field(default_factory=set)
+    """The built-in modules that it extends and whose names it must not define again."""
     is_nested: bool = False
     uses_proof_library: bool = False
     """Does it import a module of the proof system, whose definitions are not built in?"""

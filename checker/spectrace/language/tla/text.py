@@ -1,18 +1,24 @@
 """Prepares the text of a file for the parser, and maps the parser's positions back.
 
-Comments are blanked here, since the parser would read PlusCal inside them. Tabs are expanded,
-since SANY aligns bulleted lists with tab stops of 8 columns.
+Comments are blanked here, since the parser would read PlusCal inside them. Spaces are added so
+that bulleted lists are aligned as in SANY, which has tab stops of 8 columns and counts some
+characters twice.
 """
 
 from __future__ import annotations
 
 import re
+from bisect import bisect
+from collections.abc import Iterator
+from functools import lru_cache
+from itertools import pairwise
 from pathlib import Path
 
 from spectrace.base.errors import UsageError
 from spectrace.base.source import Source, Span, decode_text
 from spectrace.base.spec_files import load_bytes
-from spectrace.core.untyped.terms import Location
+from spectrace.core.untyped.terms import Location, Term, number
+from spectrace.core.untyped.values import MAX_INT, MIN_INT
 from spectrace.language.tla import errors
 
 TAB_WIDTH = 8
@@ -21,7 +27,11 @@ _HEADER = re.compile(r"-{4,}\s*MODULE\b\s*(\w*)")
 _LANDMARK = re.compile(rf"{STRING}|\\\*.*|\(\*|-{{4,}}\s*MODULE\b|={{4,}}")
 _COMMENT_MARK = re.compile(r"\(\*|\*\)")
 _NOT_LAYOUT = re.compile(r"[^\n\t]")
-_STRING_OR_TAB = re.compile(rf"{STRING}|\t")
+_STRING = re.compile(STRING)
+_COMMA_OR_BULLET = re.compile(rf"{STRING}|(,)|(/\\|\\/|\\land|\\lor|[∧∨])")
+_LONGEST_LINE = 400
+_LAST_NARROW = "\uffff"  # later characters have two units in Java, and so two columns in SANY
+_MOST_DIGITS = 1000  # Python refuses to convert many more
 
 
 def read_source(path: Path) -> Source:
@@ -45,9 +55,23 @@ def make_source(name: str, text: str) -> Source:
 
 def locate_offset(source: Source, start: int, end: int) -> Location:
     """The location of characters in one line."""
-    line = source.text.count("\n", 0, start) + 1
-    column = start - source.text.rfind("\n", 0, start)
+    starts = _find_line_starts(source.text)
+    line = bisect(starts, start) or 1
+    column = start - starts[line - 1] + 1
     return Location(source, Span(line, column, line, column + end - start))
+
+
+@lru_cache(maxsize=1)
+def _find_line_starts(text: str) -> list[int]:
+    return [0, *(end.end() for end in re.finditer("\n", text))]
+
+
+def parse_number(digits: str, base: int, location: Location) -> Term:
+    """Raises SpecErrors for a number that does not fit into 32 bits."""
+    if len(digits) > _MOST_DIGITS or not MIN_INT <= int(digits, base) <= MAX_INT:
+        hint = f"as in TLC, numbers lie between {MIN_INT} and {MAX_INT}"
+        raise errors.error(errors.UNSUPPORTED, "this number is too large", location, hint)
+    return number(int(digits, base))
 
 
 def blank(text: str) -> str:
@@ -120,33 +144,74 @@ class Code:
         self.text = text
         self._columns: dict[int, list[int]] = {}
         """For lines with tabs or Unicode: the column in the source of each byte."""
-        if "\t" in text or not text.isascii():
-            lines = [self._expand_line(row, line) for row, line in enumerate(text.split("\n"))]
-            text = "\n".join(lines)
+        if "\t" in source.text or not source.text.isascii():
+            pairs = zip(text.split("\n"), source.text.split("\n"), strict=False)
+            text = "\n".join(self._align(row, *pair) for row, pair in enumerate(pairs))
+        self._origins: list[tuple[int, int]] = []
+        """If lines were wrapped, for each piece: its row, and what to add to its columns."""
+        lines = text.split("\n")
+        if max(map(len, lines)) > _LONGEST_LINE:
+            pieces = [(row, *piece) for row, line in enumerate(lines) for piece in _wrap(line)]
+            self._origins = [(row, shift) for row, shift, _ in pieces]
+            text = "\n".join(piece for _, _, piece in pieces)
         self.data = f"{before}{text}{after}\n".encode(errors="replace")
 
-    def _expand_line(self, row: int, line: str) -> str:
-        if "\t" not in line and line.isascii():
+    def _align(self, row: int, line: str, written: str) -> str:
+        """`written` is the line in the source, which still has its comments."""
+        if "\t" not in line and written.isascii():
             return line
-        tabs = {match.start() for match in _STRING_OR_TAB.finditer(line) if match[0] == "\t"}
-        expanded = ""
+        strings = _STRING.finditer(line)
+        quoted = {column for match in strings for column in range(match.start(), match.end() - 1)}
+        aligned = ""
         columns = []
+        width = 0
         for column, character in enumerate(line):
-            piece = " " * (TAB_WIDTH - len(expanded) % TAB_WIDTH) if column in tabs else character
-            expanded += piece
+            if character == "\t":
+                width += TAB_WIDTH - width % TAB_WIDTH
+            else:
+                width += 2 if written[column] > _LAST_NARROW else 1
+            piece = character
+            if column not in quoted:
+                piece = piece.replace("\t", " ").ljust(width - len(aligned))
+            aligned += piece
             columns += [column] * len(piece.encode(errors="replace"))
         self._columns[row] = [*columns, len(line)]
-        return expanded
+        return aligned
 
     def span(self, start: tuple[int, int], end: tuple[int, int]) -> Span:
         """The span between two of the parser's positions."""
-        row, column = start
-        end_row, end_column = end
-        if self._added_rows:
-            row = max(0, row - self._added_rows)
-            end_row = max(0, end_row - self._added_rows)
-        if row in self._columns:
-            column = self._columns[row][: column + 1][-1]
-        if end_row in self._columns:
-            end_column = self._columns[end_row][: end_column + 1][-1]
-        return Span(row + 1, column + 1, end_row + 1, end_column + 1)
+        return Span(*self._find_position(*start), *self._find_position(*end))
+
+    def _find_position(self, row: int, column: int) -> tuple[int, int]:
+        row = max(0, row - self._added_rows)
+        if self._origins:
+            row, shift = self._origins[min(row, len(self._origins) - 1)]
+            column += shift
+        if columns := self._columns.get(row):
+            column = columns[min(column, len(columns) - 1)]
+        return row + 1, column + 1
+
+
+def _wrap(line: str) -> Iterator[tuple[int, str]]:
+    """Breaks a long line at commas, since the parser's time is quadratic in its length.
+
+    Each piece is indented so that it stays in its bulleted list, and bullets keep their columns.
+    It comes with the difference between its columns and the line's, in bytes.
+    """
+    breaks = [(0, 0)]  # a position, and the indentation of the piece that starts there
+    first_comma = None  # since the last bullet
+    for token in _COMMA_OR_BULLET.finditer(line):
+        position = token.start()
+        start, indent = breaks[-1]
+        if token[2]:
+            first_comma = None
+            if start != indent:
+                breaks.append((position, position))
+        elif token[1] and first_comma is None:
+            first_comma = position
+        elif token[1] and first_comma and position - start > _LONGEST_LINE + 2 * first_comma:
+            breaks.append((position, first_comma))
+    offset = 0
+    for (start, indent), (end, _) in pairwise([*breaks, (len(line), 0)]):
+        yield offset - indent, " " * indent + line[start:end]
+        offset += len(line[start:end].encode(errors="replace"))

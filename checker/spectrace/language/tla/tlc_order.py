@@ -1,4 +1,4 @@
-"""TLC's orders of strings and of variables. Both are accidents of its implementation.
+"""TLC's orders of strings, of variables and of `kSubset`. All are accidents of its implementation.
 
 CHOOSE and the order of successors depend on the order of strings. With SYMMETRY and a VIEW, the
 number of states depends on both.
@@ -8,8 +8,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator
+from functools import partial
 
 from spectrace.core.untyped import builtins
+from spectrace.core.untyped.terms import Kind, Term, make, new_bound, substitute
 from spectrace.language.tla import syntax
 from spectrace.language.tla.builtin_words import BUILTIN_WORDS
 from spectrace.language.tla.config import Config
@@ -21,6 +23,12 @@ _TOKEN = re.compile(rf"{STRING}|[WS]F_|\]_|>>_|\\[a-zA-Z]+|(\w+)")
 _STRING = re.compile(STRING)
 _PREDEFINED_WORDS = ("STRING", "FALSE", "TRUE", "BOOLEAN")
 _PREDEFINED_SYMBOLS = 72  # in SANY's table of each module
+_ORDERED_OPERANDS = {
+    "SequencesExt!SetToSeq": 0,
+    "FiniteSetsExt!FoldSet": 2,
+    "FiniteSetsExt!ReduceSet": 1,
+}
+_FOLD_SEQUENCE = "SequencesExt!FoldSeq"
 
 
 def order_strings(config: Config, root: Module, modules: dict[str, Module]) -> tuple[str, ...]:
@@ -140,6 +148,25 @@ def _count_entries(symbol: syntax.Symbol, visible: set[str], graph: _ImportGraph
     inner = graph.exporters(original.module)
     members = [m for m in original.module.exports.values() if not isinstance(m, syntax.Declaration)]
     return 1 + sum(_count_entries(member, inner, graph) for member in members)
+
+
+def follow_subset_order(term: Term) -> Term:
+    """Lets CHOOSE, SetToSeq and folds go through a `kSubset` as in TLC, which does not sort it."""
+    position = 0 if term.kind is Kind.CHOOSE else _ORDERED_OPERANDS.get(term.data)
+    if position is None or not term.operands:
+        return term
+    subsets = term.operands[position]
+    if subsets.kind is not Kind.BUILTIN or subsets.data != "FiniteSetsExt!kSubset":
+        return term
+    build = partial(make, location=term.location)
+    listed = build(Kind.BUILTIN, *subsets.operands, data=builtins.SUBSETS_IN_ORDER)
+    others = term.operands[:position] + term.operands[position + 1 :]
+    if term.kind is not Kind.CHOOSE:
+        return build(Kind.BUILTIN, *others, listed, data=_FOLD_SEQUENCE) if others else listed
+    index = new_bound("position")
+    test = substitute(others[0], {term.data: build(Kind.APPLY, listed, index)})
+    chosen = build(Kind.CHOOSE, build(Kind.DOMAIN, listed), test, data=index)
+    return build(Kind.APPLY, listed, chosen)
 
 
 def _java_hash(text: str) -> int:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import itertools
 from collections.abc import Iterable
 
+from spectrace.core.untyped.comparison import make_set, require_insertable
 from spectrace.core.untyped.context import Context
 from spectrace.core.untyped.library.registry import Operator, define
 from spectrace.core.untyped.operands import (
@@ -24,10 +25,18 @@ def _counts(bag: Value) -> dict[Value, int]:
     return counts
 
 
+def _count(bag: Value, element: Value) -> int:
+    counts = as_mapping(bag)
+    if element not in counts:
+        require_insertable(element, frozenset(counts))
+    return as_number(counts.get(element, 0))
+
+
 def _total(pairs: Iterable[tuple[Value, int]]) -> Value:
     counts: dict[Value, int] = {}
     for element, count in pairs:
         counts[element] = within_range(counts.get(element, 0) + count)
+    make_set(counts)
     return make_function(counts)
 
 
@@ -38,8 +47,8 @@ def _positive(counts: Iterable[tuple[Value, int]]) -> Value:
 define("Bags!EmptyBag")(lambda: ())
 define("Bags!BagToSet")(lambda bag: frozenset(as_mapping(bag)))
 define("Bags!SetToBag")(lambda elements: make_function(dict.fromkeys(as_finite_set(elements), 1)))
-define("Bags!BagIn")(lambda element, bag: boolean(as_number(as_mapping(bag).get(element, 0)) > 0))
-define("Bags!CopiesIn")(lambda element, bag: as_number(as_mapping(bag).get(element, 0)))
+define("Bags!BagIn")(lambda element, bag: boolean(_count(bag, element) > 0))
+define("Bags!CopiesIn")(lambda element, bag: _count(bag, element))
 define("Bags!BagCardinality")(lambda bag: within_range(sum(_counts(bag).values())))
 define("Bags!(+)")(lambda left, right: _total([*_counts(left).items(), *_counts(right).items()]))
 
@@ -53,8 +62,8 @@ def is_bag(bag: Value) -> Value:
 
 @define("Bags!(-)")
 def subtract(left: Value, right: Value) -> Value:
-    removed = _counts(right)
-    return _positive((key, count - removed.get(key, 0)) for key, count in _counts(left).items())
+    _counts(right)
+    return _positive((key, count - _count(right, key)) for key, count in _counts(left).items())
 
 
 @define("Bags!BagUnion")
@@ -64,8 +73,7 @@ def add_all(bags: Value) -> Value:
 
 @define("Bags!\\sqsubseteq")
 def is_subbag(left: Value, right: Value) -> Value:
-    limits = _counts(right)
-    return boolean(all(count <= limits.get(key, 0) for key, count in _counts(left).items()))
+    return boolean(not subtract(left, right))
 
 
 @define("Bags!SubBag")
@@ -83,8 +91,7 @@ def map_bag(context: Context, image: Operator, bag: Value) -> Value:
 
 @define("BagsExt!BagAdd", stored=(1,))
 def add(bag: Value, element: Value) -> Value:
-    counts = as_mapping(bag)
-    return make_function(counts | {element: within_range(as_number(counts.get(element, 0)) + 1)})
+    return make_function(as_mapping(bag) | {element: within_range(_count(bag, element) + 1)})
 
 
 @define("BagsExt!BagRemove")
@@ -97,6 +104,7 @@ def remove(bag: Value, element: Value) -> Value:
 
 @define("BagsExt!BagRemoveAll")
 def remove_all(bag: Value, element: Value) -> Value:
+    _count(bag, element)
     return make_function({key: count for key, count in as_mapping(bag).items() if key != element})
 
 

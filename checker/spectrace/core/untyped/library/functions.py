@@ -5,6 +5,8 @@ from __future__ import annotations
 import itertools
 
 from spectrace.core.untyped import sets
+from spectrace.core.untyped.builtins import SUBSETS_IN_ORDER
+from spectrace.core.untyped.comparison import equal, make_set
 from spectrace.core.untyped.context import Context
 from spectrace.core.untyped.errors import EvaluationError
 from spectrace.core.untyped.library.registry import Operator, define
@@ -13,7 +15,6 @@ from spectrace.core.untyped.operands import (
     as_mapping,
     as_number,
     as_truth,
-    equal,
     within_range,
     wrong_operand,
 )
@@ -59,7 +60,7 @@ def map_then_fold(
 
 @define("Functions!Range")
 def function_range(function: Value) -> frozenset[Value]:
-    return frozenset(function if type(function) is tuple else as_mapping(function).values())
+    return make_set(function if type(function) is tuple else as_mapping(function).values())
 
 
 @define("Functions!Restrict")
@@ -100,7 +101,7 @@ def inverse(context: Context, function: Value, sources: Value, targets: Value) -
     preimages = {}
     for target in context.elements(targets):
         for source in context.elements(sources):
-            if target not in values or equal(apply(function, source), target):
+            if not sets.member(target, values) or equal(apply(function, source), target):
                 preimages[target] = source
                 break
         else:
@@ -221,12 +222,19 @@ def subsets_of_size(size: Value, collection: Value) -> Value:
     return LazySet.collect(map(frozenset, itertools.combinations(as_finite_set(collection), size)))
 
 
+@define(SUBSETS_IN_ORDER)
+def list_subsets_of_size(context: Context, size: Value, collection: Value) -> Value:
+    """By their greatest elements first: {1, 2}, {1, 3}, {2, 3}, {1, 4}."""
+    subsets = subsets_of_size(size, collection)
+    return tuple(sorted(subsets, key=lambda subset: context.order.key(subset)[2][::-1]))
+
+
 @define("FiniteSetsExt!Choices")
 def choices(family: Value) -> Value:
     results: set[frozenset[Value]] = {frozenset()}
     for options in as_finite_set(family):
         results = {chosen | {option} for chosen in results for option in as_finite_set(options)}
-    return frozenset(results)
+    return make_set(map(make_set, results))
 
 
 @define("FiniteSetsExt!ChooseUnique")

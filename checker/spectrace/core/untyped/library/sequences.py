@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from functools import reduce
 
 from spectrace.core.untyped import sets
+from spectrace.core.untyped.comparison import equal, make_set
 from spectrace.core.untyped.context import Context
 from spectrace.core.untyped.errors import EvaluationError
 from spectrace.core.untyped.library.functions import fold_function, function_range
@@ -25,7 +26,6 @@ from spectrace.core.untyped.operands import (
     as_number,
     as_sequence,
     as_truth,
-    equal,
     wrong_operand,
 )
 from spectrace.core.untyped.operators import apply, look_up, replace
@@ -57,7 +57,7 @@ define("SequencesExt!TupleOf")(lambda base, size: sets.FunctionSet(sets.interval
 @define("SequencesExt!ToBag")
 def to_bag(sequence: Value) -> Value:
     items = list(as_mapping(sequence).values())
-    return make_function({item: items.count(item) for item in items})
+    return make_function({item: items.count(item) for item in make_set(items)})
 
 
 @define("SequencesExt!SetToSeqs")
@@ -195,7 +195,7 @@ def remove_first(context: Context, sequence: Value, unwanted: Value) -> Value:
 @define("SequencesExt!IsPrefix")
 def is_prefix(prefix: Value, sequence: Value) -> Value:
     short, long = _alike(prefix, sequence)
-    return boolean(long[: len(short)] == short)
+    return boolean(equal(short, long[: len(short)]))
 
 
 @define("SequencesExt!IsSuffix")
@@ -236,20 +236,20 @@ def longest_common_prefix(context: Context, sequences: Value) -> Value:
 @define("SequencesExt!SubSeqs")
 def contiguous_parts(context: Context, sequence: Value) -> Value:
     ends = range(length(sequence) + 1)
-    return frozenset([subsequence(context, sequence, i + 1, j) for j in ends for i in ends])
+    return make_set([subsequence(context, sequence, i + 1, j) for j in ends for i in ends])
 
 
 @define("SequencesExt!AllSubSeqs")
 def scattered_parts(sequence: Value) -> Value:
     items = as_sequence(sequence)
     by_size = (itertools.combinations(items, size) for size in range(len(items) + 1))
-    return frozenset(itertools.chain.from_iterable(by_size))
+    return make_set(itertools.chain.from_iterable(by_size))
 
 
 def _index(part: Value, whole: Value, start: int = 0) -> int | None:
     """The offset of the first occurrence."""
     offsets = range(start, len(whole) - len(part) + 1)
-    return next((offset for offset in offsets if whole[offset : offset + len(part)] == part), None)
+    return next((at for at in offsets if equal(whole[at : at + len(part)], part)), None)
 
 
 @define("SequencesExt!IndexFirstSubSeq")

@@ -9,6 +9,7 @@ import zlib
 from collections.abc import Callable
 
 from spectrace.core.untyped import sets
+from spectrace.core.untyped.comparison import equal, make_set
 from spectrace.core.untyped.context import Context
 from spectrace.core.untyped.errors import AssertionFailed, EvaluationError, UnsupportedOperator
 from spectrace.core.untyped.library.registry import Operator, define, refuse
@@ -19,7 +20,6 @@ from spectrace.core.untyped.operands import (
     as_sequence,
     as_string,
     as_truth,
-    equal,
     expand,
     within_range,
     wrong_operand,
@@ -40,10 +40,16 @@ from spectrace.core.untyped.values import (
 )
 
 define("TLC!:>", stored=(0, 1))(lambda key, value: make_function({key: value}))
-define("TLC!@@")(lambda left, right: make_function(as_mapping(right) | as_mapping(left)))
 define("TLC!Any")(lambda: sets.ANY)
 define("TLC!TLCEval", stored=(0,))(lambda value: value)
 define("TLC!JavaTime")(lambda: int(time.time()) & MAX_INT)
+
+
+@define("TLC!@@")
+def merge(left: Value, right: Value) -> Value:
+    entries = as_mapping(right) | as_mapping(left)
+    make_set(entries)
+    return make_function(entries)
 
 
 @define("TLC!ToString")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from functools import cache
 from itertools import takewhile
 from operator import attrgetter
@@ -79,9 +79,10 @@ def in_order(terms: Iterable[Term]) -> tuple[Term, ...]:
 
 
 class Analysis:
-    """Caches its answers for as long as it lives."""
+    """Caches its answers for as long as it lives. `rank` gives the order of fields."""
 
-    def __init__(self) -> None:
+    def __init__(self, rank: Callable[[str], int]) -> None:
+        self._rank = rank
         self.is_lazy = cache(self._is_lazy)
         self.cost = cache(self._cost)
         self.is_path = cache(self._is_path)
@@ -233,7 +234,8 @@ class Analysis:
             if self.is_path(self.narrow(term)):
                 paths[0] = frozenset((self.narrow(term),))
         elif term.kind is Kind.IN and self.is_path(term.operands[1]):
-            paths[1] = frozenset((_narrow_to_record(*term.operands),))
+            element, elements = term.operands
+            paths[1] = frozenset((_narrow_to_record(element, elements, self._rank),))
         elif term.kind in (Kind.LAMBDA, Kind.ENABLED):
             paths[0] = _without_names(paths[0], set(term.data))
         elif term.kind is Kind.CALL:
@@ -319,13 +321,18 @@ def _is_field_of(term: Term, name: Term) -> bool:
     return key.kind is Kind.STRING or (key.kind is Kind.NUMBER and 0 <= key.data <= MAX_FIELD)
 
 
-def _narrow_to_record(element: Term, elements: Term) -> Term:
-    """The part of a set in which to look for an element."""
-    if element.kind is Kind.RECORD:
-        for field, value in zip(element.data, element.operands, strict=True):
-            if value.kind in (Kind.STRING, Kind.MODEL_VALUE):
-                return make(Kind.BUILTIN, elements, string(field), value, data=SELECTION)
-    return elements
+def _narrow_to_record(element: Term, elements: Term, rank: Callable[[str], int]) -> Term:
+    """The part of a set in which to look for an element.
+
+    Only the first field selects: a record that differs in a later one may be incomparable.
+    """
+    if element.kind is not Kind.RECORD:
+        return elements
+    field = min(element.data, key=rank)
+    value = element.operands[element.data.index(field)]
+    if value.kind not in (Kind.STRING, Kind.MODEL_VALUE):
+        return elements
+    return make(Kind.BUILTIN, elements, string(field), value, data=SELECTION)
 
 
 def _without_names(paths: Paths, names: set[Term]) -> Paths:

@@ -23,8 +23,7 @@ def _read_bag(code: Emitter, term: Term) -> Operand:
 
 
 def _count(code: Emitter, bag: Operand, element: Operand) -> Operand:
-    copies = code.call("peek", bag, element)
-    return code.call("add", code.select(code.compare("eq", copies, 0), ZERO, copies), ZERO)
+    return code.call("add", code.call("count_copies", bag, element), ZERO)
 
 
 def _copies_in(code: Emitter, term: Term) -> Operand:
@@ -87,6 +86,7 @@ def _remove_one(code: Emitter, term: Term) -> Operand:
     copies = code.call("peek", bag, element)
 
     def drop() -> Operand:
+        _count(code, bag, element)  # it may be incomparable
         keys = _filter_keys(code, bag, partial(code.compare, "ne", element))
         return build_function(code, keys, partial(code.call, "apply", bag))
 

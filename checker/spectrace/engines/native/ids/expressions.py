@@ -12,7 +12,7 @@ from spectrace.engines.native.ids.analysis import (
 )
 from spectrace.engines.native.ids.emitter import Emitter, Rule
 from spectrace.engines.native.ids.units import Mode
-from spectrace.engines.native.ids.writer import Operand
+from spectrace.engines.native.ids.writer import Code, Operand
 
 _ATOMS = frozenset({Kind.BOOLEAN, Kind.STRING, Kind.MODEL_VALUE})
 
@@ -49,21 +49,19 @@ def _test_equivalent(code: Emitter, term: Term) -> Operand:
 def _test_equal(code: Emitter, term: Term) -> Operand:
     left, right = term.operands
     if are_parallel_tuples(left, right):
-        return _test_same(code, left, right)
+        return code.all_of(_compare_parts(code, left, right))
     if left.kind in _ATOMS:
         left, right = right, left
     kernel = "equal_atom" if right.kind in _ATOMS else "equal"
     return code.check(kernel, code.value(left), code.value(right))
 
 
-def _test_same(code: Emitter, left: Term, right: Term) -> Operand:
-    """Compares parts of values, whose kinds may differ."""
+def _compare_parts(code: Emitter, left: Term, right: Term) -> list[Code]:
+    """Evaluates all parts of written tuples, since any may fail. The tests are left to do."""
     if not are_parallel_tuples(left, right):
-        return code.compare("eq", code.value(left), code.value(right))
-    result: Operand = 1
-    for parts in zip(left.operands, right.operands, strict=True):
-        result = code.compute(f"and i1 {result}, {_test_same(code, *parts)}")
-    return result
+        return [partial(code.check, "equal", code.value(left), code.value(right))]
+    pairs = zip(left.operands, right.operands, strict=True)
+    return [test for parts in pairs for test in _compare_parts(code, *parts)]
 
 
 def _evaluate_if(code: Emitter, term: Term) -> Operand:

@@ -37,6 +37,7 @@ SLACK_BYTES = 1 << 20  # kernels read a little beyond the last object
 MAX_RANK = (1 << 32 - h.RANK_SHIFT) - 1
 STACK_BYTES = 1 << 26  # from here on no unit starts; a running one may need several times as much
 STACK_SLACK_BYTES = 32 * h.MAX_ITEMS
+CONTEXT_BYTES = h.MEMOS + STACK_BYTES + STACK_SLACK_BYTES  # its address space without memos
 MAX_CONVERTED = 1 << 17  # entries in each cache of conversions
 
 
@@ -94,6 +95,8 @@ class Context:
             h.RUN: STEPS.address("run"),
             h.REMEMBER: STEPS.address("remember"),
             h.SEARCH: OPERATORS.address("search"),
+            h.CHECK_PAIR: OPERATORS.address("check_pair"),
+            h.CHECK_ABSENT: OPERATORS.address("check_absent"),
             h.MEMO_TOP: h.MEMOS,
             h.MEMO_END: end,
             h.SUCCESSOR: address_of(self._states[0]),

@@ -23,6 +23,7 @@ from spectrace.core.untyped.values import Function, LazySet, State
 from spectrace.engines.native.ids.analysis import Analysis, operator_of
 from spectrace.engines.native.ids.fallback import Fallback
 from spectrace.engines.native.ids.heap import (
+    CONTEXT_BYTES,
     OPERATORS,
     STEPS,
     Context,
@@ -35,10 +36,11 @@ from spectrace.engines.native.ids.linker import BUSY_RUNS, RULES, Linker
 from spectrace.engines.native.ids.rewriting import Rewriter
 from spectrace.engines.native.ids.units import Goal, Mode, Units
 from spectrace.engines.native.kernels import heap_fields as h
-from spectrace.engines.native.searching.memory import address_of
+from spectrace.engines.native.searching.memory import UNLIMITED, address_of, address_space_left
 from spectrace.engines.native.searching.partition import Kernel, Partition, Rows
 
 FORMAT_VERSION = 3  # of ids, objects and rows; saved searches are valid only under the same one
+ADDRESS_SHARE = 10  # under `ulimit -v`; the heap reserves three times what it may use
 MEMO_SHARE = 16  # the memos of all threads get one part in this many of the memory
 MANY_INITIAL_STATES = 1 << 20
 MAX_MEMO_BYTES = 1 << 29  # of one thread
@@ -66,6 +68,11 @@ class Tuning:
     """Operators to leave to the reference evaluator."""
 
 
+def limit_threads(threads: int) -> int:
+    """As many of them as can have a context in half of the address space."""
+    return max(1, min(threads, address_space_left() // (2 * CONTEXT_BYTES) - 1))
+
+
 class Machine:
     """Call `compile` before anything that runs code. Raises NotCompilable.
 
@@ -79,13 +86,17 @@ class Machine:
             raise NotCompilable("the model has no states")
         self.model = model
         self.tuning = tuning
+        address_space = address_space_left()
+        memory = min(memory, address_space // ADDRESS_SHARE)
+        if address_space < 3 * CONTEXT_BYTES:
+            raise NotCompilable("`ulimit -v` leaves too little address space")
         self.heap = Heap(evaluator.order, memory)
         self.heap.words[h.IS_SHARED] = int(threads > 1)
         self.initial_generated: int | None = None
         """How many initial states TLC generates, once they have been listed."""
         self.failed_initial: State | None = None
         """An initial state that violates a property, though a constraint may exclude it."""
-        analysis = Analysis()
+        analysis = Analysis(evaluator.order.rank)
         level = make(Kind.VARIABLE, data=Variable("level", len(model.variables)))
         self._rewriter = Rewriter(analysis, level)
         for_init = Rewriter(analysis, number(0))
@@ -123,6 +134,8 @@ class Machine:
         self._callbacks = list(
             map(self._make_callback, (self._list_initial, self._list_successors))
         )
+        if address_space < UNLIMITED:  # the search would take it, though it can do without
+            self._idle = [self._take_context() for _ in range(threads + 1)]
 
     # compiling
 

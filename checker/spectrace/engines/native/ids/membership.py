@@ -101,10 +101,16 @@ def _in_product(code: Emitter, element: Term, elements: Term) -> Operand:
         zip(keys.operands, elements.operands, strict=True),
         key=lambda field: code.units.encode_constant(field[0]),
     )
-    tests = [_member(code, make(Kind.APPLY, element, key), part) for key, part in fields]
-    tests.insert(0, partial(code.check, "has_domain", code.value(element), code.value(keys)))
+    members = [_member(code, make(Kind.APPLY, element, key), part) for key, part in fields]
+    value = code.value(element)
     if elements.kind is Kind.PRODUCT:
-        tests.insert(0, partial(code.check, "is_any_sequence", code.value(element)))
+        has_domain = partial(code.check, "has_domain", value, code.value(keys))
+        return code.all_of([partial(code.check, "is_any_sequence", value), has_domain, *members])
+    # TLC tests each field before it looks at the name of the next
+    common = code.call("count_common_fields", value, code.value(keys))
+    tests: list[Code] = []
+    for position, member in enumerate(members):
+        tests += [partial(code.compare, "sgt", common, position), member]
     return code.all_of(tests)
 
 
@@ -116,13 +122,8 @@ def _in_union(code: Emitter, element: Term, elements: Term) -> Operand:
         is_member = make(Kind.IN, element, family.operands[1])
         return code.test(make(Kind.EXISTS, family.operands[0], is_member, data=family.data))
     parts = elements.operands if elements.kind is Kind.CUP else family.operands
-    # A listed part comes first, and may have elements of any kind: Nat \cup {"none"}.
-    listed = [
-        partial(code.check, "lists", code.value(part), code.value(element))
-        for part in parts
-        if not code.analysis.is_lazy(part) and operator_of(part) != INTERVAL
-    ]
-    return code.any_of([*listed, *[_member(code, element, part) for part in parts]])
+    listed_first = sorted(parts, key=code.analysis.is_lazy)
+    return code.any_of([_member(code, element, part) for part in listed_first])
 
 
 def _in_intersection(code: Emitter, element: Term, elements: Term) -> Operand:

@@ -24,7 +24,7 @@ from spectrace.core.untyped.values import State
 from spectrace.engines.native.ids.graph import IdGraph
 from spectrace.engines.native.ids.heap import STEPS, Context
 from spectrace.engines.native.ids.heap import NotCompilable as NotCompilable
-from spectrace.engines.native.ids.machine import Machine, Tuning
+from spectrace.engines.native.ids.machine import Machine, Tuning, limit_threads
 from spectrace.engines.native.ids.saving import FolderWithHeap
 from spectrace.engines.native.ids.search import IdSearch
 from spectrace.engines.native.kernels import heap_fields as h
@@ -109,6 +109,7 @@ class IdExploration(SearchRunner):
         limits = limits or Limits()
         self.end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
         self._memory = memory_budget(limits)
+        threads = limit_threads(threads)
         self.machine = machine = Machine(
             self.model, self.evaluator, self._memory, threads, self._tuning
         )

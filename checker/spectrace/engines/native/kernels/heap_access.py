@@ -9,6 +9,7 @@ from numba import njit
 
 from . import heap_fields as h
 from .heap_instructions import SCAN_IDS, call1, call7, match_id
+from .heap_store import first_difference
 from .heap_values import (
     address_of,
     are_comparable,
@@ -18,6 +19,7 @@ from .heap_values import (
     from_number,
     hash_four_words,
     hash_words,
+    have_clashing_domains,
     is_function,
     is_sequence,
     is_set,
@@ -53,7 +55,13 @@ def truth(c, value):
 def equal(c, left, right):
     if not are_comparable(class_of(left), class_of(right)):
         return raise_doubt(c)
-    return np.int64(left == right)
+    if left == right:
+        return 1
+    if (left | right) & 3 == 0 and (
+        length_of(c, left) == length_of(c, right) or have_clashing_domains(c, left, right)
+    ):
+        return call3(load(c, h.CHECK_PAIR), c, left, right)
+    return 0
 
 
 @kernel(BINARY)
@@ -92,9 +100,23 @@ def has_domain(c, value, keys):
     own = domain_of(c, value)
     if own == keys:
         return 1
-    if element_class(c, own) != element_class(c, keys):
+    return call3(load(c, h.CHECK_PAIR), c, own, keys)
+
+
+@kernel(BINARY)
+def count_common_fields(c, value, fields):
+    """How many of the first fields a record has too; 0 if it has another size."""
+    if not is_function(value):
+        return 0 if value & h.CLASS_MASK == h.MODEL_VALUE else raise_doubt(c)
+    own = domain_of(c, value)
+    n = length_of(c, own)
+    if own == fields:
+        return n
+    if n and element_class(c, own) != h.STRING:
         return raise_doubt(c)
-    return 0
+    if n != length_of(c, fields):
+        return 0
+    return first_difference(items_of(c, own), items_of(c, fields), n)
 
 
 # numbers
@@ -193,6 +215,14 @@ def find_key(c, function, key):
     return find_element(c, domain_of(c, function), key)
 
 
+@njit(**INLINED)
+def check_absent_value(c, elements, value):
+    """Raises a doubt if a value that a set does not have cannot be compared with its elements."""
+    if value & 3 == 0 and length_of(c, elements):
+        return call3(load(c, h.CHECK_ABSENT), c, elements, value)
+    return 0 if are_comparable(element_class(c, elements), class_of(value)) else raise_doubt(c)
+
+
 @kernel(BINARY)
 def peek(c, function, key):
     """`function[key]`, or 0 if there is none. For the keys of memos."""
@@ -221,13 +251,25 @@ def locate(c, function, key):
     """The position of a key, for EXCEPT; negative if it is outside the domain."""
     if not is_function(function) or (key & 1 == 0 and is_sequence(c, function)):
         return raise_doubt(c) - 1
-    return find_key(c, function, key)
+    position = find_key(c, function, key)
+    if position < 0:
+        keys = domain_of(c, function)
+        if element_class(c, keys) == h.STRING and class_of(key) != h.STRING:
+            raise_doubt(c)
+        check_absent_value(c, keys, key)
+    return position
 
 
 @kernel(BINARY)
-def lists(c, elements, value):
-    """`contains` for a value of any kind."""
-    return np.int64(find_element(c, elements, value) >= 0) if is_set(elements) else raise_doubt(c)
+def count_copies(c, bag, value):
+    """The id that a bag has for a value; that of 0 if it has none."""
+    if not is_function(bag):
+        return raise_doubt(c)
+    position = find_key(c, bag, value)
+    if position >= 0:
+        return get32(items_of(c, bag), position)
+    check_absent_value(c, domain_of(c, bag), value)
+    return from_number(0)
 
 
 @kernel(BINARY)
@@ -247,7 +289,7 @@ def contains(c, elements, value):
         return raise_doubt(c)
     if find_element(c, elements, value) >= 0:
         return 1
-    return 0 if are_comparable(element_class(c, elements), class_of(value)) else raise_doubt(c)
+    return check_absent_value(c, elements, value)
 
 
 @kernel(UNARY)

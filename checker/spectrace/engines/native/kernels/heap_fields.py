@@ -133,6 +133,10 @@ FIRED = next(_context)  # the address of the steps of each action
 UNCHECKED = next(_context)  # 1 if properties are not evaluated
 REPORTED = next(_context)  # the events that were reported: each kind only once, as TLC finds it
 
+# more addresses of kernels, for values that may be incomparable
+CHECK_PAIR = next(_context)
+CHECK_ABSENT = next(_context)
+
 BOUND_NAMES = 64  # the word of the first bound name
 MAX_BOUND_NAMES = 1 << 18
 UNITS = 8 * (BOUND_NAMES + MAX_BOUND_NAMES)  # the offset of a record for each unit

@@ -11,6 +11,7 @@ from .heap_builders import NO_DOMAIN, enumerate_functions, push_extended, push_m
 from .heap_store import (
     cache_entry,
     check_comparable,
+    compare,
     count_smaller,
     find_position,
     first_difference,
@@ -51,9 +52,9 @@ TERNARY = "int64(int64, int64, int64, int64)"
 
 # Tags in the cache end with the bits 10. `replace` uses those that end with 00, `subsequence` the
 # odd ones. `select` uses a string or, with a set, a number.
-TAGS = [np.int64(4 * number + 2) for number in range(4, 17)]
+TAGS = [np.int64(4 * number + 2) for number in range(4, 18)]
 INTERVAL, INSERT, REMOVE, UNION, INTERSECTION, DIFFERENCE, APPEND = TAGS[:7]
-CONCATENATE, SINGLETON, OVERRIDE, POWERSET, FUNCTIONS, PAIR = TAGS[7:]
+CONCATENATE, SINGLETON, OVERRIDE, POWERSET, FUNCTIONS, PAIR, ABSENT = TAGS[7:]
 STRICT = np.int64(0)
 MAX_MASK_BITS = 61
 
@@ -61,6 +62,23 @@ MAX_MASK_BITS = 61
 @kernel(BINARY)
 def search(c, elements, value):
     return find_position(c, elements, value)
+
+
+@kernel(BINARY)
+def check_pair(c, left, right):
+    """Raises a doubt if two values cannot be compared. Returns 0."""
+    compare(c, left, right)
+    return 0
+
+
+@kernel(BINARY)
+def check_absent(c, elements, value):
+    """The same for a value and the elements of a set that does not have it."""
+    entry = quick_entry(c, elements, value, ABSENT)
+    if read_cache(entry, elements, value, ABSENT) == 0:
+        check_comparable(c, elements, value)
+        write_cache(c, entry, elements, value, ABSENT, h.TRUE)
+    return 0
 
 
 @kernel(TERNARY)
@@ -169,9 +187,9 @@ def remove(c, elements, value):
         return result
     if not is_set(elements):
         return raise_doubt(c)
-    check_comparable(c, elements, value)
     position = find_position(c, elements, value)
     if position < 0:
+        check_comparable(c, elements, value)
         return write_cache(c, entry, elements, value, REMOVE, elements)
     items = items_of(c, elements)
     first = load(c, h.STACK)
@@ -258,6 +276,17 @@ def find_field(c, domain, field):
     return position if position < length_of(c, domain) else np.int64(-1)
 
 
+@njit(**CALLED)
+def can_compare(c, left, right):
+    """Leaves the status as it is."""
+    status = load(c, h.STATUS)
+    store(c, h.STATUS, 0)
+    compare(c, left, right)
+    is_comparable = load(c, h.STATUS) == 0
+    store(c, h.STATUS, status)
+    return is_comparable
+
+
 @kernel("int64(int64, int64, int64, int64, int64)")
 def select(c, elements, field, wanted, is_chained):
     """The elements whose field has the wanted value. It never raises a doubt.
@@ -288,7 +317,12 @@ def select(c, elements, field, wanted, is_chained):
             domain = get32(address, 1)
             position = find_field(c, domain, field)
         value = get32(address + h.ITEMS, position) if position >= 0 else 0
-        if value == 0 or wanted == 0 or not are_comparable(class_of(value), wanted_class):
+        if (
+            value == 0
+            or wanted == 0
+            or not are_comparable(class_of(value), wanted_class)
+            or (wanted & 3 == 0 and not can_compare(c, value, wanted))
+        ):
             return write_cache(c, entry, elements, wanted, field, elements | 1)
         put32(first, kept, element)
         kept += np.int64(value == wanted)
@@ -535,4 +569,8 @@ def is_prefix(c, left, right):
     n = length_of(c, left)
     if n > length_of(c, right):
         return 0
-    return np.int64(first_difference(items_of(c, left), items_of(c, right), n) >= n)
+    position = first_difference(items_of(c, left), items_of(c, right), n)
+    if position >= n:
+        return 1
+    compare(c, get32(items_of(c, left), position), get32(items_of(c, right), position))
+    return 0

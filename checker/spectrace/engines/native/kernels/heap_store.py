@@ -29,6 +29,7 @@ from .heap_values import (
     element_class,
     from_number,
     hash_words,
+    have_clashing_domains,
     is_function,
     items_of,
     length_of,
@@ -287,10 +288,13 @@ def compare(c, left, right):
                 return any_number(c, left) - any_number(c, right)
         if left & 2:
             return left - right
+        has_other_domain = left_class == h.FUNCTION and domain_of(c, left) != domain_of(c, right)
+        if has_other_domain and have_clashing_domains(c, left, right):
+            raise_doubt(c)
         n = length_of(c, left)
         if n != length_of(c, right):
             return n - length_of(c, right)
-        if left_class == h.FUNCTION and domain_of(c, left) != domain_of(c, right):
+        if has_other_domain:
             left = domain_of(c, left)
             right = domain_of(c, right)
             continue
@@ -332,9 +336,11 @@ def find_position(c, elements, value):
 
 @njit(**INLINED)
 def check_comparable(c, elements, value):
-    """Raises a doubt if a value cannot be compared with the elements of a set."""
+    """Raises a doubt if a value that a set does not have cannot be compared with its elements."""
     if not are_comparable(element_class(c, elements), class_of(value)):
         raise_doubt(c)
+    elif value & 3 == 0:  # if any element clashes with it, a neighbour does
+        count_smaller(c, items_of(c, elements), length_of(c, elements), value)
 
 
 @njit(**CALLED)

@@ -87,6 +87,24 @@ def is_sequence(c, value):
 
 
 @njit(**INLINED)
+def refuses(c, left, right):
+    """A record refuses any other function, and a sequence one of its size over other keys."""
+    keys = domain_of(c, right)
+    if length_of(c, keys) == 0:
+        return False
+    if is_sequence(c, left):
+        return length_of(c, left) == length_of(c, keys) and get32(items_of(c, keys), 0) & 1 == 0
+    first_key = get32(items_of(c, domain_of(c, left)), 0)  # model values would come first
+    return class_of(first_key) == h.STRING and element_class(c, keys) != h.STRING
+
+
+@njit(**INLINED)
+def have_clashing_domains(c, left, right):
+    """For two sets or two functions."""
+    return is_function(left) and (refuses(c, left, right) or refuses(c, right, left))
+
+
+@njit(**INLINED)
 def scan(items, n, value):
     """The position of a value among `n` items; `n` or more if it is absent."""
     start = np.int64(0)

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import mmap
 import os
+import resource
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -92,6 +93,16 @@ def _reserve(size: int, huge_pages: bool) -> mmap.mmap | None:
 def available_memory() -> int:
     """The bytes that this process may still allocate, on this machine and in its cgroups."""
     return max(0, min([_machine_memory(), *_group_memory()]))
+
+
+def address_space_left() -> int:
+    """The bytes that this process may still reserve under `ulimit -v`; UNLIMITED without that."""
+    limit = resource.getrlimit(resource.RLIMIT_AS)[0]
+    if limit == resource.RLIM_INFINITY:
+        return UNLIMITED
+    with suppress(OSError):
+        limit -= int(Path("/proc/self/statm").read_text().split()[0]) * mmap.PAGESIZE
+    return max(0, limit)
 
 
 def _machine_memory() -> int:

@@ -1,4 +1,4 @@
-; made from 251b263ce4521d5df1d8d1ff8bb71d5825ca5522186583c4e6d603b0d9852ebf
+; made from 333f644f6925d2996675d93983ed64927d56521182814fec6ccbffb1898d1e83
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257
@@ -45,14 +45,147 @@ define i64 @equal(i64 %0, i64 %1, i64 %2) nounwind {
   %26 = load i64, ptr %25, align 8
   %27 = or i64 %26, 1
   store i64 %27, ptr %25, align 8
-  br label %31
+  br label %146
 28:
   %29 = icmp eq i64 %1, %2
-  %30 = zext i1 %29 to i64
-  br label %31
-31:
-  %32 = phi i64 [ 0, %23 ], [ %30, %28 ]
-  ret i64 %32
+  br i1 %29, label %146, label %30
+30:
+  %31 = or i64 %2, %1
+  %32 = and i64 %31, 3
+  %33 = icmp eq i64 %32, 0
+  br i1 %33, label %34, label %146
+34:
+  %35 = add i64 %0, 32
+  %36 = inttoptr i64 %35 to ptr
+  %37 = load i64, ptr %36, align 8
+  %38 = shl nsw i64 %1, 1
+  %39 = add nsw i64 %37, %38
+  %40 = inttoptr i64 %39 to ptr
+  %41 = load i32, ptr %40, align 4
+  %42 = shl nsw i64 %2, 1
+  %43 = add nsw i64 %37, %42
+  %44 = inttoptr i64 %43 to ptr
+  %45 = load i32, ptr %44, align 4
+  %46 = xor i32 %45, %41
+  %47 = icmp ult i32 %46, 2
+  br i1 %47, label %140, label %48
+48:
+  %49 = and i64 %1, 7
+  %50 = icmp eq i64 %49, 4
+  br i1 %50, label %51, label %146
+51:
+  %52 = add i64 %43, 4
+  %53 = inttoptr i64 %52 to ptr
+  %54 = load i32, ptr %53, align 4
+  %55 = zext i32 %54 to i64
+  %56 = shl nuw nsw i64 %55, 1
+  %57 = add nsw i64 %56, %37
+  %58 = inttoptr i64 %57 to ptr
+  %59 = load i32, ptr %58, align 4
+  %60 = icmp ult i32 %59, 2
+  br i1 %60, label %97, label %61
+61:
+  %62 = and i32 %41, 1
+  %63 = icmp eq i32 %62, 0
+  br i1 %63, label %73, label %64
+64:
+  %65 = xor i32 %59, %41
+  %66 = icmp ult i32 %65, 2
+  br i1 %66, label %67, label %97
+67:
+  %68 = add nsw i64 %57, 8
+  %69 = inttoptr i64 %68 to ptr
+  %70 = load i32, ptr %69, align 4
+  %71 = and i32 %70, 1
+  %72 = icmp eq i32 %71, 0
+  br i1 %72, label %140, label %97
+73:
+  %74 = add i64 %39, 4
+  %75 = inttoptr i64 %74 to ptr
+  %76 = load i32, ptr %75, align 4
+  %77 = zext i32 %76 to i64
+  %78 = shl nuw nsw i64 %77, 1
+  %79 = add i64 %37, 8
+  %80 = add i64 %79, %78
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load i32, ptr %81, align 4
+  %83 = zext i32 %82 to i64
+  %84 = and i64 %83, 1
+  %85 = icmp eq i64 %84, 0
+  br i1 %85, label %86, label %97
+86:
+  %87 = and i64 %83, 2
+  %88 = icmp eq i64 %87, 0
+  %89 = select i1 %88, i64 4, i64 254
+  %90 = and i64 %89, %83
+  %91 = icmp eq i64 %90, 6
+  br i1 %91, label %92, label %97
+92:
+  %93 = add i64 %57, 4
+  %94 = inttoptr i64 %93 to ptr
+  %95 = load i32, ptr %94, align 4
+  %96 = icmp eq i32 %95, 6
+  br i1 %96, label %97, label %140
+97:
+  %98 = add i64 %39, 4
+  %99 = inttoptr i64 %98 to ptr
+  %100 = load i32, ptr %99, align 4
+  %101 = zext i32 %100 to i64
+  %102 = shl nuw nsw i64 %101, 1
+  %103 = add nsw i64 %102, %37
+  %104 = inttoptr i64 %103 to ptr
+  %105 = load i32, ptr %104, align 4
+  %106 = icmp ult i32 %105, 2
+  br i1 %106, label %146, label %107
+107:
+  %108 = and i64 %2, 7
+  %109 = icmp ne i64 %108, 4
+  %110 = and i32 %45, 1
+  %111 = icmp eq i32 %110, 0
+  %112 = or i1 %109, %111
+  br i1 %112, label %122, label %113
+113:
+  %114 = xor i32 %105, %45
+  %115 = icmp ult i32 %114, 2
+  br i1 %115, label %116, label %146
+116:
+  %117 = add nsw i64 %103, 8
+  %118 = inttoptr i64 %117 to ptr
+  %119 = load i32, ptr %118, align 4
+  %120 = and i32 %119, 1
+  %121 = icmp eq i32 %120, 0
+  br i1 %121, label %140, label %146
+122:
+  %123 = add nsw i64 %57, 8
+  %124 = inttoptr i64 %123 to ptr
+  %125 = load i32, ptr %124, align 4
+  %126 = zext i32 %125 to i64
+  %127 = and i64 %126, 1
+  %128 = icmp eq i64 %127, 0
+  br i1 %128, label %129, label %146
+129:
+  %130 = and i64 %126, 2
+  %131 = icmp eq i64 %130, 0
+  %132 = select i1 %131, i64 4, i64 254
+  %133 = and i64 %132, %126
+  %134 = icmp eq i64 %133, 6
+  br i1 %134, label %135, label %146
+135:
+  %136 = add i64 %103, 4
+  %137 = inttoptr i64 %136 to ptr
+  %138 = load i32, ptr %137, align 4
+  %139 = icmp eq i32 %138, 6
+  br i1 %139, label %146, label %140
+140:
+  %141 = add i64 %0, 288
+  %142 = inttoptr i64 %141 to ptr
+  %143 = load i64, ptr %142, align 8
+  %144 = inttoptr i64 %143 to ptr
+  %145 = tail call i64 %144(i64 %0, i64 %1, i64 %2)
+  br label %146
+146:
+  %147 = phi i64 [ 0, %23 ], [ 1, %28 ], [ %145, %140 ], [ 0, %116 ], [ 0, %122 ], [ 0, %129 ], [ 0, %97 ], [ 0, %113 ], [ 0, %48 ], [ 0, %135 ], [ 0, %30 ]
+  ret i64 %147
 }
 define i64 @equal_atom(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %2, 255
@@ -139,49 +272,139 @@ define i64 @is_any_sequence(i64 %0, i64 %1) nounwind {
 define i64 @has_domain(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %2, 7
   %5 = icmp eq i64 %4, 0
-  br i1 %5, label %6, label %12
+  br i1 %5, label %11, label %6
 6:
-  %7 = and i64 %1, 7
-  %8 = icmp eq i64 %7, 4
-  br i1 %8, label %17, label %9
-9:
-  %10 = and i64 %1, 255
-  %11 = icmp eq i64 %10, 14
-  br i1 %11, label %39, label %12
-12:
-  %13 = add i64 %0, 40
-  %14 = inttoptr i64 %13 to ptr
-  %15 = load i64, ptr %14, align 8
-  %16 = or i64 %15, 1
-  store i64 %16, ptr %14, align 8
+  %7 = add i64 %0, 40
+  %8 = inttoptr i64 %7 to ptr
+  %9 = load i64, ptr %8, align 8
+  %10 = or i64 %9, 1
+  store i64 %10, ptr %8, align 8
   br label %39
+11:
+  %12 = and i64 %1, 7
+  %13 = icmp eq i64 %12, 4
+  br i1 %13, label %22, label %14
+14:
+  %15 = and i64 %1, 255
+  %16 = icmp eq i64 %15, 14
+  br i1 %16, label %39, label %17
 17:
-  %18 = add i64 %0, 32
+  %18 = add i64 %0, 40
   %19 = inttoptr i64 %18 to ptr
   %20 = load i64, ptr %19, align 8
-  %21 = shl nsw i64 %1, 1
-  %22 = add i64 %20, 4
-  %23 = add i64 %22, %21
+  %21 = or i64 %20, 1
+  store i64 %21, ptr %19, align 8
+  br label %39
+22:
+  %23 = add i64 %0, 32
   %24 = inttoptr i64 %23 to ptr
-  %25 = load i32, ptr %24, align 4
-  %26 = zext i32 %25 to i64
-  %27 = icmp eq i64 %2, %26
-  br i1 %27, label %39, label %28
-28:
-  %29 = shl nuw nsw i64 %26, 1
-  %30 = add i64 %29, %22
-  %31 = inttoptr i64 %30 to ptr
-  %32 = load i32, ptr %31, align 4
-  %33 = shl nsw i64 %2, 1
-  %34 = or disjoint i64 %33, 4
-  %35 = add i64 %34, %20
-  %36 = inttoptr i64 %35 to ptr
-  %37 = load i32, ptr %36, align 4
-  %38 = icmp eq i32 %32, %37
-  br i1 %38, label %39, label %12
+  %25 = load i64, ptr %24, align 8
+  %26 = shl nsw i64 %1, 1
+  %27 = or disjoint i64 %26, 4
+  %28 = add i64 %27, %25
+  %29 = inttoptr i64 %28 to ptr
+  %30 = load i32, ptr %29, align 4
+  %31 = zext i32 %30 to i64
+  %32 = icmp eq i64 %2, %31
+  br i1 %32, label %39, label %33
+33:
+  %34 = add i64 %0, 288
+  %35 = inttoptr i64 %34 to ptr
+  %36 = load i64, ptr %35, align 8
+  %37 = inttoptr i64 %36 to ptr
+  %38 = tail call i64 %37(i64 %0, i64 %31, i64 %2)
+  br label %39
 39:
-  %40 = phi i64 [ 0, %28 ], [ 0, %9 ], [ 1, %17 ], [ 0, %12 ]
+  %40 = phi i64 [ 0, %6 ], [ %38, %33 ], [ 0, %17 ], [ 0, %14 ], [ 1, %22 ]
   ret i64 %40
+}
+declare i64 @llvm.cttz.i64(i64, i1 immarg)
+define i64 @count_common_fields(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = and i64 %1, 7
+  %5 = icmp eq i64 %4, 4
+  br i1 %5, label %14, label %6
+6:
+  %7 = and i64 %1, 255
+  %8 = icmp eq i64 %7, 14
+  br i1 %8, label %72, label %9
+9:
+  %10 = add i64 %0, 40
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i64, ptr %11, align 8
+  %13 = or i64 %12, 1
+  store i64 %13, ptr %11, align 8
+  br label %72
+14:
+  %15 = add i64 %0, 32
+  %16 = inttoptr i64 %15 to ptr
+  %17 = load i64, ptr %16, align 8
+  %18 = shl nsw i64 %1, 1
+  %19 = or disjoint i64 %18, 4
+  %20 = add i64 %19, %17
+  %21 = inttoptr i64 %20 to ptr
+  %22 = load i32, ptr %21, align 4
+  %23 = zext i32 %22 to i64
+  %24 = shl nuw nsw i64 %23, 1
+  %25 = add nsw i64 %24, %17
+  %26 = inttoptr i64 %25 to ptr
+  %27 = load i32, ptr %26, align 4
+  %28 = lshr i32 %27, 1
+  %29 = zext nneg i32 %28 to i64
+  %30 = icmp eq i64 %2, %23
+  br i1 %30, label %72, label %31
+31:
+  %32 = icmp eq i32 %28, 0
+  br i1 %32, label %38, label %48
+33:
+  %34 = add i64 %0, 40
+  %35 = inttoptr i64 %34 to ptr
+  %36 = load i64, ptr %35, align 8
+  %37 = or i64 %36, 1
+  store i64 %37, ptr %35, align 8
+  br label %72
+38:
+  %39 = shl nsw i64 %2, 1
+  %40 = add nsw i64 %17, %39
+  %41 = inttoptr i64 %40 to ptr
+  %42 = load i32, ptr %41, align 4
+  %43 = lshr i32 %42, 1
+  %44 = icmp eq i32 %28, %43
+  br i1 %44, label %45, label %72
+45:
+  %46 = add nsw i64 %25, 8
+  %47 = add nsw i64 %40, 8
+  br label %53
+48:
+  %49 = add i64 %25, 4
+  %50 = inttoptr i64 %49 to ptr
+  %51 = load i32, ptr %50, align 4
+  %52 = icmp eq i32 %51, 6
+  br i1 %52, label %38, label %33
+53:
+  %54 = phi i64 [ 0, %45 ], [ %70, %69 ]
+  %55 = shl nsw i64 %54, 2
+  %56 = add nsw i64 %46, %55
+  %57 = add nsw i64 %47, %55
+  %58 = inttoptr i64 %56 to ptr
+  %59 = load <8 x i32>, ptr %58, align 4
+  %60 = inttoptr i64 %57 to ptr
+  %61 = load <8 x i32>, ptr %60, align 4
+  %62 = icmp ne <8 x i32> %59, %61
+  %63 = bitcast <8 x i1> %62 to i8
+  %64 = icmp eq i8 %63, 0
+  br i1 %64, label %69, label %65
+65:
+  %66 = tail call i8 @llvm.cttz.i8(i8 %63, i1 true)
+  %67 = zext nneg i8 %66 to i64
+  %68 = or disjoint i64 %54, %67
+  br label %72
+69:
+  %70 = add nuw nsw i64 %54, 8
+  %71 = icmp samesign ult i64 %70, %29
+  br i1 %71, label %53, label %72
+72:
+  %73 = phi i64 [ 0, %38 ], [ 0, %33 ], [ %29, %14 ], [ 0, %9 ], [ 0, %6 ], [ %68, %65 ], [ %70, %69 ]
+  ret i64 %73
 }
 define i64 @add(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = shl i64 %1, 32
@@ -499,7 +722,6 @@ define i64 @is_between(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %28 = phi i64 [ %26, %19 ], [ 0, %9 ], [ 0, %14 ]
   ret i64 %28
 }
-declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @peek(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 7
   %5 = icmp eq i64 %4, 4
@@ -706,14 +928,14 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %16 = load i32, ptr %15, align 4
   %17 = and i32 %16, 1
   %18 = icmp eq i32 %17, 0
-  br i1 %18, label %39, label %19
+  br i1 %18, label %38, label %19
 19:
   %20 = add i64 %0, 40
   %21 = inttoptr i64 %20 to ptr
   %22 = load i64, ptr %21, align 8
   %23 = or i64 %22, 1
   store i64 %23, ptr %21, align 8
-  br label %73
+  br label %141
 24:
   %25 = shl nsw i64 %1, 1
   %26 = load i64, ptr %10, align 8
@@ -723,23 +945,23 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %30 = zext i32 %29 to i64
   %31 = and i64 %30, 1
   %32 = icmp eq i64 %31, 0
-  br i1 %32, label %39, label %33
+  br i1 %32, label %38, label %33
 33:
   %34 = ashr i64 %2, 1
   %35 = lshr i64 %30, 1
   %36 = icmp sgt i64 %34, %35
   %37 = add nsw i64 %34, -1
-  %38 = select i1 %36, i64 -1, i64 %37
-  br label %73
-39:
-  %40 = phi i64 [ %27, %24 ], [ %14, %11 ]
-  %41 = phi i64 [ %26, %24 ], [ %12, %11 ]
-  %42 = add i64 %40, 4
+  br i1 %36, label %72, label %135
+38:
+  %39 = phi i64 [ %27, %24 ], [ %14, %11 ]
+  %40 = phi i64 [ %26, %24 ], [ %12, %11 ]
+  %41 = phi i64 [ %25, %24 ], [ %13, %11 ]
+  %42 = add i64 %39, 4
   %43 = inttoptr i64 %42 to ptr
   %44 = load i32, ptr %43, align 4
   %45 = zext i32 %44 to i64
   %46 = shl nuw nsw i64 %45, 1
-  %47 = add nsw i64 %46, %41
+  %47 = add nsw i64 %46, %40
   %48 = inttoptr i64 %47 to ptr
   %49 = load i32, ptr %48, align 4
   %50 = icmp ugt i32 %49, 17
@@ -750,7 +972,7 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %54 = load i64, ptr %53, align 8
   %55 = inttoptr i64 %54 to ptr
   %56 = tail call i64 %55(i64 %0, i64 %45, i64 %2)
-  br label %73
+  br label %135
 57:
   %58 = lshr i32 %49, 1
   %59 = zext nneg i32 %58 to i64
@@ -766,64 +988,226 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %69 = or disjoint i64 %68, 256
   %70 = tail call i64 @llvm.cttz.i64(i64 %69, i1 true)
   %71 = icmp samesign ult i64 %70, %59
-  %72 = select i1 %71, i64 %70, i64 -1
-  br label %73
-73:
-  %74 = phi i64 [ -1, %19 ], [ %38, %33 ], [ %56, %51 ], [ %72, %57 ]
-  ret i64 %74
+  br i1 %71, label %141, label %72
+72:
+  %73 = phi i64 [ %136, %139 ], [ %41, %57 ], [ %25, %33 ]
+  %74 = phi i64 [ %140, %139 ], [ %40, %57 ], [ %26, %33 ]
+  %75 = phi i64 [ %137, %139 ], [ -1, %57 ], [ -1, %33 ]
+  %76 = add nuw nsw i64 %73, 4
+  %77 = add i64 %76, %74
+  %78 = inttoptr i64 %77 to ptr
+  %79 = load i32, ptr %78, align 4
+  %80 = zext i32 %79 to i64
+  %81 = shl nuw nsw i64 %80, 1
+  %82 = add nuw nsw i64 %81, 4
+  %83 = add i64 %82, %74
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i32, ptr %84, align 4
+  %86 = icmp eq i32 %85, 6
+  br i1 %86, label %87, label %100
+87:
+  br i1 %8, label %88, label %94
+88:
+  %89 = and i64 %2, 2
+  %90 = icmp eq i64 %89, 0
+  %91 = select i1 %90, i64 4, i64 254
+  %92 = and i64 %91, %2
+  %93 = icmp eq i64 %92, 6
+  br i1 %93, label %100, label %94
+94:
+  %95 = add i64 %0, 40
+  %96 = inttoptr i64 %95 to ptr
+  %97 = load i64, ptr %96, align 8
+  %98 = or i64 %97, 1
+  store i64 %98, ptr %96, align 8
+  %99 = load i64, ptr %10, align 8
+  br label %100
+100:
+  %101 = phi i64 [ %99, %94 ], [ %74, %88 ], [ %74, %72 ]
+  %102 = and i64 %2, 3
+  %103 = icmp eq i64 %102, 0
+  br i1 %103, label %104, label %115
+104:
+  %105 = add nsw i64 %101, %81
+  %106 = inttoptr i64 %105 to ptr
+  %107 = load i32, ptr %106, align 4
+  %108 = icmp ult i32 %107, 2
+  br i1 %108, label %115, label %109
+109:
+  %110 = add i64 %0, 296
+  %111 = inttoptr i64 %110 to ptr
+  %112 = load i64, ptr %111, align 8
+  %113 = inttoptr i64 %112 to ptr
+  %114 = tail call i64 %113(i64 %0, i64 %80, i64 %2)
+  br label %141
+115:
+  %116 = add i64 %82, %101
+  %117 = inttoptr i64 %116 to ptr
+  %118 = load i32, ptr %117, align 4
+  %119 = zext i32 %118 to i64
+  %120 = and i64 %2, 2
+  %121 = icmp eq i64 %120, 0
+  %122 = select i1 %121, i64 4, i64 255
+  %123 = and i64 %122, %2
+  %124 = select i1 %8, i64 %123, i64 1
+  %125 = icmp eq i64 %124, %119
+  %126 = icmp eq i32 %118, 14
+  %127 = or i1 %126, %125
+  %128 = icmp eq i64 %124, 14
+  %129 = or i1 %128, %127
+  br i1 %129, label %141, label %130
+130:
+  %131 = add i64 %0, 40
+  %132 = inttoptr i64 %131 to ptr
+  %133 = load i64, ptr %132, align 8
+  %134 = or i64 %133, 1
+  store i64 %134, ptr %132, align 8
+  br label %141
+135:
+  %136 = phi i64 [ %25, %33 ], [ %41, %51 ]
+  %137 = phi i64 [ %37, %33 ], [ %56, %51 ]
+  %138 = icmp slt i64 %137, 0
+  br i1 %138, label %139, label %141
+139:
+  %140 = load i64, ptr %10, align 8
+  br label %72
+141:
+  %142 = phi i64 [ -1, %19 ], [ %137, %135 ], [ %75, %109 ], [ %75, %115 ], [ %75, %130 ], [ %70, %57 ]
+  ret i64 %142
 }
-define i64 @lists(i64 %0, i64 %1, i64 %2) nounwind {
+define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 7
-  %5 = icmp eq i64 %4, 0
-  br i1 %5, label %6, label %37
+  %5 = icmp eq i64 %4, 4
+  br i1 %5, label %11, label %6
 6:
-  %7 = add i64 %0, 32
+  %7 = add i64 %0, 40
   %8 = inttoptr i64 %7 to ptr
   %9 = load i64, ptr %8, align 8
-  %10 = shl nsw i64 %1, 1
-  %11 = add nsw i64 %9, %10
-  %12 = inttoptr i64 %11 to ptr
-  %13 = load i32, ptr %12, align 4
-  %14 = icmp ugt i32 %13, 17
-  br i1 %14, label %15, label %22
-15:
-  %16 = add i64 %0, 104
+  %10 = or i64 %9, 1
+  store i64 %10, ptr %8, align 8
+  br label %117
+11:
+  %12 = add i64 %0, 32
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = shl nsw i64 %1, 1
+  %16 = add nsw i64 %14, %15
   %17 = inttoptr i64 %16 to ptr
-  %18 = load i64, ptr %17, align 8
-  %19 = inttoptr i64 %18 to ptr
-  %20 = tail call i64 %19(i64 %0, i64 %1, i64 %2)
-  %21 = icmp sgt i64 %20, -1
-  br label %42
-22:
-  %23 = lshr i32 %13, 1
-  %24 = zext nneg i32 %23 to i64
-  %25 = add nsw i64 %11, 8
-  %26 = trunc i64 %2 to i32
-  %27 = insertelement <8 x i32> poison, i32 %26, i64 0
-  %28 = shufflevector <8 x i32> %27, <8 x i32> poison, <8 x i32> zeroinitializer
-  %29 = inttoptr i64 %25 to ptr
-  %30 = load <8 x i32>, ptr %29, align 4
-  %31 = icmp eq <8 x i32> %30, %28
-  %32 = bitcast <8 x i1> %31 to i8
-  %33 = zext i8 %32 to i64
-  %34 = or disjoint i64 %33, 256
-  %35 = tail call i64 @llvm.cttz.i64(i64 %34, i1 true)
-  %36 = icmp samesign ult i64 %35, %24
-  br label %42
-37:
-  %38 = add i64 %0, 40
-  %39 = inttoptr i64 %38 to ptr
-  %40 = load i64, ptr %39, align 8
-  %41 = or i64 %40, 1
-  store i64 %41, ptr %39, align 8
-  br label %45
-42:
-  %43 = phi i1 [ %21, %15 ], [ %36, %22 ]
-  %44 = zext i1 %43 to i64
-  br label %45
-45:
-  %46 = phi i64 [ %44, %42 ], [ 0, %37 ]
-  ret i64 %46
+  %18 = load i32, ptr %17, align 4
+  %19 = zext i32 %18 to i64
+  %20 = and i64 %2, 1
+  %21 = icmp eq i64 %20, 0
+  %22 = and i64 %19, 1
+  %23 = icmp eq i64 %22, 0
+  %24 = select i1 %21, i1 true, i1 %23
+  br i1 %24, label %30, label %25
+25:
+  %26 = ashr i64 %2, 1
+  %27 = lshr i64 %19, 1
+  %28 = icmp sgt i64 %26, %27
+  %29 = add nsw i64 %26, -1
+  br i1 %28, label %62, label %73
+30:
+  %31 = add i64 %16, 4
+  %32 = inttoptr i64 %31 to ptr
+  %33 = load i32, ptr %32, align 4
+  %34 = zext i32 %33 to i64
+  %35 = shl nuw nsw i64 %34, 1
+  %36 = add nsw i64 %35, %14
+  %37 = inttoptr i64 %36 to ptr
+  %38 = load i32, ptr %37, align 4
+  %39 = icmp ugt i32 %38, 17
+  br i1 %39, label %40, label %47
+40:
+  %41 = add i64 %0, 104
+  %42 = inttoptr i64 %41 to ptr
+  %43 = load i64, ptr %42, align 8
+  %44 = inttoptr i64 %43 to ptr
+  %45 = tail call i64 %44(i64 %0, i64 %34, i64 %2)
+  %46 = load i64, ptr %13, align 8
+  br label %73
+47:
+  %48 = lshr i32 %38, 1
+  %49 = zext nneg i32 %48 to i64
+  %50 = add nsw i64 %36, 8
+  %51 = trunc i64 %2 to i32
+  %52 = insertelement <8 x i32> poison, i32 %51, i64 0
+  %53 = shufflevector <8 x i32> %52, <8 x i32> poison, <8 x i32> zeroinitializer
+  %54 = inttoptr i64 %50 to ptr
+  %55 = load <8 x i32>, ptr %54, align 4
+  %56 = icmp eq <8 x i32> %55, %53
+  %57 = bitcast <8 x i1> %56 to i8
+  %58 = zext i8 %57 to i64
+  %59 = or disjoint i64 %58, 256
+  %60 = tail call i64 @llvm.cttz.i64(i64 %59, i1 true)
+  %61 = icmp samesign ult i64 %60, %49
+  br i1 %61, label %77, label %62
+62:
+  %63 = phi i64 [ %14, %47 ], [ %14, %25 ], [ %74, %73 ]
+  %64 = or disjoint i64 %15, 4
+  %65 = add i64 %64, %63
+  %66 = inttoptr i64 %65 to ptr
+  %67 = load i32, ptr %66, align 4
+  %68 = zext i32 %67 to i64
+  %69 = and i64 %2, 3
+  %70 = icmp eq i64 %69, 0
+  %71 = shl nuw nsw i64 %68, 1
+  %72 = add i64 %71, %63
+  br i1 %70, label %87, label %97
+73:
+  %74 = phi i64 [ %14, %25 ], [ %46, %40 ]
+  %75 = phi i64 [ %29, %25 ], [ %45, %40 ]
+  %76 = icmp sgt i64 %75, -1
+  br i1 %76, label %77, label %62
+77:
+  %78 = phi i64 [ %74, %73 ], [ %14, %47 ]
+  %79 = phi i64 [ %75, %73 ], [ %60, %47 ]
+  %80 = shl i64 %79, 2
+  %81 = add i64 %15, 8
+  %82 = add i64 %81, %78
+  %83 = add i64 %82, %80
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i32, ptr %84, align 4
+  %86 = zext i32 %85 to i64
+  br label %117
+87:
+  %88 = inttoptr i64 %72 to ptr
+  %89 = load i32, ptr %88, align 4
+  %90 = icmp ult i32 %89, 2
+  br i1 %90, label %97, label %91
+91:
+  %92 = add i64 %0, 296
+  %93 = inttoptr i64 %92 to ptr
+  %94 = load i64, ptr %93, align 8
+  %95 = inttoptr i64 %94 to ptr
+  %96 = tail call i64 %95(i64 %0, i64 %68, i64 %2)
+  br label %117
+97:
+  %98 = add i64 %72, 4
+  %99 = inttoptr i64 %98 to ptr
+  %100 = load i32, ptr %99, align 4
+  %101 = zext i32 %100 to i64
+  %102 = and i64 %2, 2
+  %103 = icmp eq i64 %102, 0
+  %104 = select i1 %103, i64 4, i64 255
+  %105 = and i64 %104, %2
+  %106 = select i1 %21, i64 %105, i64 1
+  %107 = icmp eq i64 %106, %101
+  %108 = icmp eq i32 %100, 14
+  %109 = or i1 %108, %107
+  %110 = icmp eq i64 %106, 14
+  %111 = or i1 %110, %109
+  br i1 %111, label %117, label %112
+112:
+  %113 = add i64 %0, 40
+  %114 = inttoptr i64 %113 to ptr
+  %115 = load i64, ptr %114, align 8
+  %116 = or i64 %115, 1
+  store i64 %116, ptr %114, align 8
+  br label %117
+117:
+  %118 = phi i64 [ 0, %6 ], [ %86, %77 ], [ 1, %112 ], [ 1, %97 ], [ 1, %91 ]
+  ret i64 %118
 }
 define i64 @extreme(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 7
@@ -883,74 +1267,98 @@ define i64 @extreme(i64 %0, i64 %1, i64 %2) nounwind {
 define i64 @contains(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 7
   %5 = icmp eq i64 %4, 0
-  br i1 %5, label %6, label %30
+  br i1 %5, label %11, label %6
 6:
-  %7 = add i64 %0, 32
+  %7 = add i64 %0, 40
   %8 = inttoptr i64 %7 to ptr
   %9 = load i64, ptr %8, align 8
-  %10 = shl nsw i64 %1, 1
-  %11 = add nsw i64 %9, %10
-  %12 = inttoptr i64 %11 to ptr
-  %13 = load i32, ptr %12, align 4
-  %14 = icmp ugt i32 %13, 17
-  br i1 %14, label %54, label %15
-15:
-  %16 = lshr i32 %13, 1
-  %17 = zext nneg i32 %16 to i64
-  %18 = add nsw i64 %11, 8
-  %19 = trunc i64 %2 to i32
-  %20 = insertelement <8 x i32> poison, i32 %19, i64 0
-  %21 = shufflevector <8 x i32> %20, <8 x i32> poison, <8 x i32> zeroinitializer
-  %22 = inttoptr i64 %18 to ptr
-  %23 = load <8 x i32>, ptr %22, align 4
-  %24 = icmp eq <8 x i32> %23, %21
-  %25 = bitcast <8 x i1> %24 to i8
-  %26 = zext i8 %25 to i64
-  %27 = or disjoint i64 %26, 256
-  %28 = tail call i64 @llvm.cttz.i64(i64 %27, i1 true)
-  %29 = icmp samesign ult i64 %28, %17
-  br i1 %29, label %63, label %35
-30:
-  %31 = add i64 %0, 40
-  %32 = inttoptr i64 %31 to ptr
-  %33 = load i64, ptr %32, align 8
-  %34 = or i64 %33, 1
-  store i64 %34, ptr %32, align 8
-  br label %63
+  %10 = or i64 %9, 1
+  store i64 %10, ptr %8, align 8
+  br label %82
+11:
+  %12 = add i64 %0, 32
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = shl nsw i64 %1, 1
+  %16 = add nsw i64 %14, %15
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i32, ptr %17, align 4
+  %19 = icmp ugt i32 %18, 17
+  br i1 %19, label %73, label %20
+20:
+  %21 = lshr i32 %18, 1
+  %22 = zext nneg i32 %21 to i64
+  %23 = add nsw i64 %16, 8
+  %24 = trunc i64 %2 to i32
+  %25 = insertelement <8 x i32> poison, i32 %24, i64 0
+  %26 = shufflevector <8 x i32> %25, <8 x i32> poison, <8 x i32> zeroinitializer
+  %27 = inttoptr i64 %23 to ptr
+  %28 = load <8 x i32>, ptr %27, align 4
+  %29 = icmp eq <8 x i32> %28, %26
+  %30 = bitcast <8 x i1> %29 to i8
+  %31 = zext i8 %30 to i64
+  %32 = or disjoint i64 %31, 256
+  %33 = tail call i64 @llvm.cttz.i64(i64 %32, i1 true)
+  %34 = icmp samesign ult i64 %33, %22
+  br i1 %34, label %82, label %35
 35:
-  %36 = phi i64 [ %62, %61 ], [ %9, %15 ]
-  %37 = or disjoint i64 %10, 4
-  %38 = add i64 %37, %36
-  %39 = inttoptr i64 %38 to ptr
-  %40 = load i32, ptr %39, align 4
-  %41 = zext i32 %40 to i64
-  %42 = and i64 %2, 1
-  %43 = icmp eq i64 %42, 0
-  %44 = and i64 %2, 2
-  %45 = icmp eq i64 %44, 0
-  %46 = select i1 %45, i64 4, i64 255
-  %47 = and i64 %46, %2
-  %48 = select i1 %43, i64 %47, i64 1
-  %49 = icmp eq i64 %48, %41
-  %50 = icmp eq i32 %40, 14
-  %51 = or i1 %50, %49
-  %52 = icmp eq i64 %48, 14
-  %53 = or i1 %52, %51
-  br i1 %53, label %63, label %30
-54:
-  %55 = add i64 %0, 104
-  %56 = inttoptr i64 %55 to ptr
-  %57 = load i64, ptr %56, align 8
-  %58 = inttoptr i64 %57 to ptr
-  %59 = tail call i64 %58(i64 %0, i64 %1, i64 %2)
-  %60 = icmp sgt i64 %59, -1
-  br i1 %60, label %63, label %61
-61:
-  %62 = load i64, ptr %8, align 8
+  %36 = phi i64 [ %81, %80 ], [ %14, %20 ]
+  %37 = and i64 %2, 3
+  %38 = icmp eq i64 %37, 0
+  br i1 %38, label %39, label %50
+39:
+  %40 = add nsw i64 %36, %15
+  %41 = inttoptr i64 %40 to ptr
+  %42 = load i32, ptr %41, align 4
+  %43 = icmp ult i32 %42, 2
+  br i1 %43, label %50, label %44
+44:
+  %45 = add i64 %0, 296
+  %46 = inttoptr i64 %45 to ptr
+  %47 = load i64, ptr %46, align 8
+  %48 = inttoptr i64 %47 to ptr
+  %49 = tail call i64 %48(i64 %0, i64 %1, i64 %2)
+  br label %82
+50:
+  %51 = or disjoint i64 %15, 4
+  %52 = add i64 %51, %36
+  %53 = inttoptr i64 %52 to ptr
+  %54 = load i32, ptr %53, align 4
+  %55 = zext i32 %54 to i64
+  %56 = and i64 %2, 1
+  %57 = icmp eq i64 %56, 0
+  %58 = and i64 %2, 2
+  %59 = icmp eq i64 %58, 0
+  %60 = select i1 %59, i64 4, i64 255
+  %61 = and i64 %60, %2
+  %62 = select i1 %57, i64 %61, i64 1
+  %63 = icmp eq i64 %62, %55
+  %64 = icmp eq i32 %54, 14
+  %65 = or i1 %64, %63
+  %66 = icmp eq i64 %62, 14
+  %67 = or i1 %66, %65
+  br i1 %67, label %82, label %68
+68:
+  %69 = add i64 %0, 40
+  %70 = inttoptr i64 %69 to ptr
+  %71 = load i64, ptr %70, align 8
+  %72 = or i64 %71, 1
+  store i64 %72, ptr %70, align 8
+  br label %82
+73:
+  %74 = add i64 %0, 104
+  %75 = inttoptr i64 %74 to ptr
+  %76 = load i64, ptr %75, align 8
+  %77 = inttoptr i64 %76 to ptr
+  %78 = tail call i64 %77(i64 %0, i64 %1, i64 %2)
+  %79 = icmp sgt i64 %78, -1
+  br i1 %79, label %82, label %80
+80:
+  %81 = load i64, ptr %13, align 8
   br label %35
-63:
-  %64 = phi i64 [ 0, %35 ], [ 1, %54 ], [ 1, %15 ], [ 0, %30 ]
-  ret i64 %64
+82:
+  %83 = phi i64 [ 1, %73 ], [ 0, %6 ], [ 1, %20 ], [ %49, %44 ], [ 0, %50 ], [ 0, %68 ]
+  ret i64 %83
 }
 define i64 @domain(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 7
@@ -1392,4 +1800,5 @@ define i64 @recall7(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, i64 
   %76 = phi i64 [ %74, %69 ], [ %62, %64 ]
   ret i64 %76
 }
+declare i8 @llvm.cttz.i8(i8, i1 immarg)
 declare i64 @llvm.abs.i64(i64, i1 immarg)

@@ -1,4 +1,4 @@
-; made from 4b8b96b0d22168fd7c2bf9c93c196407c21dae200c873d83702e710dab5a15c4
+; made from bcd18407a3fa0aaeb3a550c21a328bcd06bec4b9a61fb453fe3b80c11db6aacf
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -59,7 +59,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %52 = load i32, ptr %51, align 4
   %53 = zext i32 %52 to i64
   store i64 0, ptr %5, align 8
-  call fastcc void @1(ptr %5, i64 %1, i64 %53, i64 %3)
+  call fastcc void @2(ptr %5, i64 %1, i64 %53, i64 %3)
   %54 = load i64, ptr %5, align 8
   %55 = icmp slt i64 %54, 0
   %56 = add nsw i64 %48, 1
@@ -89,7 +89,35 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %37
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
-define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+  %6 = alloca i64, align 8
+  %7 = icmp eq i64 %3, 0
+  br i1 %7, label %24, label %8
+8:
+  %9 = phi i64 [ %22, %8 ], [ 0, %5 ]
+  %10 = phi i64 [ %21, %8 ], [ %3, %5 ]
+  %11 = add nsw i64 %10, %9
+  %12 = ashr i64 %11, 1
+  %13 = shl i64 %12, 2
+  %14 = add i64 %13, %2
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i32, ptr %15, align 4
+  %17 = zext i32 %16 to i64
+  store i64 0, ptr %6, align 8
+  call fastcc void @2(ptr %6, i64 %1, i64 %17, i64 %4)
+  %18 = load i64, ptr %6, align 8
+  %19 = icmp slt i64 %18, 0
+  %20 = add nsw i64 %12, 1
+  %21 = select i1 %19, i64 %10, i64 %12
+  %22 = select i1 %19, i64 %20, i64 %9
+  %23 = icmp slt i64 %22, %21
+  br i1 %23, label %8, label %24
+24:
+  %25 = phi i64 [ 0, %5 ], [ %22, %8 ]
+  store i64 %25, ptr %0, align 8
+  ret void
+}
+define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = icmp eq i64 %2, %3
   br i1 %5, label %80, label %6
 6:
@@ -99,8 +127,8 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %10 = inttoptr i64 %9 to ptr
   br label %11
 11:
-  %12 = phi i64 [ %2, %6 ], [ %192, %188 ]
-  %13 = phi i64 [ %3, %6 ], [ %191, %188 ]
+  %12 = phi i64 [ %2, %6 ], [ %310, %306 ]
+  %13 = phi i64 [ %3, %6 ], [ %309, %306 ]
   %14 = and i64 %12, 1
   %15 = and i64 %14, %13
   %16 = icmp eq i64 %15, 0
@@ -145,44 +173,44 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 49:
   %50 = trunc nuw i64 %29 to i8
   switch i8 %50, label %54 [
-    i8 10, label %113
-    i8 1, label %113
+    i8 10, label %231
+    i8 1, label %231
     i8 6, label %51
     i8 2, label %52
     i8 4, label %53
     i8 0, label %55
   ]
 51:
-  br label %113
+  br label %231
 52:
-  br label %113
+  br label %231
 53:
-  br label %113
+  br label %231
 54:
   br label %55
 55:
   %56 = phi i64 [ 0, %54 ], [ 5, %49 ]
-  br label %113
+  br label %231
 57:
   switch i8 %50, label %61 [
-    i8 10, label %125
-    i8 1, label %125
+    i8 10, label %243
+    i8 1, label %243
     i8 6, label %58
     i8 2, label %59
     i8 4, label %60
     i8 0, label %62
   ]
 58:
-  br label %125
+  br label %243
 59:
-  br label %125
+  br label %243
 60:
-  br label %125
+  br label %243
 61:
   br label %62
 62:
   %63 = phi i64 [ 0, %61 ], [ 5, %57 ]
-  br label %125
+  br label %243
 64:
   switch i8 %50, label %79 [
     i8 10, label %65
@@ -193,7 +221,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 66:
   %67 = shl i64 %12, 32
   %68 = ashr i64 %67, 33
-  br label %136
+  br label %254
 69:
   %70 = load i64, ptr %10, align 8
   %71 = add i64 %70, 128
@@ -204,168 +232,306 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %76 = add i64 %73, %75
   %77 = inttoptr i64 %76 to ptr
   %78 = load i64, ptr %77, align 8
-  br label %136
+  br label %254
 79:
   br i1 %26, label %84, label %82
 80:
-  %81 = phi i64 [ %156, %154 ], [ %153, %151 ], [ %135, %133 ], [ %22, %17 ], [ %83, %82 ], [ %112, %111 ], [ 0, %4 ], [ 0, %179 ]
+  %81 = phi i64 [ %274, %272 ], [ %271, %269 ], [ %253, %251 ], [ %22, %17 ], [ %83, %82 ], [ %230, %229 ], [ 0, %4 ], [ 0, %297 ], [ 0, %218 ]
   store i64 %81, ptr %0, align 8
   ret void
 82:
   %83 = sub nsw i64 %12, %13
   br label %80
 84:
-  %85 = load i64, ptr %10, align 8
-  %86 = shl nsw i64 %12, 1
-  %87 = add nsw i64 %85, %86
-  %88 = inttoptr i64 %87 to ptr
-  %89 = load i32, ptr %88, align 4
-  %90 = lshr i32 %89, 1
-  %91 = zext nneg i32 %90 to i64
-  %92 = shl nsw i64 %13, 1
-  %93 = add nsw i64 %85, %92
-  %94 = inttoptr i64 %93 to ptr
-  %95 = load i32, ptr %94, align 4
-  %96 = lshr i32 %95, 1
-  %97 = icmp eq i32 %90, %96
-  br i1 %97, label %98, label %154
-98:
-  %99 = icmp eq i64 %29, 4
-  br i1 %99, label %100, label %108
-100:
-  %101 = add i64 %87, 4
-  %102 = inttoptr i64 %101 to ptr
-  %103 = load i32, ptr %102, align 4
-  %104 = add i64 %93, 4
-  %105 = inttoptr i64 %104 to ptr
-  %106 = load i32, ptr %105, align 4
-  %107 = icmp eq i32 %103, %106
-  br i1 %107, label %108, label %188
-108:
-  %109 = add nsw i64 %87, 8
-  %110 = add nsw i64 %93, 8
-  br label %157
-111:
-  %112 = sub nsw i64 %12, %13
-  br label %80
-113:
-  %114 = phi i64 [ %56, %55 ], [ 3, %51 ], [ 1, %52 ], [ 4, %53 ], [ 2, %49 ], [ 2, %49 ]
-  %115 = trunc nuw i64 %36 to i8
-  switch i8 %115, label %119 [
-    i8 10, label %122
-    i8 1, label %122
-    i8 6, label %116
-    i8 2, label %117
-    i8 4, label %118
-    i8 0, label %120
-  ]
-116:
-  br label %122
-117:
-  br label %122
-118:
-  br label %122
-119:
-  br label %120
+  %85 = icmp eq i64 %29, 4
+  %86 = load i64, ptr %10, align 8
+  %87 = shl nsw i64 %12, 1
+  br i1 %85, label %90, label %88
+88:
+  %89 = shl nsw i64 %13, 1
+  br label %203
+90:
+  %91 = add i64 %86, 4
+  %92 = add i64 %91, %87
+  %93 = inttoptr i64 %92 to ptr
+  %94 = load i32, ptr %93, align 4
+  %95 = shl nsw i64 %13, 1
+  %96 = add i64 %91, %95
+  %97 = inttoptr i64 %96 to ptr
+  %98 = load i32, ptr %97, align 4
+  %99 = icmp ne i32 %94, %98
+  %100 = and i64 %12, 5
+  %101 = icmp eq i64 %100, 4
+  %102 = and i1 %101, %99
+  br i1 %102, label %103, label %203
+103:
+  %104 = add nsw i64 %86, %95
+  %105 = add i64 %104, 4
+  %106 = inttoptr i64 %105 to ptr
+  %107 = load i32, ptr %106, align 4
+  %108 = zext i32 %107 to i64
+  %109 = shl nuw nsw i64 %108, 1
+  %110 = add nsw i64 %109, %86
+  %111 = inttoptr i64 %110 to ptr
+  %112 = load i32, ptr %111, align 4
+  %113 = icmp ult i32 %112, 2
+  br i1 %113, label %153, label %114
+114:
+  %115 = add nsw i64 %86, %87
+  %116 = inttoptr i64 %115 to ptr
+  %117 = load i32, ptr %116, align 4
+  %118 = and i32 %117, 1
+  %119 = icmp eq i32 %118, 0
+  br i1 %119, label %129, label %120
 120:
-  %121 = phi i64 [ 0, %119 ], [ 5, %113 ]
-  br label %122
-122:
-  %123 = phi i64 [ %121, %120 ], [ 3, %116 ], [ 1, %117 ], [ 4, %118 ], [ 2, %113 ], [ 2, %113 ]
-  %124 = icmp eq i64 %114, %123
-  br i1 %124, label %64, label %57
-125:
-  %126 = phi i64 [ %63, %62 ], [ 3, %58 ], [ 1, %59 ], [ 4, %60 ], [ 2, %57 ], [ 2, %57 ]
-  switch i8 %115, label %130 [
-    i8 10, label %133
-    i8 1, label %133
-    i8 6, label %127
-    i8 2, label %128
-    i8 4, label %129
-    i8 0, label %131
-  ]
-127:
-  br label %133
-128:
-  br label %133
+  %121 = xor i32 %117, %112
+  %122 = icmp ult i32 %121, 2
+  br i1 %122, label %123, label %153
+123:
+  %124 = add nsw i64 %110, 8
+  %125 = inttoptr i64 %124 to ptr
+  %126 = load i32, ptr %125, align 4
+  %127 = and i32 %126, 1
+  %128 = icmp eq i32 %127, 0
+  br i1 %128, label %199, label %153
 129:
-  br label %133
-130:
-  br label %131
-131:
-  %132 = phi i64 [ 0, %130 ], [ -5, %125 ]
-  br label %133
-133:
-  %134 = phi i64 [ %132, %131 ], [ -3, %127 ], [ -1, %128 ], [ -4, %129 ], [ -2, %125 ], [ -2, %125 ]
-  %135 = add nsw i64 %134, %126
-  br label %80
-136:
-  %137 = phi i64 [ %68, %66 ], [ %78, %69 ]
-  br i1 %31, label %141, label %138
-138:
-  %139 = shl i64 %13, 32
-  %140 = ashr i64 %139, 33
-  br label %151
-141:
-  %142 = load i64, ptr %10, align 8
-  %143 = add i64 %142, 128
-  %144 = inttoptr i64 %143 to ptr
-  %145 = load i64, ptr %144, align 8
-  %146 = ashr i64 %13, 5
-  %147 = and i64 %146, -8
-  %148 = add i64 %145, %147
-  %149 = inttoptr i64 %148 to ptr
-  %150 = load i64, ptr %149, align 8
-  br label %151
-151:
-  %152 = phi i64 [ %140, %138 ], [ %150, %141 ]
-  %153 = sub nsw i64 %137, %152
-  br label %80
-154:
-  %155 = zext nneg i32 %96 to i64
-  %156 = sub nsw i64 %91, %155
-  br label %80
-157:
-  %158 = phi i64 [ 0, %108 ], [ %174, %173 ]
-  %159 = shl nsw i64 %158, 2
-  %160 = add nsw i64 %159, %109
-  %161 = add nsw i64 %159, %110
-  %162 = inttoptr i64 %160 to ptr
-  %163 = load <8 x i32>, ptr %162, align 4
-  %164 = inttoptr i64 %161 to ptr
-  %165 = load <8 x i32>, ptr %164, align 4
-  %166 = icmp ne <8 x i32> %163, %165
-  %167 = bitcast <8 x i1> %166 to i8
-  %168 = icmp eq i8 %167, 0
-  br i1 %168, label %173, label %169
-169:
-  %170 = tail call i8 @llvm.cttz.i8(i8 %167, i1 true)
-  %171 = zext nneg i8 %170 to i64
-  %172 = or disjoint i64 %158, %171
-  br label %176
-173:
-  %174 = add nuw nsw i64 %158, 8
-  %175 = icmp samesign ult i64 %174, %91
-  br i1 %175, label %157, label %176
-176:
-  %177 = phi i64 [ %172, %169 ], [ %174, %173 ]
-  %178 = icmp slt i64 %177, %91
-  br i1 %178, label %179, label %111
-179:
-  %180 = shl i64 %177, 2
-  %181 = add i64 %180, %109
-  %182 = inttoptr i64 %181 to ptr
-  %183 = load i32, ptr %182, align 4
-  %184 = add i64 %180, %110
-  %185 = inttoptr i64 %184 to ptr
-  %186 = load i32, ptr %185, align 4
-  %187 = icmp eq i32 %183, %186
-  br i1 %187, label %80, label %188
+  %130 = add i64 %115, 4
+  %131 = inttoptr i64 %130 to ptr
+  %132 = load i32, ptr %131, align 4
+  %133 = zext i32 %132 to i64
+  %134 = shl nuw nsw i64 %133, 1
+  %135 = add i64 %86, 8
+  %136 = add i64 %135, %134
+  %137 = inttoptr i64 %136 to ptr
+  %138 = load i32, ptr %137, align 4
+  %139 = zext i32 %138 to i64
+  %140 = and i64 %139, 1
+  %141 = icmp eq i64 %140, 0
+  br i1 %141, label %142, label %153
+142:
+  %143 = and i64 %139, 2
+  %144 = icmp eq i64 %143, 0
+  %145 = select i1 %144, i64 4, i64 254
+  %146 = and i64 %145, %139
+  %147 = icmp eq i64 %146, 6
+  br i1 %147, label %148, label %153
+148:
+  %149 = add i64 %110, 4
+  %150 = inttoptr i64 %149 to ptr
+  %151 = load i32, ptr %150, align 4
+  %152 = icmp eq i32 %151, 6
+  br i1 %152, label %153, label %199
+153:
+  %154 = or disjoint i64 %87, 4
+  %155 = add i64 %154, %86
+  %156 = inttoptr i64 %155 to ptr
+  %157 = load i32, ptr %156, align 4
+  %158 = zext i32 %157 to i64
+  %159 = shl nuw nsw i64 %158, 1
+  %160 = add nsw i64 %159, %86
+  %161 = inttoptr i64 %160 to ptr
+  %162 = load i32, ptr %161, align 4
+  %163 = icmp ult i32 %162, 2
+  br i1 %163, label %203, label %164
+164:
+  %165 = and i64 %13, 7
+  %166 = icmp eq i64 %165, 4
+  br i1 %166, label %167, label %181
+167:
+  %168 = inttoptr i64 %104 to ptr
+  %169 = load i32, ptr %168, align 4
+  %170 = and i32 %169, 1
+  %171 = icmp eq i32 %170, 0
+  br i1 %171, label %181, label %172
+172:
+  %173 = xor i32 %169, %162
+  %174 = icmp ult i32 %173, 2
+  br i1 %174, label %175, label %203
+175:
+  %176 = add nsw i64 %160, 8
+  %177 = inttoptr i64 %176 to ptr
+  %178 = load i32, ptr %177, align 4
+  %179 = and i32 %178, 1
+  %180 = icmp eq i32 %179, 0
+  br i1 %180, label %199, label %203
+181:
+  %182 = add nsw i64 %110, 8
+  %183 = inttoptr i64 %182 to ptr
+  %184 = load i32, ptr %183, align 4
+  %185 = zext i32 %184 to i64
+  %186 = and i64 %185, 1
+  %187 = icmp eq i64 %186, 0
+  br i1 %187, label %188, label %203
 188:
-  %189 = phi i32 [ %183, %179 ], [ %103, %100 ]
-  %190 = phi i32 [ %186, %179 ], [ %106, %100 ]
-  %191 = zext i32 %190 to i64
-  %192 = zext i32 %189 to i64
+  %189 = and i64 %185, 2
+  %190 = icmp eq i64 %189, 0
+  %191 = select i1 %190, i64 4, i64 254
+  %192 = and i64 %191, %185
+  %193 = icmp eq i64 %192, 6
+  br i1 %193, label %194, label %203
+194:
+  %195 = add i64 %160, 4
+  %196 = inttoptr i64 %195 to ptr
+  %197 = load i32, ptr %196, align 4
+  %198 = icmp eq i32 %197, 6
+  br i1 %198, label %203, label %199
+199:
+  %200 = load i64, ptr %8, align 8
+  %201 = or i64 %200, 1
+  store i64 %201, ptr %8, align 8
+  %202 = load i64, ptr %10, align 8
+  br label %203
+203:
+  %204 = phi i64 [ %89, %88 ], [ %95, %181 ], [ %95, %188 ], [ %95, %153 ], [ %95, %172 ], [ %95, %199 ], [ %95, %194 ], [ %95, %90 ], [ %95, %175 ]
+  %205 = phi i64 [ %86, %88 ], [ %86, %181 ], [ %86, %188 ], [ %86, %153 ], [ %86, %172 ], [ %202, %199 ], [ %86, %194 ], [ %86, %90 ], [ %86, %175 ]
+  %206 = phi i1 [ false, %88 ], [ true, %181 ], [ true, %188 ], [ true, %153 ], [ true, %172 ], [ true, %199 ], [ true, %194 ], [ %99, %90 ], [ true, %175 ]
+  %207 = add nsw i64 %205, %87
+  %208 = inttoptr i64 %207 to ptr
+  %209 = load i32, ptr %208, align 4
+  %210 = lshr i32 %209, 1
+  %211 = zext nneg i32 %210 to i64
+  %212 = add nsw i64 %205, %204
+  %213 = inttoptr i64 %212 to ptr
+  %214 = load i32, ptr %213, align 4
+  %215 = lshr i32 %214, 1
+  %216 = icmp eq i32 %210, %215
+  br i1 %216, label %217, label %272
+217:
+  br i1 %206, label %218, label %226
+218:
+  %219 = add i64 %207, 4
+  %220 = inttoptr i64 %219 to ptr
+  %221 = load i32, ptr %220, align 4
+  %222 = add i64 %212, 4
+  %223 = inttoptr i64 %222 to ptr
+  %224 = load i32, ptr %223, align 4
+  %225 = icmp eq i32 %221, %224
+  br i1 %225, label %80, label %306
+226:
+  %227 = add nsw i64 %207, 8
+  %228 = add nsw i64 %212, 8
+  br label %275
+229:
+  %230 = sub nsw i64 %12, %13
+  br label %80
+231:
+  %232 = phi i64 [ %56, %55 ], [ 3, %51 ], [ 1, %52 ], [ 4, %53 ], [ 2, %49 ], [ 2, %49 ]
+  %233 = trunc nuw i64 %36 to i8
+  switch i8 %233, label %237 [
+    i8 10, label %240
+    i8 1, label %240
+    i8 6, label %234
+    i8 2, label %235
+    i8 4, label %236
+    i8 0, label %238
+  ]
+234:
+  br label %240
+235:
+  br label %240
+236:
+  br label %240
+237:
+  br label %238
+238:
+  %239 = phi i64 [ 0, %237 ], [ 5, %231 ]
+  br label %240
+240:
+  %241 = phi i64 [ %239, %238 ], [ 3, %234 ], [ 1, %235 ], [ 4, %236 ], [ 2, %231 ], [ 2, %231 ]
+  %242 = icmp eq i64 %232, %241
+  br i1 %242, label %64, label %57
+243:
+  %244 = phi i64 [ %63, %62 ], [ 3, %58 ], [ 1, %59 ], [ 4, %60 ], [ 2, %57 ], [ 2, %57 ]
+  switch i8 %233, label %248 [
+    i8 10, label %251
+    i8 1, label %251
+    i8 6, label %245
+    i8 2, label %246
+    i8 4, label %247
+    i8 0, label %249
+  ]
+245:
+  br label %251
+246:
+  br label %251
+247:
+  br label %251
+248:
+  br label %249
+249:
+  %250 = phi i64 [ 0, %248 ], [ -5, %243 ]
+  br label %251
+251:
+  %252 = phi i64 [ %250, %249 ], [ -3, %245 ], [ -1, %246 ], [ -4, %247 ], [ -2, %243 ], [ -2, %243 ]
+  %253 = add nsw i64 %252, %244
+  br label %80
+254:
+  %255 = phi i64 [ %68, %66 ], [ %78, %69 ]
+  br i1 %31, label %259, label %256
+256:
+  %257 = shl i64 %13, 32
+  %258 = ashr i64 %257, 33
+  br label %269
+259:
+  %260 = load i64, ptr %10, align 8
+  %261 = add i64 %260, 128
+  %262 = inttoptr i64 %261 to ptr
+  %263 = load i64, ptr %262, align 8
+  %264 = ashr i64 %13, 5
+  %265 = and i64 %264, -8
+  %266 = add i64 %263, %265
+  %267 = inttoptr i64 %266 to ptr
+  %268 = load i64, ptr %267, align 8
+  br label %269
+269:
+  %270 = phi i64 [ %258, %256 ], [ %268, %259 ]
+  %271 = sub nsw i64 %255, %270
+  br label %80
+272:
+  %273 = zext nneg i32 %215 to i64
+  %274 = sub nsw i64 %211, %273
+  br label %80
+275:
+  %276 = phi i64 [ 0, %226 ], [ %292, %291 ]
+  %277 = shl nsw i64 %276, 2
+  %278 = add nsw i64 %277, %227
+  %279 = add nsw i64 %277, %228
+  %280 = inttoptr i64 %278 to ptr
+  %281 = load <8 x i32>, ptr %280, align 4
+  %282 = inttoptr i64 %279 to ptr
+  %283 = load <8 x i32>, ptr %282, align 4
+  %284 = icmp ne <8 x i32> %281, %283
+  %285 = bitcast <8 x i1> %284 to i8
+  %286 = icmp eq i8 %285, 0
+  br i1 %286, label %291, label %287
+287:
+  %288 = tail call i8 @llvm.cttz.i8(i8 %285, i1 true)
+  %289 = zext nneg i8 %288 to i64
+  %290 = or disjoint i64 %276, %289
+  br label %294
+291:
+  %292 = add nuw nsw i64 %276, 8
+  %293 = icmp samesign ult i64 %292, %211
+  br i1 %293, label %275, label %294
+294:
+  %295 = phi i64 [ %290, %287 ], [ %292, %291 ]
+  %296 = icmp slt i64 %295, %211
+  br i1 %296, label %297, label %229
+297:
+  %298 = shl i64 %295, 2
+  %299 = add i64 %298, %227
+  %300 = inttoptr i64 %299 to ptr
+  %301 = load i32, ptr %300, align 4
+  %302 = add i64 %298, %228
+  %303 = inttoptr i64 %302 to ptr
+  %304 = load i32, ptr %303, align 4
+  %305 = icmp eq i32 %301, %304
+  br i1 %305, label %80, label %306
+306:
+  %307 = phi i32 [ %301, %297 ], [ %221, %218 ]
+  %308 = phi i32 [ %304, %297 ], [ %224, %218 ]
+  %309 = zext i32 %308 to i64
+  %310 = zext i32 %307 to i64
   br label %11
 }
 define i64 @search(i64 %0, i64 %1, i64 %2) nounwind {
@@ -375,7 +541,115 @@ define i64 @search(i64 %0, i64 %1, i64 %2) nounwind {
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
-define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define noundef i64 @check_pair(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  call fastcc void @2(ptr %4, i64 %0, i64 %1, i64 %2)
+  ret i64 0
+}
+define noundef i64 @check_absent(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  %5 = shl i64 %2, 32
+  %6 = or i64 %5, %1
+  %7 = add nsw i64 %0, 35914240
+  %8 = xor i64 %6, -7046029254386353131
+  %9 = zext i64 %8 to i128
+  %10 = mul nuw i128 %9, 15485907386658061781
+  %11 = lshr i128 %10, 64
+  %12 = xor i128 %11, %10
+  %13 = trunc i128 %12 to i64
+  %14 = and i64 %13, 32752
+  %15 = add nsw i64 %7, %14
+  %16 = add i64 %15, 8
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i64, ptr %17, align 8
+  %19 = inttoptr i64 %15 to ptr
+  %20 = load i64, ptr %19, align 8
+  %21 = and i64 %18, 4294967295
+  %22 = icmp ne i64 %20, %6
+  %23 = icmp ne i64 %21, 70
+  %24 = or i1 %22, %23
+  %25 = icmp ult i64 %18, 4294967296
+  %26 = or i1 %25, %24
+  br i1 %26, label %27, label %88
+27:
+  %28 = add i64 %0, 32
+  %29 = inttoptr i64 %28 to ptr
+  %30 = load i64, ptr %29, align 8
+  %31 = shl nsw i64 %1, 1
+  %32 = add nsw i64 %30, %31
+  %33 = add i64 %32, 4
+  %34 = inttoptr i64 %33 to ptr
+  %35 = load i32, ptr %34, align 4
+  %36 = zext i32 %35 to i64
+  %37 = and i64 %2, 1
+  %38 = icmp eq i64 %37, 0
+  %39 = and i64 %2, 2
+  %40 = icmp eq i64 %39, 0
+  %41 = select i1 %40, i64 4, i64 255
+  %42 = and i64 %41, %2
+  %43 = select i1 %38, i64 %42, i64 1
+  %44 = icmp eq i64 %43, %36
+  %45 = icmp eq i32 %35, 14
+  %46 = or i1 %45, %44
+  %47 = icmp eq i64 %43, 14
+  %48 = or i1 %47, %46
+  br i1 %48, label %54, label %49
+49:
+  %50 = add i64 %0, 40
+  %51 = inttoptr i64 %50 to ptr
+  %52 = load i64, ptr %51, align 8
+  %53 = or i64 %52, 1
+  store i64 %53, ptr %51, align 8
+  br label %82
+54:
+  %55 = and i64 %2, 3
+  %56 = icmp eq i64 %55, 0
+  br i1 %56, label %57, label %82
+57:
+  %58 = add nsw i64 %32, 8
+  %59 = inttoptr i64 %32 to ptr
+  %60 = load i32, ptr %59, align 4
+  %61 = lshr i32 %60, 1
+  %62 = icmp eq i32 %61, 0
+  br i1 %62, label %81, label %63
+63:
+  %64 = zext nneg i32 %61 to i64
+  br label %65
+65:
+  %66 = phi i64 [ %79, %65 ], [ 0, %63 ]
+  %67 = phi i64 [ %78, %65 ], [ %64, %63 ]
+  %68 = add nsw i64 %67, %66
+  %69 = ashr i64 %68, 1
+  %70 = shl i64 %69, 2
+  %71 = add i64 %58, %70
+  %72 = inttoptr i64 %71 to ptr
+  %73 = load i32, ptr %72, align 4
+  %74 = zext i32 %73 to i64
+  store i64 0, ptr %4, align 8
+  call fastcc void @2(ptr %4, i64 %0, i64 %74, i64 %2)
+  %75 = load i64, ptr %4, align 8
+  %76 = icmp slt i64 %75, 0
+  %77 = add nsw i64 %69, 1
+  %78 = select i1 %76, i64 %67, i64 %69
+  %79 = select i1 %76, i64 %77, i64 %66
+  %80 = icmp slt i64 %79, %78
+  br i1 %80, label %65, label %81
+81:
+  br label %82
+82:
+  %83 = add i64 %0, 40
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = icmp eq i64 %85, 0
+  br i1 %86, label %87, label %88
+87:
+  store i64 %6, ptr %19, align 8
+  store i64 1108101562438, ptr %17, align 8
+  br label %88
+88:
+  ret i64 0
+}
+define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 32
   %6 = inttoptr i64 %5 to ptr
   %7 = load i64, ptr %6, align 8
@@ -914,7 +1188,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %455 = icmp eq i64 %405, 0
   br i1 %455, label %84, label %397
 }
-define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
@@ -1034,7 +1308,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %106, label %64, label %294
 107:
   store i64 0, ptr %5, align 8
-  call fastcc void @3(ptr %5, i64 %1, i64 %291, i64 %3)
+  call fastcc void @4(ptr %5, i64 %1, i64 %291, i64 %3)
   %108 = load i64, ptr %5, align 8
   %109 = load i64, ptr %20, align 8
   br label %110
@@ -1075,7 +1349,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %137, label %118, label %279
 138:
   store i64 0, ptr %6, align 8
-  call fastcc void @4(ptr %6, i64 %1, i64 %21, i64 1)
+  call fastcc void @5(ptr %6, i64 %1, i64 %21, i64 1)
   %139 = load i64, ptr %6, align 8
   br label %279
 140:
@@ -1088,7 +1362,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %146, label %326, label %297
 147:
   store i64 0, ptr %7, align 8
-  call fastcc void @3(ptr %7, i64 %1, i64 %144, i64 %3)
+  call fastcc void @4(ptr %7, i64 %1, i64 %144, i64 %3)
   %148 = load i64, ptr %7, align 8
   br label %149
 149:
@@ -1111,7 +1385,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %369
 164:
   store i64 0, ptr %8, align 8
-  call fastcc void @3(ptr %8, i64 %1, i64 %378, i64 %3)
+  call fastcc void @4(ptr %8, i64 %1, i64 %378, i64 %3)
   %165 = load i64, ptr %8, align 8
   %166 = load i64, ptr %23, align 8
   br label %448
@@ -1206,7 +1480,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %242, label %200, label %457
 243:
   store i64 0, ptr %10, align 8
-  call fastcc void @3(ptr %10, i64 %1, i64 %175, i64 %3)
+  call fastcc void @4(ptr %10, i64 %1, i64 %175, i64 %3)
   %244 = load i64, ptr %10, align 8
   br label %245
 245:
@@ -1250,7 +1524,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %276, label %277, label %279
 277:
   store i64 0, ptr %11, align 8
-  call fastcc void @2(ptr %11, i64 %1, i64 %21, i64 %150)
+  call fastcc void @3(ptr %11, i64 %1, i64 %21, i64 %150)
   %278 = load i64, ptr %11, align 8
   br label %279
 279:
@@ -1482,7 +1756,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 %280, ptr %476, align 8
   br label %16
 }
-define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
@@ -1507,7 +1781,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %24 = load i32, ptr %23, align 4
   %25 = zext i32 %24 to i64
   store i64 0, ptr %7, align 8
-  call fastcc void @1(ptr %7, i64 %1, i64 %25, i64 %74)
+  call fastcc void @2(ptr %7, i64 %1, i64 %25, i64 %74)
   %26 = load i64, ptr %7, align 8
   %27 = icmp sgt i64 %26, 0
   br i1 %27, label %28, label %46
@@ -1530,7 +1804,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %42 = load i32, ptr %41, align 4
   %43 = zext i32 %42 to i64
   store i64 0, ptr %8, align 8
-  call fastcc void @1(ptr %8, i64 %1, i64 %43, i64 %74)
+  call fastcc void @2(ptr %8, i64 %1, i64 %43, i64 %74)
   %44 = load i64, ptr %8, align 8
   %45 = icmp sgt i64 %44, 0
   br i1 %45, label %28, label %46
@@ -1617,7 +1891,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %113 = load i32, ptr %112, align 4
   %114 = zext i32 %113 to i64
   store i64 0, ptr %6, align 8
-  call fastcc void @1(ptr %6, i64 %1, i64 %111, i64 %114)
+  call fastcc void @2(ptr %6, i64 %1, i64 %111, i64 %114)
   %115 = load i64, ptr %6, align 8
   %116 = icmp slt i64 %115, 1
   br i1 %116, label %117, label %122
@@ -1694,12 +1968,12 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %170 = add nsw i64 %169, %2
   store i64 %170, ptr %10, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @2(ptr %5, i64 %1, i64 %2, i64 0)
+  call fastcc void @3(ptr %5, i64 %1, i64 %2, i64 0)
   %171 = load i64, ptr %5, align 8
   store i64 %171, ptr %0, align 8
   ret void
 }
-define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
   %7 = icmp slt i64 %4, 1
   br i1 %7, label %26, label %8
@@ -1734,7 +2008,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %30 = inttoptr i64 %29 to ptr
   store i64 %28, ptr %30, align 8
   store i64 0, ptr %6, align 8
-  call fastcc void @2(ptr %6, i64 %1, i64 %2, i64 0)
+  call fastcc void @3(ptr %6, i64 %1, i64 %2, i64 0)
   %31 = load i64, ptr %6, align 8
   store i64 %31, ptr %0, align 8
   ret void
@@ -1749,7 +2023,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %40 = icmp eq i64 %33, 0
   br i1 %40, label %16, label %10
 }
-define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
+define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = alloca i64, align 8
   %9 = icmp slt i64 %2, %3
   %10 = icmp slt i64 %4, %5
@@ -1778,7 +2052,7 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %28 = load i32, ptr %27, align 4
   %29 = zext i32 %28 to i64
   store i64 0, ptr %8, align 8
-  call fastcc void @1(ptr %8, i64 %1, i64 %26, i64 %29)
+  call fastcc void @2(ptr %8, i64 %1, i64 %26, i64 %29)
   %30 = load i64, ptr %8, align 8
   %31 = icmp slt i64 %30, 1
   br i1 %31, label %32, label %37
@@ -2018,7 +2292,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %183, label %188, label %189
 184:
   %185 = load i64, ptr %43, align 8
-  call fastcc void @1(ptr %18, i64 %0, i64 %298, i64 %218)
+  call fastcc void @2(ptr %18, i64 %0, i64 %298, i64 %218)
   %186 = load i64, ptr %18, align 8
   store i64 %185, ptr %43, align 8
   %187 = icmp sgt i64 %186, -1
@@ -2062,7 +2336,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br label %300
 214:
   store i64 0, ptr %20, align 8
-  call fastcc void @2(ptr %20, i64 %0, i64 %164, i64 0)
+  call fastcc void @3(ptr %20, i64 %0, i64 %164, i64 0)
   %215 = load i64, ptr %20, align 8
   %216 = shl i64 %215, 32
   br label %300
@@ -2158,7 +2432,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %294 = icmp eq i64 %293, 0
   br i1 %294, label %295, label %297
 295:
-  call fastcc void @3(ptr %19, i64 %0, i64 %147, i64 %227)
+  call fastcc void @4(ptr %19, i64 %0, i64 %147, i64 %227)
   %296 = load i64, ptr %19, align 8
   br label %297
 297:
@@ -2184,7 +2458,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %311, label %316, label %317
 312:
   %313 = load i64, ptr %43, align 8
-  call fastcc void @1(ptr %17, i64 %0, i64 %307, i64 %138)
+  call fastcc void @2(ptr %17, i64 %0, i64 %307, i64 %138)
   %314 = load i64, ptr %17, align 8
   store i64 %313, ptr %43, align 8
   %315 = icmp sgt i64 %314, -1
@@ -2220,7 +2494,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %338, label %339, label %137
 339:
   store i64 0, ptr %21, align 8
-  call fastcc void @4(ptr %21, i64 %0, i64 %127, i64 1)
+  call fastcc void @5(ptr %21, i64 %0, i64 %127, i64 1)
   %340 = load i64, ptr %21, align 8
   %341 = load i64, ptr %24, align 8
   %342 = shl nsw i64 %340, 1
@@ -2279,7 +2553,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %381, label %386, label %387
 382:
   %383 = load i64, ptr %43, align 8
-  call fastcc void @1(ptr %14, i64 %0, i64 %495, i64 %415)
+  call fastcc void @2(ptr %14, i64 %0, i64 %495, i64 %415)
   %384 = load i64, ptr %14, align 8
   store i64 %383, ptr %43, align 8
   %385 = icmp sgt i64 %384, -1
@@ -2323,7 +2597,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br label %497
 412:
   store i64 0, ptr %16, align 8
-  call fastcc void @2(ptr %16, i64 %0, i64 %366, i64 0)
+  call fastcc void @3(ptr %16, i64 %0, i64 %366, i64 0)
   %413 = load i64, ptr %16, align 8
   br label %497
 414:
@@ -2418,7 +2692,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %491 = icmp eq i64 %490, 0
   br i1 %491, label %492, label %494
 492:
-  call fastcc void @3(ptr %15, i64 %0, i64 %50, i64 %424)
+  call fastcc void @4(ptr %15, i64 %0, i64 %50, i64 %424)
   %493 = load i64, ptr %15, align 8
   br label %494
 494:
@@ -2516,7 +2790,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %574 = icmp eq i64 %573, 0
   br i1 %574, label %575, label %577
 575:
-  call fastcc void @3(ptr %22, i64 %0, i64 %50, i64 %76)
+  call fastcc void @4(ptr %22, i64 %0, i64 %50, i64 %76)
   %576 = load i64, ptr %22, align 8
   br label %577
 577:
@@ -2683,7 +2957,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %714, label %719, label %720
 715:
   %716 = load i64, ptr %600, align 8
-  call fastcc void @1(ptr %9, i64 %0, i64 %829, i64 %749)
+  call fastcc void @2(ptr %9, i64 %0, i64 %829, i64 %749)
   %717 = load i64, ptr %9, align 8
   store i64 %716, ptr %600, align 8
   %718 = icmp sgt i64 %717, -1
@@ -2727,7 +3001,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br label %831
 745:
   store i64 0, ptr %11, align 8
-  call fastcc void @2(ptr %11, i64 %0, i64 %695, i64 0)
+  call fastcc void @3(ptr %11, i64 %0, i64 %695, i64 0)
   %746 = load i64, ptr %11, align 8
   %747 = shl i64 %746, 32
   br label %831
@@ -2823,7 +3097,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %825 = icmp eq i64 %824, 0
   br i1 %825, label %826, label %828
 826:
-  call fastcc void @3(ptr %10, i64 %0, i64 %678, i64 %758)
+  call fastcc void @4(ptr %10, i64 %0, i64 %678, i64 %758)
   %827 = load i64, ptr %10, align 8
   br label %828
 828:
@@ -2849,7 +3123,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %842, label %847, label %848
 843:
   %844 = load i64, ptr %600, align 8
-  call fastcc void @1(ptr %8, i64 %0, i64 %838, i64 %669)
+  call fastcc void @2(ptr %8, i64 %0, i64 %838, i64 %669)
   %845 = load i64, ptr %8, align 8
   store i64 %844, ptr %600, align 8
   %846 = icmp sgt i64 %845, -1
@@ -2885,7 +3159,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %869, label %870, label %668
 870:
   store i64 0, ptr %12, align 8
-  call fastcc void @4(ptr %12, i64 %0, i64 %658, i64 1)
+  call fastcc void @5(ptr %12, i64 %0, i64 %658, i64 1)
   %871 = load i64, ptr %12, align 8
   %872 = load i64, ptr %24, align 8
   %873 = shl nsw i64 %871, 1
@@ -2943,7 +3217,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %912, label %917, label %918
 913:
   %914 = load i64, ptr %600, align 8
-  call fastcc void @1(ptr %5, i64 %0, i64 %1026, i64 %946)
+  call fastcc void @2(ptr %5, i64 %0, i64 %1026, i64 %946)
   %915 = load i64, ptr %5, align 8
   store i64 %914, ptr %600, align 8
   %916 = icmp sgt i64 %915, -1
@@ -2987,7 +3261,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br label %1028
 943:
   store i64 0, ptr %7, align 8
-  call fastcc void @2(ptr %7, i64 %0, i64 %897, i64 0)
+  call fastcc void @3(ptr %7, i64 %0, i64 %897, i64 0)
   %944 = load i64, ptr %7, align 8
   br label %1028
 945:
@@ -3082,7 +3356,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %1022 = icmp eq i64 %1021, 0
   br i1 %1022, label %1023, label %1025
 1023:
-  call fastcc void @3(ptr %6, i64 %0, i64 %1158, i64 %955)
+  call fastcc void @4(ptr %6, i64 %0, i64 %1158, i64 %955)
   %1024 = load i64, ptr %6, align 8
   br label %1025
 1025:
@@ -3182,7 +3456,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %1107 = icmp eq i64 %1106, 0
   br i1 %1107, label %1108, label %1110
 1108:
-  call fastcc void @3(ptr %13, i64 %0, i64 %1158, i64 %605)
+  call fastcc void @4(ptr %13, i64 %0, i64 %1158, i64 %605)
   %1109 = load i64, ptr %13, align 8
   br label %1110
 1110:
@@ -3527,7 +3801,7 @@ define i64 @index_objects(i64 %0, i64 %1) nounwind {
 define i64 @make_set(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @4(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @5(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
@@ -3558,14 +3832,14 @@ define i64 @make_subset(i64 %0, i64 %1, i64 %2) nounwind {
   br label %26
 24:
   store i64 0, ptr %4, align 8
-  call fastcc void @2(ptr %4, i64 %0, i64 %1, i64 0)
+  call fastcc void @3(ptr %4, i64 %0, i64 %1, i64 0)
   %25 = load i64, ptr %4, align 8
   br label %26
 26:
   %27 = phi i64 [ %25, %24 ], [ %2, %23 ]
   ret i64 %27
 }
-define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = shl i64 %3, 32
   %7 = or i64 %6, %2
@@ -3625,7 +3899,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %59
 53:
   store i64 0, ptr %5, align 8
-  call fastcc void @2(ptr %5, i64 %1, i64 %49, i64 0)
+  call fastcc void @3(ptr %5, i64 %1, i64 %49, i64 0)
   %54 = load i64, ptr %5, align 8
   %55 = add i64 %1, 40
   %56 = inttoptr i64 %55 to ptr
@@ -3657,11 +3931,11 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 define i64 @interval(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @7(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @8(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
-define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
@@ -3737,7 +4011,7 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %65 = load i32, ptr %64, align 4
   %66 = zext i32 %65 to i64
   store i64 0, ptr %5, align 8
-  call fastcc void @1(ptr %5, i64 %1, i64 %66, i64 %3)
+  call fastcc void @2(ptr %5, i64 %1, i64 %66, i64 %3)
   %67 = load i64, ptr %5, align 8
   %68 = icmp slt i64 %67, 0
   %69 = add nsw i64 %61, 1
@@ -3801,7 +4075,7 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %118 = add nsw i64 %96, %117
   store i64 %118, ptr %90, align 8
   store i64 0, ptr %7, align 8
-  call fastcc void @2(ptr %7, i64 %1, i64 %89, i64 0)
+  call fastcc void @3(ptr %7, i64 %1, i64 %89, i64 0)
   %119 = load i64, ptr %7, align 8
   %120 = add i64 %1, 40
   %121 = inttoptr i64 %120 to ptr
@@ -3832,178 +4106,190 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 define i64 @insert(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @8(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @9(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
 define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   %5 = alloca i64, align 8
-  %6 = shl i64 %2, 32
-  %7 = or i64 %6, %1
-  %8 = add nsw i64 %0, 35914240
-  %9 = xor i64 %7, -7046029254386353131
-  %10 = zext i64 %9 to i128
-  %11 = mul nuw i128 %10, 15485907386658061705
-  %12 = lshr i128 %11, 64
-  %13 = xor i128 %12, %11
-  %14 = trunc i128 %13 to i64
-  %15 = and i64 %14, 32752
-  %16 = add nsw i64 %8, %15
-  %17 = add i64 %16, 8
-  %18 = inttoptr i64 %17 to ptr
-  %19 = load i64, ptr %18, align 8
-  %20 = inttoptr i64 %16 to ptr
-  %21 = load i64, ptr %20, align 8
-  %22 = and i64 %19, 4294967295
-  %23 = icmp ne i64 %21, %7
-  %24 = icmp ne i64 %22, 26
-  %25 = or i1 %23, %24
-  %26 = lshr i64 %19, 32
-  %27 = icmp eq i64 %26, 0
-  %28 = or i1 %27, %25
-  br i1 %28, label %29, label %138
-29:
-  %30 = and i64 %1, 7
-  %31 = icmp eq i64 %30, 0
-  br i1 %31, label %37, label %32
-32:
-  %33 = add i64 %0, 40
-  %34 = inttoptr i64 %33 to ptr
-  %35 = load i64, ptr %34, align 8
-  %36 = or i64 %35, 1
-  store i64 %36, ptr %34, align 8
-  br label %138
-37:
-  %38 = add i64 %0, 32
-  %39 = inttoptr i64 %38 to ptr
-  %40 = load i64, ptr %39, align 8
-  %41 = shl nsw i64 %1, 1
-  %42 = or disjoint i64 %41, 4
-  %43 = add i64 %42, %40
-  %44 = inttoptr i64 %43 to ptr
-  %45 = load i32, ptr %44, align 4
-  %46 = zext i32 %45 to i64
-  %47 = and i64 %2, 1
-  %48 = icmp eq i64 %47, 0
-  %49 = and i64 %2, 2
-  %50 = icmp eq i64 %49, 0
-  %51 = select i1 %50, i64 4, i64 255
-  %52 = and i64 %51, %2
-  %53 = select i1 %48, i64 %52, i64 1
-  %54 = icmp eq i64 %53, %46
-  %55 = icmp eq i32 %45, 14
-  %56 = or i1 %55, %54
-  %57 = icmp eq i64 %53, 14
-  %58 = or i1 %57, %56
-  br i1 %58, label %82, label %59
-59:
-  %60 = add i64 %0, 40
-  %61 = inttoptr i64 %60 to ptr
-  %62 = load i64, ptr %61, align 8
-  %63 = or i64 %62, 1
-  store i64 %63, ptr %61, align 8
-  br label %82
-64:
-  %65 = add i64 %0, 40
-  %66 = inttoptr i64 %65 to ptr
-  %67 = load i64, ptr %66, align 8
-  %68 = icmp eq i64 %67, 0
-  br i1 %68, label %69, label %138
-69:
-  store i64 %7, ptr %20, align 8
-  %70 = shl i64 %1, 32
-  %71 = or disjoint i64 %70, 26
-  store i64 %71, ptr %18, align 8
-  br label %138
-72:
-  %73 = load i64, ptr %39, align 8
-  %74 = or disjoint i64 %41, 8
-  %75 = add i64 %73, %74
-  %76 = add i64 %0, 48
-  %77 = inttoptr i64 %76 to ptr
-  %78 = load i64, ptr %77, align 8
-  %79 = add nuw i64 %83, 7
-  %80 = lshr i64 %79, 3
-  %81 = icmp eq i64 %80, 0
-  br i1 %81, label %85, label %103
-82:
-  store i64 0, ptr %4, align 8
-  call fastcc void @0(ptr %4, i64 %0, i64 %1, i64 %2)
-  %83 = load i64, ptr %4, align 8
-  %84 = icmp slt i64 %83, 0
-  br i1 %84, label %64, label %72
-85:
-  %86 = shl i64 %83, 2
-  %87 = add nsw i64 %78, %86
-  store i64 %87, ptr %77, align 8
-  %88 = add i64 %86, 4
-  %89 = add nsw i64 %88, %75
-  %90 = load i64, ptr %39, align 8
-  %91 = add nsw i64 %90, %41
-  %92 = inttoptr i64 %91 to ptr
-  %93 = load i32, ptr %92, align 4
-  %94 = lshr i32 %93, 1
-  %95 = zext nneg i32 %94 to i64
-  %96 = xor i64 %83, -1
-  %97 = add nsw i64 %95, %96
-  %98 = add nuw nsw i64 %97, 7
-  %99 = lshr i64 %98, 3
-  %100 = icmp slt i64 %97, 1
-  %101 = icmp eq i64 %99, 0
-  %102 = select i1 %100, i1 true, i1 %101
-  br i1 %102, label %115, label %123
-103:
-  %104 = phi i64 [ %106, %103 ], [ %80, %72 ]
-  %105 = phi i64 [ %107, %103 ], [ 0, %72 ]
-  %106 = add nsw i64 %104, -1
-  %107 = add nuw i64 %105, 8
-  %108 = shl nsw i64 %105, 2
-  %109 = add nsw i64 %108, %75
-  %110 = add nsw i64 %108, %78
-  %111 = inttoptr i64 %110 to ptr
-  %112 = inttoptr i64 %109 to ptr
-  %113 = load <8 x i32>, ptr %112, align 4
-  store <8 x i32> %113, ptr %111, align 4
-  %114 = icmp samesign ugt i64 %104, 1
-  br i1 %114, label %103, label %85
-115:
-  %116 = shl nsw i64 %97, 2
-  %117 = add nsw i64 %116, %87
-  store i64 %117, ptr %77, align 8
+  %6 = alloca i64, align 8
+  %7 = shl i64 %2, 32
+  %8 = or i64 %7, %1
+  %9 = add nsw i64 %0, 35914240
+  %10 = xor i64 %8, -7046029254386353131
+  %11 = zext i64 %10 to i128
+  %12 = mul nuw i128 %11, 15485907386658061705
+  %13 = lshr i128 %12, 64
+  %14 = xor i128 %13, %12
+  %15 = trunc i128 %14 to i64
+  %16 = and i64 %15, 32752
+  %17 = add nsw i64 %9, %16
+  %18 = add i64 %17, 8
+  %19 = inttoptr i64 %18 to ptr
+  %20 = load i64, ptr %19, align 8
+  %21 = inttoptr i64 %17 to ptr
+  %22 = load i64, ptr %21, align 8
+  %23 = and i64 %20, 4294967295
+  %24 = icmp ne i64 %22, %8
+  %25 = icmp ne i64 %23, 26
+  %26 = or i1 %24, %25
+  %27 = lshr i64 %20, 32
+  %28 = icmp eq i64 %27, 0
+  %29 = or i1 %28, %26
+  br i1 %29, label %30, label %147
+30:
+  %31 = and i64 %1, 7
+  %32 = icmp eq i64 %31, 0
+  br i1 %32, label %38, label %33
+33:
+  %34 = add i64 %0, 40
+  %35 = inttoptr i64 %34 to ptr
+  %36 = load i64, ptr %35, align 8
+  %37 = or i64 %36, 1
+  store i64 %37, ptr %35, align 8
+  br label %147
+38:
   store i64 0, ptr %5, align 8
-  call fastcc void @2(ptr %5, i64 %0, i64 %78, i64 0)
-  %118 = load i64, ptr %5, align 8
-  %119 = add i64 %0, 40
+  call fastcc void @0(ptr %5, i64 %0, i64 %1, i64 %2)
+  %39 = load i64, ptr %5, align 8
+  %40 = icmp slt i64 %39, 0
+  %41 = add i64 %0, 32
+  %42 = inttoptr i64 %41 to ptr
+  %43 = load i64, ptr %42, align 8
+  %44 = shl nsw i64 %1, 1
+  br i1 %40, label %45, label %77
+45:
+  %46 = add nsw i64 %43, %44
+  %47 = add i64 %46, 4
+  %48 = inttoptr i64 %47 to ptr
+  %49 = load i32, ptr %48, align 4
+  %50 = zext i32 %49 to i64
+  %51 = and i64 %2, 1
+  %52 = icmp eq i64 %51, 0
+  %53 = and i64 %2, 2
+  %54 = icmp eq i64 %53, 0
+  %55 = select i1 %54, i64 4, i64 255
+  %56 = and i64 %55, %2
+  %57 = select i1 %52, i64 %56, i64 1
+  %58 = icmp eq i64 %57, %50
+  %59 = icmp eq i32 %49, 14
+  %60 = or i1 %59, %58
+  %61 = icmp eq i64 %57, 14
+  %62 = or i1 %61, %60
+  br i1 %62, label %68, label %63
+63:
+  %64 = add i64 %0, 40
+  %65 = inttoptr i64 %64 to ptr
+  %66 = load i64, ptr %65, align 8
+  %67 = or i64 %66, 1
+  store i64 %67, ptr %65, align 8
+  br label %86
+68:
+  %69 = and i64 %2, 3
+  %70 = icmp eq i64 %69, 0
+  br i1 %70, label %71, label %86
+71:
+  %72 = add nsw i64 %46, 8
+  %73 = inttoptr i64 %46 to ptr
+  %74 = load i32, ptr %73, align 4
+  %75 = lshr i32 %74, 1
+  %76 = zext nneg i32 %75 to i64
+  call fastcc void @1(ptr %4, i64 %0, i64 %72, i64 %76, i64 %2)
+  br label %86
+77:
+  %78 = or disjoint i64 %44, 8
+  %79 = add i64 %43, %78
+  %80 = add i64 %0, 48
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load i64, ptr %81, align 8
+  %83 = add nuw i64 %39, 7
+  %84 = lshr i64 %83, 3
+  %85 = icmp eq i64 %84, 0
+  br i1 %85, label %94, label %112
+86:
+  %87 = add i64 %0, 40
+  %88 = inttoptr i64 %87 to ptr
+  %89 = load i64, ptr %88, align 8
+  %90 = icmp eq i64 %89, 0
+  br i1 %90, label %91, label %147
+91:
+  store i64 %8, ptr %21, align 8
+  %92 = shl i64 %1, 32
+  %93 = or disjoint i64 %92, 26
+  store i64 %93, ptr %19, align 8
+  br label %147
+94:
+  %95 = shl i64 %39, 2
+  %96 = add nsw i64 %82, %95
+  store i64 %96, ptr %81, align 8
+  %97 = add i64 %95, 4
+  %98 = add nsw i64 %97, %79
+  %99 = load i64, ptr %42, align 8
+  %100 = add nsw i64 %99, %44
+  %101 = inttoptr i64 %100 to ptr
+  %102 = load i32, ptr %101, align 4
+  %103 = lshr i32 %102, 1
+  %104 = zext nneg i32 %103 to i64
+  %105 = xor i64 %39, -1
+  %106 = add nsw i64 %104, %105
+  %107 = add nuw nsw i64 %106, 7
+  %108 = lshr i64 %107, 3
+  %109 = icmp slt i64 %106, 1
+  %110 = icmp eq i64 %108, 0
+  %111 = select i1 %109, i1 true, i1 %110
+  br i1 %111, label %124, label %132
+112:
+  %113 = phi i64 [ %115, %112 ], [ %84, %77 ]
+  %114 = phi i64 [ %116, %112 ], [ 0, %77 ]
+  %115 = add nsw i64 %113, -1
+  %116 = add nuw i64 %114, 8
+  %117 = shl nsw i64 %114, 2
+  %118 = add nsw i64 %117, %79
+  %119 = add nsw i64 %117, %82
   %120 = inttoptr i64 %119 to ptr
-  %121 = load i64, ptr %120, align 8
-  %122 = icmp eq i64 %121, 0
-  br i1 %122, label %135, label %138
-123:
-  %124 = phi i64 [ %126, %123 ], [ %99, %85 ]
-  %125 = phi i64 [ %127, %123 ], [ 0, %85 ]
-  %126 = add nsw i64 %124, -1
-  %127 = add nuw i64 %125, 8
-  %128 = shl nsw i64 %125, 2
-  %129 = add nsw i64 %89, %128
-  %130 = add nsw i64 %128, %87
-  %131 = inttoptr i64 %130 to ptr
-  %132 = inttoptr i64 %129 to ptr
-  %133 = load <8 x i32>, ptr %132, align 4
-  store <8 x i32> %133, ptr %131, align 4
-  %134 = icmp samesign ugt i64 %124, 1
-  br i1 %134, label %123, label %115
-135:
-  store i64 %7, ptr %20, align 8
-  %136 = shl i64 %118, 32
-  %137 = or disjoint i64 %136, 26
-  store i64 %137, ptr %18, align 8
-  br label %138
-138:
-  %139 = phi i64 [ %1, %69 ], [ %26, %3 ], [ 0, %32 ], [ %1, %64 ], [ %118, %115 ], [ %118, %135 ]
-  ret i64 %139
+  %121 = inttoptr i64 %118 to ptr
+  %122 = load <8 x i32>, ptr %121, align 4
+  store <8 x i32> %122, ptr %120, align 4
+  %123 = icmp samesign ugt i64 %113, 1
+  br i1 %123, label %112, label %94
+124:
+  %125 = shl nsw i64 %106, 2
+  %126 = add nsw i64 %125, %96
+  store i64 %126, ptr %81, align 8
+  store i64 0, ptr %6, align 8
+  call fastcc void @3(ptr %6, i64 %0, i64 %82, i64 0)
+  %127 = load i64, ptr %6, align 8
+  %128 = add i64 %0, 40
+  %129 = inttoptr i64 %128 to ptr
+  %130 = load i64, ptr %129, align 8
+  %131 = icmp eq i64 %130, 0
+  br i1 %131, label %144, label %147
+132:
+  %133 = phi i64 [ %135, %132 ], [ %108, %94 ]
+  %134 = phi i64 [ %136, %132 ], [ 0, %94 ]
+  %135 = add nsw i64 %133, -1
+  %136 = add nuw i64 %134, 8
+  %137 = shl nsw i64 %134, 2
+  %138 = add nsw i64 %98, %137
+  %139 = add nsw i64 %137, %96
+  %140 = inttoptr i64 %139 to ptr
+  %141 = inttoptr i64 %138 to ptr
+  %142 = load <8 x i32>, ptr %141, align 4
+  store <8 x i32> %142, ptr %140, align 4
+  %143 = icmp samesign ugt i64 %133, 1
+  br i1 %143, label %132, label %124
+144:
+  store i64 %8, ptr %21, align 8
+  %145 = shl i64 %127, 32
+  %146 = or disjoint i64 %145, 26
+  store i64 %146, ptr %19, align 8
+  br label %147
+147:
+  %148 = phi i64 [ %1, %91 ], [ %27, %3 ], [ 0, %33 ], [ %1, %86 ], [ %127, %124 ], [ %127, %144 ]
+  ret i64 %148
 }
-define internal fastcc void @9(ptr noalias nonnull writeonly initializes((0, 8)) %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @10(ptr noalias nonnull writeonly initializes((0, 8)) %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
@@ -4102,12 +4388,12 @@ define internal fastcc void @9(ptr noalias nonnull writeonly initializes((0, 8))
   %89 = shl nuw nsw i64 %88, 2
   %90 = add nsw i64 %89, %86
   store i64 0, ptr %6, align 8
-  call fastcc void @6(ptr %6, i64 %1, i64 %81, i64 %85, i64 %86, i64 %90, i64 %80)
+  call fastcc void @7(ptr %6, i64 %1, i64 %81, i64 %85, i64 %86, i64 %90, i64 %80)
   %91 = load i64, ptr %6, align 8
   %92 = sub nsw i64 %91, %80
   %93 = ashr i64 %92, 2
   store i64 0, ptr %7, align 8
-  call fastcc void @5(ptr %7, i64 %1, i64 %80, i64 %80, i64 %93)
+  call fastcc void @6(ptr %7, i64 %1, i64 %80, i64 %80, i64 %93)
   %94 = load i64, ptr %7, align 8
   %95 = add i64 %1, 40
   %96 = inttoptr i64 %95 to ptr
@@ -4123,7 +4409,7 @@ define internal fastcc void @9(ptr noalias nonnull writeonly initializes((0, 8))
   %104 = load i32, ptr %103, align 4
   %105 = zext i32 %104 to i64
   store i64 0, ptr %5, align 8
-  call fastcc void @8(ptr %5, i64 %1, i64 %32, i64 %105)
+  call fastcc void @9(ptr %5, i64 %1, i64 %32, i64 %105)
   %106 = load i64, ptr %5, align 8
   br label %40
 107:
@@ -4135,445 +4421,540 @@ define internal fastcc void @9(ptr noalias nonnull writeonly initializes((0, 8))
 }
 define i64 @union(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
-  call fastcc void @9(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @10(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
-define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
-  %8 = shl i64 %3, 32
-  %9 = or i64 %8, %2
-  %10 = add nsw i64 %1, 35652096
-  %11 = xor i64 %9, -7046029254386353131
-  %12 = zext i64 %11 to i128
-  %13 = xor i64 %4, -2960836687051489901
-  %14 = zext i64 %13 to i128
-  %15 = mul nuw i128 %12, %14
-  %16 = lshr i128 %15, 64
-  %17 = xor i128 %16, %15
-  %18 = trunc i128 %17 to i64
-  %19 = and i64 %18, 262128
-  %20 = add nsw i64 %10, %19
-  %21 = add i64 %20, 8
-  %22 = inttoptr i64 %21 to ptr
-  %23 = load i64, ptr %22, align 8
-  %24 = inttoptr i64 %20 to ptr
-  %25 = load i64, ptr %24, align 8
-  %26 = and i64 %23, 4294967295
-  %27 = icmp ne i64 %25, %9
-  %28 = icmp ne i64 %26, %4
-  %29 = or i1 %27, %28
-  %30 = lshr i64 %23, 32
-  %31 = icmp eq i64 %30, 0
-  %32 = or i1 %31, %29
-  br i1 %32, label %35, label %33
-33:
-  %34 = phi i64 [ %30, %5 ], [ 0, %39 ], [ %99, %97 ], [ %99, %114 ]
-  store i64 %34, ptr %0, align 8
+  %8 = alloca i64, align 8
+  %9 = shl i64 %3, 32
+  %10 = or i64 %9, %2
+  %11 = add nsw i64 %1, 35652096
+  %12 = xor i64 %10, -7046029254386353131
+  %13 = zext i64 %12 to i128
+  %14 = xor i64 %4, -2960836687051489901
+  %15 = zext i64 %14 to i128
+  %16 = mul nuw i128 %13, %15
+  %17 = lshr i128 %16, 64
+  %18 = xor i128 %17, %16
+  %19 = trunc i128 %18 to i64
+  %20 = and i64 %19, 262128
+  %21 = add nsw i64 %11, %20
+  %22 = add i64 %21, 8
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = inttoptr i64 %21 to ptr
+  %26 = load i64, ptr %25, align 8
+  %27 = and i64 %24, 4294967295
+  %28 = icmp ne i64 %26, %10
+  %29 = icmp ne i64 %27, %4
+  %30 = or i1 %28, %29
+  %31 = lshr i64 %24, 32
+  %32 = icmp eq i64 %31, 0
+  %33 = or i1 %32, %30
+  br i1 %33, label %36, label %34
+34:
+  %35 = phi i64 [ %31, %5 ], [ 0, %40 ], [ %128, %126 ], [ %128, %143 ]
+  store i64 %35, ptr %0, align 8
   ret void
-35:
-  %36 = or i64 %3, %2
-  %37 = and i64 %36, 7
-  %38 = icmp eq i64 %37, 0
-  br i1 %38, label %44, label %39
-39:
-  %40 = add i64 %1, 40
-  %41 = inttoptr i64 %40 to ptr
-  %42 = load i64, ptr %41, align 8
-  %43 = or i64 %42, 1
-  store i64 %43, ptr %41, align 8
-  br label %33
-44:
-  %45 = add i64 %1, 48
-  %46 = inttoptr i64 %45 to ptr
-  %47 = load i64, ptr %46, align 8
-  %48 = add i64 %1, 32
-  %49 = inttoptr i64 %48 to ptr
-  %50 = shl nsw i64 %2, 1
-  %51 = load i64, ptr %49, align 8
-  %52 = add nsw i64 %51, %50
-  %53 = inttoptr i64 %52 to ptr
-  %54 = load i32, ptr %53, align 4
-  %55 = lshr i32 %54, 1
-  %56 = icmp eq i32 %55, 0
-  br i1 %56, label %57, label %60
-57:
-  %58 = add i64 %1, 40
-  %59 = inttoptr i64 %58 to ptr
-  br label %97
-60:
-  %61 = zext nneg i32 %55 to i64
-  %62 = add i64 %50, 8
-  %63 = shl nsw i64 %3, 1
-  %64 = add i64 %63, 4
+36:
+  %37 = or i64 %3, %2
+  %38 = and i64 %37, 7
+  %39 = icmp eq i64 %38, 0
+  br i1 %39, label %45, label %40
+40:
+  %41 = add i64 %1, 40
+  %42 = inttoptr i64 %41 to ptr
+  %43 = load i64, ptr %42, align 8
+  %44 = or i64 %43, 1
+  store i64 %44, ptr %42, align 8
+  br label %34
+45:
+  %46 = add i64 %1, 48
+  %47 = inttoptr i64 %46 to ptr
+  %48 = load i64, ptr %47, align 8
+  %49 = add i64 %1, 32
+  %50 = inttoptr i64 %49 to ptr
+  %51 = shl nsw i64 %2, 1
+  %52 = load i64, ptr %50, align 8
+  %53 = add nsw i64 %52, %51
+  %54 = inttoptr i64 %53 to ptr
+  %55 = load i32, ptr %54, align 4
+  %56 = lshr i32 %55, 1
+  %57 = icmp eq i32 %56, 0
+  br i1 %57, label %58, label %61
+58:
+  %59 = add i64 %1, 40
+  %60 = inttoptr i64 %59 to ptr
+  br label %126
+61:
+  %62 = zext nneg i32 %56 to i64
+  %63 = add i64 %51, 8
+  %64 = shl nsw i64 %3, 1
   %65 = add i64 %1, 40
   %66 = inttoptr i64 %65 to ptr
   %67 = icmp ne i64 %4, 34
-  br label %102
+  br label %131
 68:
-  %69 = load i64, ptr %49, align 8
-  %70 = add i64 %64, %69
-  %71 = inttoptr i64 %70 to ptr
-  %72 = load i32, ptr %71, align 4
-  %73 = zext i32 %72 to i64
-  %74 = and i64 %111, 1
-  %75 = icmp eq i64 %74, 0
-  %76 = and i64 %111, 2
-  %77 = icmp eq i64 %76, 0
-  %78 = select i1 %77, i64 4, i64 255
-  %79 = and i64 %78, %111
-  %80 = select i1 %75, i64 %79, i64 1
-  %81 = icmp eq i64 %80, %73
-  %82 = icmp eq i32 %72, 14
-  %83 = or i1 %82, %81
-  %84 = icmp eq i64 %80, 14
-  %85 = or i1 %84, %83
-  br i1 %85, label %89, label %86
-86:
-  %87 = load i64, ptr %66, align 8
-  %88 = or i64 %87, 1
-  store i64 %88, ptr %66, align 8
-  br label %89
-89:
-  %90 = xor i1 %67, %113
-  br i1 %90, label %91, label %95
-91:
-  %92 = load i64, ptr %46, align 8
-  %93 = inttoptr i64 %92 to ptr
-  store i32 %110, ptr %93, align 4
-  %94 = add nsw i64 %92, 4
-  store i64 %94, ptr %46, align 8
-  br label %95
-95:
-  %96 = icmp eq i64 %104, %61
-  br i1 %96, label %97, label %102
-97:
-  %98 = phi ptr [ %59, %57 ], [ %66, %95 ]
-  store i64 0, ptr %7, align 8
-  call fastcc void @2(ptr %7, i64 %1, i64 %47, i64 0)
-  %99 = load i64, ptr %7, align 8
-  %100 = load i64, ptr %98, align 8
-  %101 = icmp eq i64 %100, 0
-  br i1 %101, label %114, label %33
-102:
-  %103 = phi i64 [ 0, %60 ], [ %104, %95 ]
-  %104 = add nuw nsw i64 %103, 1
-  %105 = shl i64 %103, 2
-  %106 = load i64, ptr %49, align 8
-  %107 = add i64 %62, %105
-  %108 = add i64 %107, %106
-  %109 = inttoptr i64 %108 to ptr
-  %110 = load i32, ptr %109, align 4
-  %111 = zext i32 %110 to i64
+  %69 = load i64, ptr %50, align 8
+  %70 = add nsw i64 %69, %64
+  %71 = add i64 %70, 4
+  %72 = inttoptr i64 %71 to ptr
+  %73 = load i32, ptr %72, align 4
+  %74 = zext i32 %73 to i64
+  %75 = and i64 %140, 1
+  %76 = icmp eq i64 %75, 0
+  %77 = and i64 %140, 2
+  %78 = icmp eq i64 %77, 0
+  %79 = select i1 %78, i64 4, i64 255
+  %80 = and i64 %79, %140
+  %81 = select i1 %76, i64 %80, i64 1
+  %82 = icmp eq i64 %81, %74
+  %83 = icmp eq i32 %73, 14
+  %84 = or i1 %83, %82
+  %85 = icmp eq i64 %81, 14
+  %86 = or i1 %85, %84
+  br i1 %86, label %90, label %87
+87:
+  %88 = load i64, ptr %66, align 8
+  %89 = or i64 %88, 1
+  store i64 %89, ptr %66, align 8
+  br label %118
+90:
+  %91 = and i64 %140, 3
+  %92 = icmp eq i64 %91, 0
+  br i1 %92, label %93, label %118
+93:
+  %94 = add nsw i64 %70, 8
+  %95 = inttoptr i64 %70 to ptr
+  %96 = load i32, ptr %95, align 4
+  %97 = lshr i32 %96, 1
+  %98 = icmp eq i32 %97, 0
+  br i1 %98, label %117, label %99
+99:
+  %100 = zext nneg i32 %97 to i64
+  br label %101
+101:
+  %102 = phi i64 [ %115, %101 ], [ 0, %99 ]
+  %103 = phi i64 [ %114, %101 ], [ %100, %99 ]
+  %104 = add nsw i64 %103, %102
+  %105 = ashr i64 %104, 1
+  %106 = shl i64 %105, 2
+  %107 = add i64 %94, %106
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load i32, ptr %108, align 4
+  %110 = zext i32 %109 to i64
   store i64 0, ptr %6, align 8
-  call fastcc void @0(ptr %6, i64 %1, i64 %3, i64 %111)
-  %112 = load i64, ptr %6, align 8
-  %113 = icmp sgt i64 %112, -1
-  br i1 %113, label %89, label %68
-114:
-  store i64 %9, ptr %24, align 8
-  %115 = shl i64 %99, 32
-  %116 = or disjoint i64 %115, %4
-  store i64 %116, ptr %22, align 8
-  br label %33
+  call fastcc void @2(ptr %6, i64 %1, i64 %110, i64 %140)
+  %111 = load i64, ptr %6, align 8
+  %112 = icmp slt i64 %111, 0
+  %113 = add nsw i64 %105, 1
+  %114 = select i1 %112, i64 %103, i64 %105
+  %115 = select i1 %112, i64 %113, i64 %102
+  %116 = icmp slt i64 %115, %114
+  br i1 %116, label %101, label %117
+117:
+  br label %118
+118:
+  %119 = xor i1 %67, %142
+  br i1 %119, label %120, label %124
+120:
+  %121 = load i64, ptr %47, align 8
+  %122 = inttoptr i64 %121 to ptr
+  store i32 %139, ptr %122, align 4
+  %123 = add nsw i64 %121, 4
+  store i64 %123, ptr %47, align 8
+  br label %124
+124:
+  %125 = icmp eq i64 %133, %62
+  br i1 %125, label %126, label %131
+126:
+  %127 = phi ptr [ %60, %58 ], [ %66, %124 ]
+  store i64 0, ptr %8, align 8
+  call fastcc void @3(ptr %8, i64 %1, i64 %48, i64 0)
+  %128 = load i64, ptr %8, align 8
+  %129 = load i64, ptr %127, align 8
+  %130 = icmp eq i64 %129, 0
+  br i1 %130, label %143, label %34
+131:
+  %132 = phi i64 [ 0, %61 ], [ %133, %124 ]
+  %133 = add nuw nsw i64 %132, 1
+  %134 = shl i64 %132, 2
+  %135 = load i64, ptr %50, align 8
+  %136 = add i64 %63, %134
+  %137 = add i64 %136, %135
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load i32, ptr %138, align 4
+  %140 = zext i32 %139 to i64
+  store i64 0, ptr %7, align 8
+  call fastcc void @0(ptr %7, i64 %1, i64 %3, i64 %140)
+  %141 = load i64, ptr %7, align 8
+  %142 = icmp sgt i64 %141, -1
+  br i1 %142, label %118, label %68
+143:
+  store i64 %10, ptr %25, align 8
+  %144 = shl i64 %128, 32
+  %145 = or disjoint i64 %144, %4
+  store i64 %145, ptr %23, align 8
+  br label %34
 }
 define i64 @intersection(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @10(ptr %4, i64 %0, i64 %1, i64 %2, i64 34)
+  call fastcc void @11(ptr %4, i64 %0, i64 %1, i64 %2, i64 34)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
 define i64 @difference(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @10(ptr %4, i64 %0, i64 %1, i64 %2, i64 38)
+  call fastcc void @11(ptr %4, i64 %0, i64 %1, i64 %2, i64 38)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
 define i64 @is_subset(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
-  %5 = or i64 %2, %1
-  %6 = and i64 %5, 7
-  %7 = icmp eq i64 %6, 0
-  br i1 %7, label %8, label %42
-8:
-  %9 = add i64 %0, 32
-  %10 = inttoptr i64 %9 to ptr
-  %11 = shl nsw i64 %1, 1
-  %12 = load i64, ptr %10, align 8
-  %13 = add nsw i64 %12, %11
-  %14 = inttoptr i64 %13 to ptr
-  %15 = load i32, ptr %14, align 4
-  %16 = lshr i32 %15, 1
-  %17 = zext nneg i32 %16 to i64
-  %18 = add i64 %11, 8
-  br label %19
-19:
-  %20 = phi i64 [ 0, %8 ], [ %48, %47 ]
-  %21 = icmp eq i64 %20, %17
-  br i1 %21, label %58, label %47
-22:
-  %23 = load i64, ptr %10, align 8
-  %24 = shl nsw i64 %2, 1
-  %25 = add i64 %24, 4
-  %26 = add i64 %25, %23
-  %27 = inttoptr i64 %26 to ptr
-  %28 = load i32, ptr %27, align 4
-  %29 = zext i32 %28 to i64
-  %30 = and i64 %55, 1
-  %31 = icmp eq i64 %30, 0
-  %32 = and i64 %55, 2
-  %33 = icmp eq i64 %32, 0
-  %34 = select i1 %33, i64 4, i64 255
-  %35 = and i64 %34, %55
-  %36 = select i1 %31, i64 %35, i64 1
-  %37 = icmp eq i64 %36, %29
-  %38 = icmp eq i32 %28, 14
-  %39 = or i1 %38, %37
-  %40 = icmp eq i64 %36, 14
-  %41 = or i1 %40, %39
-  br i1 %41, label %58, label %42
-42:
-  %43 = add i64 %0, 40
-  %44 = inttoptr i64 %43 to ptr
-  %45 = load i64, ptr %44, align 8
-  %46 = or i64 %45, 1
-  store i64 %46, ptr %44, align 8
-  br label %58
-47:
-  %48 = add nuw nsw i64 %20, 1
-  %49 = shl i64 %20, 2
-  %50 = load i64, ptr %10, align 8
-  %51 = add i64 %18, %49
-  %52 = add i64 %51, %50
-  %53 = inttoptr i64 %52 to ptr
-  %54 = load i32, ptr %53, align 4
-  %55 = zext i32 %54 to i64
+  %5 = alloca i64, align 8
+  %6 = or i64 %2, %1
+  %7 = and i64 %6, 7
+  %8 = icmp eq i64 %7, 0
+  br i1 %8, label %14, label %9
+9:
+  %10 = add i64 %0, 40
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i64, ptr %11, align 8
+  %13 = or i64 %12, 1
+  store i64 %13, ptr %11, align 8
+  br label %92
+14:
+  %15 = add i64 %0, 32
+  %16 = inttoptr i64 %15 to ptr
+  %17 = shl nsw i64 %1, 1
+  %18 = load i64, ptr %16, align 8
+  %19 = add nsw i64 %18, %17
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i32, ptr %20, align 4
+  %22 = lshr i32 %21, 1
+  %23 = zext nneg i32 %22 to i64
+  %24 = add i64 %17, 8
+  br label %25
+25:
+  %26 = phi i64 [ 0, %14 ], [ %82, %81 ]
+  %27 = icmp eq i64 %26, %23
+  br i1 %27, label %92, label %81
+28:
+  %29 = load i64, ptr %16, align 8
+  %30 = shl nsw i64 %2, 1
+  %31 = add nsw i64 %29, %30
+  %32 = add i64 %31, 4
+  %33 = inttoptr i64 %32 to ptr
+  %34 = load i32, ptr %33, align 4
+  %35 = zext i32 %34 to i64
+  %36 = and i64 %89, 1
+  %37 = icmp eq i64 %36, 0
+  %38 = and i64 %89, 2
+  %39 = icmp eq i64 %38, 0
+  %40 = select i1 %39, i64 4, i64 255
+  %41 = and i64 %40, %89
+  %42 = select i1 %37, i64 %41, i64 1
+  %43 = icmp eq i64 %42, %35
+  %44 = icmp eq i32 %34, 14
+  %45 = or i1 %44, %43
+  %46 = icmp eq i64 %42, 14
+  %47 = or i1 %46, %45
+  br i1 %47, label %53, label %48
+48:
+  %49 = add i64 %0, 40
+  %50 = inttoptr i64 %49 to ptr
+  %51 = load i64, ptr %50, align 8
+  %52 = or i64 %51, 1
+  store i64 %52, ptr %50, align 8
+  br label %92
+53:
+  %54 = and i64 %89, 3
+  %55 = icmp eq i64 %54, 0
+  br i1 %55, label %56, label %92
+56:
+  %57 = add nsw i64 %31, 8
+  %58 = inttoptr i64 %31 to ptr
+  %59 = load i32, ptr %58, align 4
+  %60 = lshr i32 %59, 1
+  %61 = icmp eq i32 %60, 0
+  br i1 %61, label %80, label %62
+62:
+  %63 = zext nneg i32 %60 to i64
+  br label %64
+64:
+  %65 = phi i64 [ %78, %64 ], [ 0, %62 ]
+  %66 = phi i64 [ %77, %64 ], [ %63, %62 ]
+  %67 = add nsw i64 %66, %65
+  %68 = ashr i64 %67, 1
+  %69 = shl i64 %68, 2
+  %70 = add i64 %57, %69
+  %71 = inttoptr i64 %70 to ptr
+  %72 = load i32, ptr %71, align 4
+  %73 = zext i32 %72 to i64
   store i64 0, ptr %4, align 8
-  call fastcc void @0(ptr %4, i64 %0, i64 %2, i64 %55)
-  %56 = load i64, ptr %4, align 8
-  %57 = icmp slt i64 %56, 0
-  br i1 %57, label %22, label %19
-58:
-  %59 = phi i64 [ 0, %42 ], [ 0, %22 ], [ 1, %19 ]
-  ret i64 %59
+  call fastcc void @2(ptr %4, i64 %0, i64 %73, i64 %89)
+  %74 = load i64, ptr %4, align 8
+  %75 = icmp slt i64 %74, 0
+  %76 = add nsw i64 %68, 1
+  %77 = select i1 %75, i64 %66, i64 %68
+  %78 = select i1 %75, i64 %76, i64 %65
+  %79 = icmp slt i64 %78, %77
+  br i1 %79, label %64, label %80
+80:
+  br label %92
+81:
+  %82 = add nuw nsw i64 %26, 1
+  %83 = shl i64 %26, 2
+  %84 = load i64, ptr %16, align 8
+  %85 = add i64 %24, %83
+  %86 = add i64 %85, %84
+  %87 = inttoptr i64 %86 to ptr
+  %88 = load i32, ptr %87, align 4
+  %89 = zext i32 %88 to i64
+  store i64 0, ptr %5, align 8
+  call fastcc void @0(ptr %5, i64 %0, i64 %2, i64 %89)
+  %90 = load i64, ptr %5, align 8
+  %91 = icmp slt i64 %90, 0
+  br i1 %91, label %28, label %25
+92:
+  %93 = phi i64 [ 0, %53 ], [ 0, %9 ], [ 0, %48 ], [ 0, %80 ], [ 1, %25 ]
+  ret i64 %93
 }
 define i64 @select(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
-  %7 = and i64 %1, 7
-  %8 = icmp ne i64 %7, 0
-  %9 = icmp eq i64 %1, 0
-  %10 = or i1 %9, %8
-  br i1 %10, label %11, label %16
-11:
-  %12 = icmp ne i64 %7, 1
-  %13 = icmp eq i64 %4, 0
-  %14 = select i1 %12, i1 true, i1 %13
-  %15 = select i1 %14, i64 0, i64 %1
-  br label %183
-16:
-  %17 = shl i64 %3, 32
-  %18 = or i64 %17, %1
-  %19 = add nsw i64 %0, 35652096
-  %20 = xor i64 %18, -7046029254386353131
-  %21 = zext i64 %20 to i128
-  %22 = xor i64 %2, -2960836687051489901
-  %23 = zext i64 %22 to i128
-  %24 = mul nuw i128 %21, %23
-  %25 = lshr i128 %24, 64
-  %26 = xor i128 %25, %24
-  %27 = trunc i128 %26 to i64
-  %28 = and i64 %27, 262128
-  %29 = add nsw i64 %19, %28
-  %30 = add i64 %29, 8
-  %31 = inttoptr i64 %30 to ptr
-  %32 = load i64, ptr %31, align 8
-  %33 = inttoptr i64 %29 to ptr
-  %34 = load i64, ptr %33, align 8
-  %35 = and i64 %32, 4294967295
-  %36 = icmp ne i64 %34, %18
-  %37 = icmp ne i64 %35, %2
-  %38 = or i1 %36, %37
-  %39 = lshr i64 %32, 32
-  %40 = icmp eq i64 %39, 0
-  %41 = or i1 %40, %38
-  br i1 %41, label %42, label %183
-42:
-  %43 = add i64 %0, 48
-  %44 = inttoptr i64 %43 to ptr
-  %45 = load i64, ptr %44, align 8
-  %46 = and i64 %3, 1
-  %47 = icmp eq i64 %46, 0
-  %48 = and i64 %3, 2
-  %49 = icmp eq i64 %48, 0
-  %50 = select i1 %49, i64 4, i64 255
-  %51 = and i64 %50, %3
-  %52 = select i1 %47, i64 %51, i64 1
-  %53 = add i64 %0, 32
-  %54 = inttoptr i64 %53 to ptr
-  %55 = load i64, ptr %54, align 8
-  %56 = shl nsw i64 %1, 1
-  %57 = add nsw i64 %55, %56
-  %58 = add nsw i64 %57, 8
-  %59 = inttoptr i64 %57 to ptr
-  %60 = load i32, ptr %59, align 4
-  %61 = lshr i32 %60, 1
-  %62 = zext nneg i32 %61 to i64
-  %63 = icmp eq i32 %61, 0
-  br i1 %63, label %146, label %64
-64:
-  %65 = trunc i64 %2 to i32
-  %66 = insertelement <8 x i32> poison, i32 %65, i64 0
-  %67 = shufflevector <8 x i32> %66, <8 x i32> poison, <8 x i32> zeroinitializer
-  %68 = icmp eq i64 %3, 0
-  %69 = icmp eq i64 %52, 14
-  br label %165
-70:
-  %71 = add i64 %177, 4
-  %72 = inttoptr i64 %71 to ptr
-  %73 = load i32, ptr %72, align 4
-  %74 = zext i32 %73 to i64
-  %75 = icmp eq i64 %168, %74
-  br i1 %75, label %104, label %76
-76:
-  %77 = load i64, ptr %54, align 8
-  %78 = shl nuw nsw i64 %74, 1
-  %79 = add nsw i64 %77, %78
-  %80 = add nsw i64 %79, 8
-  %81 = inttoptr i64 %79 to ptr
-  %82 = load i32, ptr %81, align 4
-  %83 = lshr i32 %82, 1
-  %84 = zext nneg i32 %83 to i64
-  br label %85
-85:
-  %86 = phi i64 [ 0, %76 ], [ %99, %98 ]
-  %87 = shl nsw i64 %86, 2
-  %88 = add nsw i64 %80, %87
-  %89 = inttoptr i64 %88 to ptr
-  %90 = load <8 x i32>, ptr %89, align 4
-  %91 = icmp eq <8 x i32> %90, %67
-  %92 = bitcast <8 x i1> %91 to i8
-  %93 = icmp eq i8 %92, 0
-  br i1 %93, label %98, label %94
-94:
-  %95 = tail call i8 @llvm.cttz.i8(i8 %92, i1 true)
-  %96 = zext nneg i8 %95 to i64
-  %97 = or disjoint i64 %86, %96
-  br label %101
-98:
-  %99 = add nuw nsw i64 %86, 8
-  %100 = icmp samesign ult i64 %99, %84
-  br i1 %100, label %85, label %101
-101:
-  %102 = phi i64 [ %97, %94 ], [ %99, %98 ]
-  %103 = icmp slt i64 %102, %84
-  br i1 %103, label %104, label %129
-104:
-  %105 = phi i64 [ %168, %70 ], [ %74, %101 ]
-  %106 = phi i64 [ %167, %70 ], [ %102, %101 ]
-  %107 = icmp sgt i64 %106, -1
-  br i1 %107, label %108, label %129
-108:
-  %109 = add nsw i64 %177, 8
-  %110 = shl i64 %106, 2
-  %111 = add i64 %109, %110
-  %112 = inttoptr i64 %111 to ptr
-  %113 = load i32, ptr %112, align 4
-  %114 = zext i32 %113 to i64
-  %115 = icmp eq i32 %113, 0
-  %116 = select i1 %115, i1 true, i1 %68
-  br i1 %116, label %129, label %117
-117:
-  %118 = and i64 %114, 1
-  %119 = icmp eq i64 %118, 0
-  %120 = and i64 %114, 2
-  %121 = icmp eq i64 %120, 0
-  %122 = select i1 %121, i64 4, i64 255
-  %123 = and i64 %122, %114
-  %124 = select i1 %119, i64 %123, i64 1
-  %125 = icmp eq i64 %124, %52
-  %126 = icmp eq i64 %124, 14
-  %127 = or i1 %125, %126
-  %128 = or i1 %69, %127
-  br i1 %128, label %138, label %129
-129:
-  %130 = or disjoint i64 %1, 1
-  %131 = add i64 %0, 40
-  %132 = inttoptr i64 %131 to ptr
-  %133 = load i64, ptr %132, align 8
-  %134 = icmp eq i64 %133, 0
-  br i1 %134, label %135, label %183
+  %7 = alloca i64, align 8
+  %8 = and i64 %1, 7
+  %9 = icmp ne i64 %8, 0
+  %10 = icmp eq i64 %1, 0
+  %11 = or i1 %10, %9
+  br i1 %11, label %12, label %17
+12:
+  %13 = icmp ne i64 %8, 1
+  %14 = icmp eq i64 %4, 0
+  %15 = select i1 %13, i1 true, i1 %14
+  %16 = select i1 %15, i64 0, i64 %1
+  br label %193
+17:
+  %18 = shl i64 %3, 32
+  %19 = or i64 %18, %1
+  %20 = add nsw i64 %0, 35652096
+  %21 = xor i64 %19, -7046029254386353131
+  %22 = zext i64 %21 to i128
+  %23 = xor i64 %2, -2960836687051489901
+  %24 = zext i64 %23 to i128
+  %25 = mul nuw i128 %22, %24
+  %26 = lshr i128 %25, 64
+  %27 = xor i128 %26, %25
+  %28 = trunc i128 %27 to i64
+  %29 = and i64 %28, 262128
+  %30 = add nsw i64 %20, %29
+  %31 = add i64 %30, 8
+  %32 = inttoptr i64 %31 to ptr
+  %33 = load i64, ptr %32, align 8
+  %34 = inttoptr i64 %30 to ptr
+  %35 = load i64, ptr %34, align 8
+  %36 = and i64 %33, 4294967295
+  %37 = icmp ne i64 %35, %19
+  %38 = icmp ne i64 %36, %2
+  %39 = or i1 %37, %38
+  %40 = lshr i64 %33, 32
+  %41 = icmp eq i64 %40, 0
+  %42 = or i1 %41, %39
+  br i1 %42, label %43, label %193
+43:
+  %44 = add i64 %0, 48
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i64, ptr %45, align 8
+  %47 = and i64 %3, 1
+  %48 = icmp eq i64 %47, 0
+  %49 = and i64 %3, 2
+  %50 = icmp eq i64 %49, 0
+  %51 = select i1 %50, i64 4, i64 255
+  %52 = and i64 %51, %3
+  %53 = select i1 %48, i64 %52, i64 1
+  %54 = add i64 %0, 32
+  %55 = inttoptr i64 %54 to ptr
+  %56 = load i64, ptr %55, align 8
+  %57 = shl nsw i64 %1, 1
+  %58 = add nsw i64 %56, %57
+  %59 = add nsw i64 %58, 8
+  %60 = inttoptr i64 %58 to ptr
+  %61 = load i32, ptr %60, align 4
+  %62 = lshr i32 %61, 1
+  %63 = zext nneg i32 %62 to i64
+  %64 = icmp eq i32 %62, 0
+  br i1 %64, label %156, label %65
+65:
+  %66 = trunc i64 %2 to i32
+  %67 = insertelement <8 x i32> poison, i32 %66, i64 0
+  %68 = shufflevector <8 x i32> %67, <8 x i32> poison, <8 x i32> zeroinitializer
+  %69 = icmp eq i64 %3, 0
+  %70 = icmp eq i64 %53, 14
+  %71 = and i64 %3, 3
+  %72 = icmp eq i64 %71, 0
+  %73 = add i64 %0, 40
+  %74 = inttoptr i64 %73 to ptr
+  br label %175
+75:
+  %76 = add i64 %187, 4
+  %77 = inttoptr i64 %76 to ptr
+  %78 = load i32, ptr %77, align 4
+  %79 = zext i32 %78 to i64
+  %80 = icmp eq i64 %178, %79
+  br i1 %80, label %109, label %81
+81:
+  %82 = load i64, ptr %55, align 8
+  %83 = shl nuw nsw i64 %79, 1
+  %84 = add nsw i64 %82, %83
+  %85 = add nsw i64 %84, 8
+  %86 = inttoptr i64 %84 to ptr
+  %87 = load i32, ptr %86, align 4
+  %88 = lshr i32 %87, 1
+  %89 = zext nneg i32 %88 to i64
+  br label %90
+90:
+  %91 = phi i64 [ 0, %81 ], [ %104, %103 ]
+  %92 = shl nsw i64 %91, 2
+  %93 = add nsw i64 %85, %92
+  %94 = inttoptr i64 %93 to ptr
+  %95 = load <8 x i32>, ptr %94, align 4
+  %96 = icmp eq <8 x i32> %95, %68
+  %97 = bitcast <8 x i1> %96 to i8
+  %98 = icmp eq i8 %97, 0
+  br i1 %98, label %103, label %99
+99:
+  %100 = tail call i8 @llvm.cttz.i8(i8 %97, i1 true)
+  %101 = zext nneg i8 %100 to i64
+  %102 = or disjoint i64 %91, %101
+  br label %106
+103:
+  %104 = add nuw nsw i64 %91, 8
+  %105 = icmp samesign ult i64 %104, %89
+  br i1 %105, label %90, label %106
+106:
+  %107 = phi i64 [ %102, %99 ], [ %104, %103 ]
+  %108 = icmp slt i64 %107, %89
+  br i1 %108, label %109, label %139
+109:
+  %110 = phi i64 [ %178, %75 ], [ %79, %106 ]
+  %111 = phi i64 [ %177, %75 ], [ %107, %106 ]
+  %112 = icmp sgt i64 %111, -1
+  br i1 %112, label %113, label %139
+113:
+  %114 = add nsw i64 %187, 8
+  %115 = shl i64 %111, 2
+  %116 = add i64 %114, %115
+  %117 = inttoptr i64 %116 to ptr
+  %118 = load i32, ptr %117, align 4
+  %119 = zext i32 %118 to i64
+  %120 = icmp eq i32 %118, 0
+  %121 = select i1 %120, i1 true, i1 %69
+  br i1 %121, label %139, label %122
+122:
+  %123 = and i64 %119, 1
+  %124 = icmp eq i64 %123, 0
+  %125 = and i64 %119, 2
+  %126 = icmp eq i64 %125, 0
+  %127 = select i1 %126, i64 4, i64 255
+  %128 = and i64 %127, %119
+  %129 = select i1 %124, i64 %128, i64 1
+  %130 = icmp eq i64 %129, %53
+  %131 = icmp eq i64 %129, 14
+  %132 = or i1 %130, %131
+  %133 = or i1 %70, %132
+  br i1 %133, label %134, label %139
+134:
+  br i1 %72, label %135, label %148
 135:
-  store i64 %18, ptr %33, align 8
-  %136 = shl i64 %130, 32
-  %137 = or i64 %136, %2
-  store i64 %137, ptr %31, align 8
-  br label %183
-138:
-  %139 = shl i64 %166, 2
-  %140 = add i64 %139, %45
-  %141 = inttoptr i64 %140 to ptr
-  store i32 %174, ptr %141, align 4
-  %142 = icmp eq i64 %3, %114
-  %143 = zext i1 %142 to i64
-  %144 = add nuw nsw i64 %166, %143
-  %145 = icmp eq i64 %170, %62
-  br i1 %145, label %146, label %165
-146:
-  %147 = phi i64 [ 0, %42 ], [ %144, %138 ]
-  %148 = icmp eq i64 %147, %62
-  br i1 %148, label %149, label %157
-149:
-  %150 = add i64 %0, 40
+  %136 = load i64, ptr %74, align 8
+  store i64 0, ptr %74, align 8
+  call fastcc void @2(ptr %6, i64 %0, i64 %119, i64 %3)
+  %137 = load i64, ptr %74, align 8
+  %138 = icmp eq i64 %137, 0
+  store i64 %136, ptr %74, align 8
+  br i1 %138, label %148, label %141
+139:
+  %140 = load i64, ptr %74, align 8
+  br label %141
+141:
+  %142 = phi i64 [ %140, %139 ], [ %136, %135 ]
+  %143 = or disjoint i64 %1, 1
+  %144 = icmp eq i64 %142, 0
+  br i1 %144, label %145, label %193
+145:
+  store i64 %19, ptr %34, align 8
+  %146 = shl i64 %143, 32
+  %147 = or i64 %146, %2
+  store i64 %147, ptr %32, align 8
+  br label %193
+148:
+  %149 = shl i64 %176, 2
+  %150 = add i64 %149, %46
   %151 = inttoptr i64 %150 to ptr
-  %152 = load i64, ptr %151, align 8
-  %153 = icmp eq i64 %152, 0
-  br i1 %153, label %154, label %183
-154:
-  store i64 %18, ptr %33, align 8
-  %155 = shl i64 %1, 32
-  %156 = or i64 %2, %155
-  store i64 %156, ptr %31, align 8
-  br label %183
-157:
-  %158 = shl nsw i64 %147, 2
-  %159 = add nsw i64 %158, %45
-  store i64 %159, ptr %44, align 8
-  store i64 0, ptr %6, align 8
-  call fastcc void @2(ptr %6, i64 %0, i64 %45, i64 0)
-  %160 = load i64, ptr %6, align 8
-  %161 = add i64 %0, 40
-  %162 = inttoptr i64 %161 to ptr
-  %163 = load i64, ptr %162, align 8
-  %164 = icmp eq i64 %163, 0
-  br i1 %164, label %180, label %183
-165:
-  %166 = phi i64 [ 0, %64 ], [ %144, %138 ]
-  %167 = phi i64 [ -1, %64 ], [ %106, %138 ]
-  %168 = phi i64 [ 0, %64 ], [ %105, %138 ]
-  %169 = phi i64 [ 0, %64 ], [ %170, %138 ]
-  %170 = add nuw nsw i64 %169, 1
-  %171 = shl i64 %169, 2
-  %172 = add i64 %58, %171
-  %173 = inttoptr i64 %172 to ptr
-  %174 = load i32, ptr %173, align 4
-  %175 = zext i32 %174 to i64
-  %176 = shl nuw nsw i64 %175, 1
-  %177 = add nsw i64 %176, %55
-  %178 = and i64 %175, 7
-  %179 = icmp eq i64 %178, 4
-  br i1 %179, label %70, label %129
-180:
-  store i64 %18, ptr %33, align 8
-  %181 = shl i64 %160, 32
-  %182 = or i64 %181, %2
-  store i64 %182, ptr %31, align 8
-  br label %183
-183:
-  %184 = phi i64 [ %1, %154 ], [ %130, %135 ], [ %39, %16 ], [ %15, %11 ], [ %130, %129 ], [ %1, %149 ], [ %160, %157 ], [ %160, %180 ]
-  ret i64 %184
+  store i32 %184, ptr %151, align 4
+  %152 = icmp eq i64 %3, %119
+  %153 = zext i1 %152 to i64
+  %154 = add nuw nsw i64 %176, %153
+  %155 = icmp eq i64 %180, %63
+  br i1 %155, label %156, label %175
+156:
+  %157 = phi i64 [ 0, %43 ], [ %154, %148 ]
+  %158 = icmp eq i64 %157, %63
+  br i1 %158, label %159, label %167
+159:
+  %160 = add i64 %0, 40
+  %161 = inttoptr i64 %160 to ptr
+  %162 = load i64, ptr %161, align 8
+  %163 = icmp eq i64 %162, 0
+  br i1 %163, label %164, label %193
+164:
+  store i64 %19, ptr %34, align 8
+  %165 = shl i64 %1, 32
+  %166 = or i64 %2, %165
+  store i64 %166, ptr %32, align 8
+  br label %193
+167:
+  %168 = shl nsw i64 %157, 2
+  %169 = add nsw i64 %168, %46
+  store i64 %169, ptr %45, align 8
+  store i64 0, ptr %7, align 8
+  call fastcc void @3(ptr %7, i64 %0, i64 %46, i64 0)
+  %170 = load i64, ptr %7, align 8
+  %171 = add i64 %0, 40
+  %172 = inttoptr i64 %171 to ptr
+  %173 = load i64, ptr %172, align 8
+  %174 = icmp eq i64 %173, 0
+  br i1 %174, label %190, label %193
+175:
+  %176 = phi i64 [ 0, %65 ], [ %154, %148 ]
+  %177 = phi i64 [ -1, %65 ], [ %111, %148 ]
+  %178 = phi i64 [ 0, %65 ], [ %110, %148 ]
+  %179 = phi i64 [ 0, %65 ], [ %180, %148 ]
+  %180 = add nuw nsw i64 %179, 1
+  %181 = shl i64 %179, 2
+  %182 = add i64 %59, %181
+  %183 = inttoptr i64 %182 to ptr
+  %184 = load i32, ptr %183, align 4
+  %185 = zext i32 %184 to i64
+  %186 = shl nuw nsw i64 %185, 1
+  %187 = add nsw i64 %186, %56
+  %188 = and i64 %185, 7
+  %189 = icmp eq i64 %188, 4
+  br i1 %189, label %75, label %139
+190:
+  store i64 %19, ptr %34, align 8
+  %191 = shl i64 %170, 32
+  %192 = or i64 %191, %2
+  store i64 %192, ptr %32, align 8
+  br label %193
+193:
+  %194 = phi i64 [ %1, %164 ], [ %143, %145 ], [ %40, %17 ], [ %16, %12 ], [ %143, %141 ], [ %1, %159 ], [ %170, %167 ], [ %170, %190 ]
+  ret i64 %194
 }
 define i64 @flatten(i64 %0, i64 %1) nounwind {
   %3 = alloca i64, align 8
@@ -4627,7 +5008,7 @@ define i64 @flatten(i64 %0, i64 %1) nounwind {
   br i1 %42, label %61, label %65
 43:
   store i64 0, ptr %3, align 8
-  call fastcc void @4(ptr %3, i64 %0, i64 %14, i64 0)
+  call fastcc void @5(ptr %3, i64 %0, i64 %14, i64 0)
   %44 = load i64, ptr %3, align 8
   br label %77
 45:
@@ -4671,7 +5052,7 @@ define i64 @flatten(i64 %0, i64 %1) nounwind {
   %78 = phi i64 [ %44, %43 ], [ 0, %27 ], [ 0, %6 ]
   ret i64 %78
 }
-define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = add i64 %1, 32
   %7 = inttoptr i64 %6 to ptr
@@ -4705,7 +5086,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   br i1 %31, label %32, label %45
 32:
   store i64 0, ptr %5, align 8
-  call fastcc void @2(ptr %5, i64 %1, i64 %27, i64 0)
+  call fastcc void @3(ptr %5, i64 %1, i64 %27, i64 0)
   %33 = load i64, ptr %5, align 8
   %34 = load i64, ptr %22, align 8
   %35 = trunc i64 %33 to i32
@@ -4821,7 +5202,7 @@ define i64 @powerset(i64 %0, i64 %1) nounwind {
   br label %61
 55:
   store i64 0, ptr %4, align 8
-  call fastcc void @2(ptr %4, i64 %0, i64 %52, i64 0)
+  call fastcc void @3(ptr %4, i64 %0, i64 %52, i64 0)
   %56 = load i64, ptr %4, align 8
   %57 = add i64 %0, 40
   %58 = inttoptr i64 %57 to ptr
@@ -4831,7 +5212,7 @@ define i64 @powerset(i64 %0, i64 %1) nounwind {
 61:
   %62 = phi i64 [ 0, %48 ], [ %63, %61 ]
   %63 = add nuw nsw i64 %62, 1
-  call fastcc void @11(ptr %3, i64 %0, i64 %1, i64 %62)
+  call fastcc void @12(ptr %3, i64 %0, i64 %1, i64 %62)
   %64 = icmp eq i64 %63, %54
   br i1 %64, label %55, label %61
 65:
@@ -4897,7 +5278,7 @@ define i64 @subsets_of_size(i64 %0, i64 %1, i64 %2) nounwind {
   br label %62
 46:
   store i64 0, ptr %5, align 8
-  call fastcc void @2(ptr %5, i64 %0, i64 %30, i64 0)
+  call fastcc void @3(ptr %5, i64 %0, i64 %30, i64 0)
   %47 = load i64, ptr %5, align 8
   br label %62
 48:
@@ -4916,13 +5297,13 @@ define i64 @subsets_of_size(i64 %0, i64 %1, i64 %2) nounwind {
   %60 = icmp sgt i64 %59, 16777216
   br i1 %60, label %41, label %36
 61:
-  call fastcc void @11(ptr %4, i64 %0, i64 %2, i64 %32)
+  call fastcc void @12(ptr %4, i64 %0, i64 %2, i64 %32)
   br label %46
 62:
   %63 = phi i64 [ %47, %46 ], [ 0, %41 ], [ 0, %20 ]
   ret i64 %63
 }
-define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @13(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = add i64 %1, 48
@@ -4985,7 +5366,7 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %51 = add nsw i64 %86, %49
   store i64 %51, ptr %8, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @2(ptr %5, i64 %1, i64 %86, i64 %3)
+  call fastcc void @3(ptr %5, i64 %1, i64 %86, i64 %3)
   %52 = load i64, ptr %5, align 8
   %53 = load i64, ptr %8, align 8
   %54 = trunc i64 %52 to i32
@@ -4998,7 +5379,7 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 58:
   %59 = phi i64 [ %41, %40 ], [ %44, %50 ]
   store i64 0, ptr %6, align 8
-  call fastcc void @2(ptr %6, i64 %1, i64 %59, i64 0)
+  call fastcc void @3(ptr %6, i64 %1, i64 %59, i64 0)
   %60 = load i64, ptr %6, align 8
   store i64 %2, ptr %8, align 8
   br label %61
@@ -5084,7 +5465,7 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 define i64 @product(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @12(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @13(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
@@ -5146,7 +5527,7 @@ define i64 @function_set(i64 %0, i64 %1, i64 %2) nounwind {
   br label %59
 53:
   store i64 0, ptr %4, align 8
-  call fastcc void @12(ptr %4, i64 %0, i64 %40, i64 %1)
+  call fastcc void @13(ptr %4, i64 %0, i64 %40, i64 %1)
   %54 = load i64, ptr %4, align 8
   %55 = add i64 %0, 40
   %56 = inttoptr i64 %55 to ptr
@@ -5187,7 +5568,7 @@ define i64 @make_function(i64 %0, i64 %1, i64 %2) nounwind {
   br label %14
 12:
   store i64 0, ptr %4, align 8
-  call fastcc void @2(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @3(ptr %4, i64 %0, i64 %1, i64 %2)
   %13 = load i64, ptr %4, align 8
   br label %14
 14:
@@ -5205,7 +5586,7 @@ define i64 @make_sequence(i64 %0, i64 %1) nounwind {
   %10 = and i64 %9, 4294967294
   %11 = or disjoint i64 %10, 1
   store i64 0, ptr %4, align 8
-  call fastcc void @7(ptr %4, i64 %0, i64 3, i64 %11)
+  call fastcc void @8(ptr %4, i64 %0, i64 3, i64 %11)
   %12 = add i64 %0, 40
   %13 = inttoptr i64 %12 to ptr
   %14 = load i64, ptr %13, align 8
@@ -5217,7 +5598,7 @@ define i64 @make_sequence(i64 %0, i64 %1) nounwind {
 17:
   %18 = load i64, ptr %4, align 8
   store i64 0, ptr %3, align 8
-  call fastcc void @2(ptr %3, i64 %0, i64 %1, i64 %18)
+  call fastcc void @3(ptr %3, i64 %0, i64 %1, i64 %18)
   %19 = load i64, ptr %3, align 8
   br label %20
 20:
@@ -5284,7 +5665,7 @@ define i64 @pair(i64 %0, i64 %1, i64 %2) nounwind {
   br label %76
 55:
   store i64 0, ptr %4, align 8
-  call fastcc void @2(ptr %4, i64 %0, i64 %38, i64 0)
+  call fastcc void @3(ptr %4, i64 %0, i64 %38, i64 0)
   %56 = add i64 %0, 40
   %57 = inttoptr i64 %56 to ptr
   %58 = load i64, ptr %57, align 8
@@ -5325,7 +5706,7 @@ define i64 @pair(i64 %0, i64 %1, i64 %2) nounwind {
   br label %85
 83:
   store i64 0, ptr %5, align 8
-  call fastcc void @2(ptr %5, i64 %0, i64 %32, i64 %78)
+  call fastcc void @3(ptr %5, i64 %0, i64 %32, i64 %78)
   %84 = load i64, ptr %5, align 8
   br label %85
 85:
@@ -5436,7 +5817,7 @@ define i64 @replace(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %83 = load i32, ptr %82, align 4
   %84 = zext i32 %83 to i64
   store i64 0, ptr %5, align 8
-  call fastcc void @2(ptr %5, i64 %0, i64 %47, i64 %84)
+  call fastcc void @3(ptr %5, i64 %0, i64 %47, i64 %84)
   %85 = load i64, ptr %5, align 8
   br label %86
 86:
@@ -5542,7 +5923,7 @@ define i64 @singleton(i64 %0, i64 %1, i64 %2) nounwind {
   %35 = add nsw i64 %32, 4
   store i64 %35, ptr %31, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @2(ptr %5, i64 %0, i64 %32, i64 0)
+  call fastcc void @3(ptr %5, i64 %0, i64 %32, i64 0)
   %36 = load i64, ptr %5, align 8
   %37 = load i64, ptr %31, align 8
   %38 = trunc i64 %2 to i32
@@ -5560,7 +5941,7 @@ define i64 @singleton(i64 %0, i64 %1, i64 %2) nounwind {
   br label %48
 46:
   store i64 0, ptr %4, align 8
-  call fastcc void @2(ptr %4, i64 %0, i64 %32, i64 %36)
+  call fastcc void @3(ptr %4, i64 %0, i64 %32, i64 %36)
   %47 = load i64, ptr %4, align 8
   br label %48
 48:
@@ -5637,7 +6018,7 @@ define i64 @override(i64 %0, i64 %1, i64 %2) nounwind {
   %55 = inttoptr i64 %54 to ptr
   %56 = load i32, ptr %55, align 4
   %57 = zext i32 %56 to i64
-  call fastcc void @9(ptr %6, i64 %0, i64 %51, i64 %57)
+  call fastcc void @10(ptr %6, i64 %0, i64 %51, i64 %57)
   %58 = load i64, ptr %6, align 8
   %59 = add i64 %0, 40
   %60 = inttoptr i64 %59 to ptr
@@ -5922,7 +6303,7 @@ define i64 @override(i64 %0, i64 %1, i64 %2) nounwind {
   br label %299
 299:
   store i64 0, ptr %7, align 8
-  call fastcc void @2(ptr %7, i64 %0, i64 %66, i64 %58)
+  call fastcc void @3(ptr %7, i64 %0, i64 %66, i64 %58)
   %300 = load i64, ptr %7, align 8
   %301 = load i64, ptr %60, align 8
   %302 = icmp eq i64 %301, 0
@@ -5993,7 +6374,7 @@ define i64 @image(i64 %0, i64 %1) nounwind {
   %30 = add nsw i64 %29, %14
   store i64 %30, ptr %13, align 8
   store i64 0, ptr %3, align 8
-  call fastcc void @4(ptr %3, i64 %0, i64 %14, i64 0)
+  call fastcc void @5(ptr %3, i64 %0, i64 %14, i64 0)
   %31 = load i64, ptr %3, align 8
   br label %44
 32:
@@ -6087,7 +6468,7 @@ define i64 @append(i64 %0, i64 %1, i64 %2) nounwind {
   %65 = and i64 %64, 4294967294
   %66 = or disjoint i64 %65, 1
   store i64 0, ptr %5, align 8
-  call fastcc void @7(ptr %5, i64 %0, i64 3, i64 %66)
+  call fastcc void @8(ptr %5, i64 %0, i64 3, i64 %66)
   %67 = add i64 %0, 40
   %68 = inttoptr i64 %67 to ptr
   %69 = load i64, ptr %68, align 8
@@ -6099,7 +6480,7 @@ define i64 @append(i64 %0, i64 %1, i64 %2) nounwind {
 72:
   %73 = load i64, ptr %5, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @2(ptr %4, i64 %0, i64 %50, i64 %73)
+  call fastcc void @3(ptr %4, i64 %0, i64 %50, i64 %73)
   %74 = load i64, ptr %4, align 8
   br label %75
 75:
@@ -6252,7 +6633,7 @@ define i64 @concatenate(i64 %0, i64 %1, i64 %2) nounwind {
   %106 = and i64 %105, 4294967294
   %107 = or disjoint i64 %106, 1
   store i64 0, ptr %5, align 8
-  call fastcc void @7(ptr %5, i64 %0, i64 3, i64 %107)
+  call fastcc void @8(ptr %5, i64 %0, i64 3, i64 %107)
   %108 = add i64 %0, 40
   %109 = inttoptr i64 %108 to ptr
   %110 = load i64, ptr %109, align 8
@@ -6264,7 +6645,7 @@ define i64 @concatenate(i64 %0, i64 %1, i64 %2) nounwind {
 113:
   %114 = load i64, ptr %5, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @2(ptr %4, i64 %0, i64 %70, i64 %114)
+  call fastcc void @3(ptr %4, i64 %0, i64 %70, i64 %114)
   %115 = load i64, ptr %4, align 8
   br label %116
 116:
@@ -6389,7 +6770,7 @@ define i64 @subsequence(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %83 = and i64 %82, 4294967294
   %84 = or disjoint i64 %83, 1
   store i64 0, ptr %6, align 8
-  call fastcc void @7(ptr %6, i64 %0, i64 3, i64 %84)
+  call fastcc void @8(ptr %6, i64 %0, i64 3, i64 %84)
   %85 = add i64 %0, 40
   %86 = inttoptr i64 %85 to ptr
   %87 = load i64, ptr %86, align 8
@@ -6401,7 +6782,7 @@ define i64 @subsequence(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
 90:
   %91 = load i64, ptr %6, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @2(ptr %5, i64 %0, i64 %62, i64 %91)
+  call fastcc void @3(ptr %5, i64 %0, i64 %62, i64 %91)
   %92 = load i64, ptr %5, align 8
   br label %93
 93:
@@ -6447,75 +6828,90 @@ define i64 @subsequence(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   ret i64 %123
 }
 define i64 @is_prefix(i64 %0, i64 %1, i64 %2) nounwind {
-  %4 = and i64 %1, 7
-  %5 = icmp eq i64 %4, 4
-  br i1 %5, label %6, label %26
-6:
-  %7 = add i64 %0, 32
-  %8 = inttoptr i64 %7 to ptr
-  %9 = load i64, ptr %8, align 8
-  %10 = shl nsw i64 %1, 1
-  %11 = add nsw i64 %9, %10
-  %12 = inttoptr i64 %11 to ptr
-  %13 = load i32, ptr %12, align 4
-  %14 = and i32 %13, 1
-  %15 = icmp ne i32 %14, 0
-  %16 = and i64 %2, 7
-  %17 = icmp eq i64 %16, 4
-  %18 = select i1 %15, i1 %17, i1 false
-  br i1 %18, label %19, label %26
-19:
-  %20 = shl nsw i64 %2, 1
-  %21 = add nsw i64 %9, %20
-  %22 = inttoptr i64 %21 to ptr
-  %23 = load i32, ptr %22, align 4
-  %24 = and i32 %23, 1
-  %25 = icmp eq i32 %24, 0
-  br i1 %25, label %26, label %31
-26:
-  %27 = add i64 %0, 40
-  %28 = inttoptr i64 %27 to ptr
-  %29 = load i64, ptr %28, align 8
-  %30 = or i64 %29, 1
-  store i64 %30, ptr %28, align 8
-  br label %60
-31:
-  %32 = lshr i32 %13, 1
-  %33 = zext nneg i32 %32 to i64
-  %34 = lshr i32 %23, 1
-  %35 = icmp samesign ugt i32 %32, %34
-  br i1 %35, label %60, label %36
-36:
-  %37 = add nsw i64 %11, 8
-  %38 = add nsw i64 %21, 8
-  br label %39
-39:
-  %40 = phi i64 [ 0, %36 ], [ %58, %57 ]
-  %41 = shl nsw i64 %40, 2
-  %42 = add nsw i64 %37, %41
-  %43 = add nsw i64 %38, %41
-  %44 = inttoptr i64 %42 to ptr
-  %45 = load <8 x i32>, ptr %44, align 4
-  %46 = inttoptr i64 %43 to ptr
-  %47 = load <8 x i32>, ptr %46, align 4
-  %48 = icmp ne <8 x i32> %45, %47
-  %49 = bitcast <8 x i1> %48 to i8
-  %50 = icmp eq i8 %49, 0
-  br i1 %50, label %57, label %51
-51:
-  %52 = tail call i8 @llvm.cttz.i8(i8 %49, i1 true)
-  %53 = zext nneg i8 %52 to i64
-  %54 = or disjoint i64 %40, %53
-  %55 = icmp samesign uge i64 %54, %33
-  %56 = zext i1 %55 to i64
-  br label %60
-57:
-  %58 = add nuw nsw i64 %40, 8
-  %59 = icmp samesign ult i64 %58, %33
-  br i1 %59, label %39, label %60
-60:
-  %61 = phi i64 [ 0, %31 ], [ 0, %26 ], [ %56, %51 ], [ 1, %57 ]
-  ret i64 %61
+  %4 = alloca i64, align 8
+  %5 = and i64 %1, 7
+  %6 = icmp eq i64 %5, 4
+  br i1 %6, label %7, label %27
+7:
+  %8 = add i64 %0, 32
+  %9 = inttoptr i64 %8 to ptr
+  %10 = load i64, ptr %9, align 8
+  %11 = shl nsw i64 %1, 1
+  %12 = add nsw i64 %10, %11
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i32, ptr %13, align 4
+  %15 = and i32 %14, 1
+  %16 = icmp ne i32 %15, 0
+  %17 = and i64 %2, 7
+  %18 = icmp eq i64 %17, 4
+  %19 = select i1 %16, i1 %18, i1 false
+  br i1 %19, label %20, label %27
+20:
+  %21 = shl nsw i64 %2, 1
+  %22 = add nsw i64 %10, %21
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i32, ptr %23, align 4
+  %25 = and i32 %24, 1
+  %26 = icmp eq i32 %25, 0
+  br i1 %26, label %27, label %32
+27:
+  %28 = add i64 %0, 40
+  %29 = inttoptr i64 %28 to ptr
+  %30 = load i64, ptr %29, align 8
+  %31 = or i64 %30, 1
+  store i64 %31, ptr %29, align 8
+  br label %72
+32:
+  %33 = lshr i32 %14, 1
+  %34 = zext nneg i32 %33 to i64
+  %35 = lshr i32 %24, 1
+  %36 = icmp samesign ugt i32 %33, %35
+  br i1 %36, label %72, label %37
+37:
+  %38 = add nsw i64 %12, 8
+  %39 = add nsw i64 %22, 8
+  br label %40
+40:
+  %41 = phi i64 [ 0, %37 ], [ %57, %56 ]
+  %42 = shl nsw i64 %41, 2
+  %43 = add nsw i64 %42, %38
+  %44 = add nsw i64 %42, %39
+  %45 = inttoptr i64 %43 to ptr
+  %46 = load <8 x i32>, ptr %45, align 4
+  %47 = inttoptr i64 %44 to ptr
+  %48 = load <8 x i32>, ptr %47, align 4
+  %49 = icmp ne <8 x i32> %46, %48
+  %50 = bitcast <8 x i1> %49 to i8
+  %51 = icmp eq i8 %50, 0
+  br i1 %51, label %56, label %52
+52:
+  %53 = tail call i8 @llvm.cttz.i8(i8 %50, i1 true)
+  %54 = zext nneg i8 %53 to i64
+  %55 = or disjoint i64 %41, %54
+  br label %59
+56:
+  %57 = add nuw nsw i64 %41, 8
+  %58 = icmp samesign ult i64 %57, %34
+  br i1 %58, label %40, label %59
+59:
+  %60 = phi i64 [ %55, %52 ], [ %57, %56 ]
+  %61 = icmp slt i64 %60, %34
+  br i1 %61, label %62, label %72
+62:
+  %63 = shl i64 %60, 2
+  %64 = add i64 %63, %38
+  %65 = inttoptr i64 %64 to ptr
+  %66 = load i32, ptr %65, align 4
+  %67 = zext i32 %66 to i64
+  %68 = add i64 %63, %39
+  %69 = inttoptr i64 %68 to ptr
+  %70 = load i32, ptr %69, align 4
+  %71 = zext i32 %70 to i64
+  call fastcc void @2(ptr %4, i64 %0, i64 %67, i64 %71)
+  br label %72
+72:
+  %73 = phi i64 [ 0, %62 ], [ 0, %27 ], [ 0, %32 ], [ 1, %59 ]
+  ret i64 %73
 }
 declare i8 @llvm.cttz.i8(i8, i1 immarg)
 declare i64 @llvm.smin.i64(i64, i64)

@@ -1,4 +1,4 @@
-; made from fcb0fbd3a7df32f7ae26f316814e093e8ba25570fd863b52619ed1044086e086
+; made from 43f3cb0753511d867129f905bf7fae56fcdf8c5523ae1f3b98b616e509509068
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {

@@ -1,4 +1,4 @@
-; made from f41585fce3702a8daced703244101ea4783f491a6d54343eeeaf94e8f3be4d4a
+; made from fa6fa6d3ef4c8dfad3809737aad481d8e56e33d94da2c46d2e8f685a80ed50c3
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192
