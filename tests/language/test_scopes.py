@@ -126,6 +126,11 @@ REFUSED = [
     ),
     (CONSTANT, "import m;     n = {1}", "`n` is of type `int`"),
     ("var x: 0..1 = 0; param n: int = x", "import m", "is constant"),
+    (
+        "param n: int; var x: 0..n = 0",
+        "type P = 2..3; process P;     import m;         n = self",
+        "must be constant",
+    ),
     ("param a: int = b; param b: int = a", "import m", "depends on itself"),
     ("sort S; def f() = {x for x in S}", "var S: set[bool] = {}; import m", "not a type"),
     (
@@ -174,11 +179,25 @@ def test_a_parameter_lies_in_its_range(tmp_path: Path, main: str) -> None:
         spectrace.bind(write(tmp_path, m=module, outer=outer, main=main))
 
 
+def test_reports_quote_a_shared_parameter_by_its_name(tmp_path: Path) -> None:
+    module = "param n: int; var x: 0..n = 0"
+    spec = write(tmp_path, m=module, main="param n: int = 2; import m")
+    assert "m.x: 0..n" in str(spectrace.show(spec))
+
+
 def test_a_range_may_depend_on_a_size(tmp_path: Path) -> None:
     spec = write(tmp_path, main="sort S; param f: 0..len(S) - 1 = 2; instance i: S = 3")
     assert spectrace.bind(spec).sizes["f"] == 2
     with pytest.raises(BindError, match=r"f must lie in 0\.\.1"):
         spectrace.bind(spec, sizes={"S": 2})
+
+
+def test_defaults_are_evaluated_after_all_that_they_need(tmp_path: Path) -> None:
+    main = (
+        "sort S; param high: low..9 = low + pairs(); param low: 0..high = 1; "
+        "def pairs() = len({(a, b) for a in S for b in S}); instance i: S = low + 1"
+    )
+    assert spectrace.bind(write(tmp_path, main=main)).sizes == {"S": 2, "low": 1, "high": 5}
 
 
 def test_a_scenario_names_imported_variables_and_choices(tmp_path: Path) -> None:
@@ -217,14 +236,22 @@ BELOW_TOP = "var x: 0..top = 0; action Up;     require x < top;     x += 1"
 @pytest.mark.parametrize("base", [1, 2])
 @pytest.mark.parametrize(
     "default",
-    ["base + 3", "more(base)", "len(S) + base", "middle + 1", "len({s for s in S}) + base"],
+    [
+        "base + 3",
+        "more(base)",
+        "len(S) + base",
+        "middle + 1",
+        "later()",
+        "len({s for s in S}) + base",
+    ],
 )
 def test_defaults_are_evaluated_in_the_abstract_spec(
     tmp_path: Path, default: str, base: int
 ) -> None:
     abstract = (
         f"sort S; param base: int = 0; param top: 0..base + 3 = {default}; "
-        f"param middle: int = base + 2; def more(k: int) = k + 3; {BELOW_TOP}"
+        f"param middle: int = base + 2; def more(k: int) = k + 3; "
+        f"def later() = middle + 1; {BELOW_TOP}"
     )
     main = (
         f"sort S, T; param base: int = 9; def more(k: int) = 0; {COUNTER}"

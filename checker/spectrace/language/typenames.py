@@ -237,10 +237,11 @@ class TypeReader:
                 return self._operation("neg", e, x)
             case s.Binary(_, op, a, b) if op in ARITHMETIC:
                 return self._operation(ARITHMETIC[op], e, a, b)
-            case s.Argument(value=s.Literal() | s.Name(name="")):  # reported at the `import`
+            case s.Argument(value=s.Literal(word="true" | "false" | "none") | s.Name(name="")):
+                # The error is reported at the `import`.
                 return ir.Const(types.INT, 1, span=e.span)
             case s.Argument():
-                return self._bound(e.value)
+                return replace(self._bound(e.value), span=e.quoted)
             case s.Call(_, name, [s.Name() as x]) if name.name == "len" and self._is_counted(x):
                 self.names.use(x.name, x.place)
                 return self.size(x.name, e.span)

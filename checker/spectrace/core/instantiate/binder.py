@@ -174,7 +174,7 @@ class Binder:
                 return ir.If(t, cond, fit(then, t), fit(orelse, t), span=e.span)
             case ir.Param():
                 values = self.abstract_params if e.name in self.abstract_params else self.sizes
-                return self._constant(self.type(e.type), values[e.name])
+                return self._constant(e.type, values[e.name])
             case ir.Size():
                 return number(self.sizes[e.sort])
             case ir.Let():

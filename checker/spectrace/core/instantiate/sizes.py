@@ -11,7 +11,7 @@ from spectrace.core.instantiate.quorums import least_quorum_size
 from spectrace.core.semantics.interpreter import render
 from spectrace.core.typed import ir, types
 from spectrace.core.typed.capacities import has_capacities
-from spectrace.core.typed.model import InstanceDecl, Model
+from spectrace.core.typed.model import Def, InstanceDecl, Model
 from spectrace.core.typed.removed_params import removed_sizes as removed_sizes
 from spectrace.core.typed.values import Value
 
@@ -54,7 +54,9 @@ def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> d
         sizes[name] = v
     pending = {name: e for name, e in declared.items() if name not in sizes}
     while pending:  # a size may depend on other sizes
-        ready = {name: e for name, e in pending.items() if used_sizes(e) <= sizes.keys()}
+        ready = {
+            n: e for n, e in pending.items() if used_sizes(e, dict(model.defs)) <= sizes.keys()
+        }
         if not ready:
             raise BindError(
                 f"the sizes {', '.join(pending)} depend on one another or on one that has no value",
@@ -77,17 +79,25 @@ def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> d
     return sizes
 
 
-def used_sizes(e: Any) -> set[str]:
-    """The parameters and sorts that a closed expression depends on."""
+def used_sizes(e: Any, unvisited: dict[str, Def] | None = None) -> set[str]:
+    """The parameters and sorts that a closed expression depends on.
+
+    unvisited: if given, all that evaluating it needs is included: the sorts in its types, and what
+        these definitions use. Each is removed on its visit.
+    """
     if isinstance(e, ir.Param):
         return {e.name}
     if isinstance(e, ir.Size):
         return {e.sort}
+    if isinstance(e, types.Sort) and unvisited is not None:
+        return {e.name}
     if isinstance(e, ir.Node | types.Type):
         fields = [getattr(e, name) for name in e.__dataclass_fields__ if name != "span"]
-        return used_sizes(tuple(fields))
+        if isinstance(e, ir.Call) and unvisited:
+            fields.append(unvisited.pop(e.name, None))
+        return used_sizes(tuple(fields), unvisited)
     if isinstance(e, tuple):
-        return set().union(*(used_sizes(x) for x in e), set())
+        return set().union(*(used_sizes(x, unvisited) for x in e), set())
     return set()
 
 

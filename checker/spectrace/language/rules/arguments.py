@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from spectrace.base.fast_dataclass import replace
 from spectrace.core.typed import ir
 from spectrace.language import syntax as s
 from spectrace.language.rules.checker import TypeChecker
@@ -15,7 +16,7 @@ def check_argument(checker: TypeChecker, e: s.Argument) -> ir.Expr:
     # An identity parameter is constant, but stored as a variable.
     value = checker.expr(e.value) if _is_identity_parameter(checker, e) else _constant(checker, e)
     if fits(value.type, t):
-        return value
+        return replace(value, span=e.quoted)
     declared = f"`{describe(t)}`"
     text = f"`{e.name}` is of type {declared}, but this is {value_of_type(value.type)}"
     checker.report.error("E503", text, e.value.span, declared)

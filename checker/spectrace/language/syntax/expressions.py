@@ -224,6 +224,12 @@ class Argument(Expr):
     type: TypeExpr  # without its range
     value: Expr
 
+    @property
+    def quoted(self) -> Span:
+        """The text that reports quote for it. A name that both specs share has no line."""
+        is_shared = isinstance(self.value, Name) and self.value.name == self.name
+        return self.span if is_shared else self.value.span
+
 
 @dataclass(slots=True)
 class TupleOf(Expr):
