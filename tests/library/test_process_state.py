@@ -73,6 +73,27 @@ def test_a_spec_that_is_too_deep(tmp_path: Path) -> None:
         in_new_thread(lambda: spectrace.check(spec))
 
 
+def test_an_unknown_python_gets_the_limit_of_the_process(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(thread_stack, "LATEST_KNOWN", (3, 0))
+    monkeypatch.setattr(thread_stack, "_counter_offset", thread_stack._counter_offset.__wrapped__)
+    limit = sys.getrecursionlimit()
+
+    def use() -> None:
+        with thread_stack.limit_call_depth(3000):
+            assert 2990 <= depth_left() <= 3010
+            in_new_thread(thread_stack.with_deep_stack(int))
+            assert 2990 <= depth_left() <= 3010
+        deep = spectrace.check(chain_of_definitions(tmp_path, 200), engine="python")
+        assert deep.data()["property"] == "Small"
+        with pytest.raises(spectrace.BindError, match="too deeply"):
+            spectrace.check(chain_of_definitions(tmp_path, 700))
+
+    in_new_thread(use)
+    assert sys.getrecursionlimit() == limit
+
+
 class SlowFinalizer:
     def __del__(self) -> None:
         deadline.ACTIVE_LIMITS[-1].end = 0.0

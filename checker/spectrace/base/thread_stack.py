@@ -2,16 +2,18 @@
 
 `sys.setrecursionlimit` acts on all threads, so a library must not call it. But CPython counts the
 calls that remain for each thread, and the blocks here add to this counter and take it back at their
-end (docs/decisions/0030-recursion.md). Where the counter is not found, the limit of the process
-applies.
+end (docs/decisions/0030-recursion.md). With a newer Python than LATEST_KNOWN, or where the counter
+is not found, they raise the limit of the process instead.
 """
 
 from __future__ import annotations
 
 import ctypes
 import sys
+import threading
+import traceback
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from functools import cache, wraps
 from types import FunctionType
 from typing import ParamSpec, TypeVar
@@ -21,12 +23,21 @@ R = TypeVar("R")
 
 PASS_DEPTH = 6000  # nested calls that any pass over an accepted spec can need
 SEARCHED_INTS = 20  # the counter is among the first fields of a PyThreadState
+LATEST_KNOWN = (3, 15)
+
+# Without the counter: the limit that each thread needs, and under None that of the program.
+_limits: dict[int | None, int] = {}
+_limits_lock = threading.RLock()
+
+
+def limit_call_depth(calls: int) -> AbstractContextManager[None]:
+    """Allows this thread `calls` nested calls within the block; more raise RecursionError."""
+    return _set_process_limit(calls) if _counter_offset() is None else _set_counter(calls)
 
 
 @contextmanager
-def limit_call_depth(calls: int) -> Iterator[None]:
-    """Allows this thread `calls` nested calls within the block; more raise RecursionError."""
-    remaining = _remaining_calls()
+def _set_counter(calls: int) -> Iterator[None]:
+    remaining = _counter()
     added = calls - remaining.value
     remaining.value += added
     try:
@@ -35,12 +46,40 @@ def limit_call_depth(calls: int) -> Iterator[None]:
         remaining.value -= added
 
 
+@contextmanager
+def _set_process_limit(calls: int) -> Iterator[None]:
+    """The limit is the largest that a thread needs, and never below that of the program."""
+    thread = threading.get_ident()
+    outer = _limits.get(thread)
+    _need_limit(thread, _measure_depth() + calls)
+    try:
+        yield
+    finally:
+        _need_limit(thread, outer)
+
+
+def _need_limit(thread: int, limit: int | None) -> None:
+    with _limits_lock:
+        _limits.setdefault(None, sys.getrecursionlimit())
+        if limit is None:
+            del _limits[thread]
+        else:
+            _limits[thread] = limit
+        sys.setrecursionlimit(max(_limits.values()))
+        if len(_limits) == 1:
+            _limits.clear()
+
+
+def _measure_depth() -> int:
+    return sum(1 for _ in traceback.walk_stack(sys._getframe()))
+
+
 def with_deep_stack(function: Callable[P, R]) -> Callable[P, R]:
     """Decorates an entry point, so that it can nest at least PASS_DEPTH calls."""
 
     @wraps(function)
     def call(*args: P.args, **kwargs: P.kwargs) -> R:
-        with limit_call_depth(max(PASS_DEPTH, _remaining_calls().value)):
+        with limit_call_depth(max(PASS_DEPTH, _count_remaining_calls())):
             return function(*args, **kwargs)
 
     return call
@@ -57,12 +96,15 @@ def deepen_methods(cls: type) -> None:
             setattr(cls, name, member.getter(with_deep_stack(member.fget)))
 
 
-def _remaining_calls() -> ctypes.c_int:
-    """The counter of the current thread, or a number without effect if there is none."""
-    offset = _counter_offset()
-    if offset is None:
-        return ctypes.c_int()
-    return ctypes.c_int.from_address(_thread_state_getter()() + offset)
+def _count_remaining_calls() -> int:
+    if _counter_offset() is None:
+        return sys.getrecursionlimit() - _measure_depth()
+    return _counter().value
+
+
+def _counter() -> ctypes.c_int:
+    """The counter of the current thread."""
+    return ctypes.c_int.from_address(_thread_state_getter()() + (_counter_offset() or 0))
 
 
 @cache
@@ -75,6 +117,8 @@ def _counter_offset() -> int | None:
     """The offset of the counter in a PyThreadState, which depends on the Python version.
 
     It is the int that falls by one with each nested call, and that the recursion limit follows."""
+    if sys.version_info[:2] > LATEST_KNOWN:
+        return None
     try:
         fields = (ctypes.c_int * SEARCHED_INTS).from_address(_thread_state_getter()())
     except AttributeError:  # not CPython, or its C API is hidden
