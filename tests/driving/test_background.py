@@ -91,6 +91,9 @@ FAULTS = {
     "callback of a job": in_callback_of_job,
     "own loop": in_own_loop,
     "executor of the loop": lambda driver: asyncio.get_running_loop().run_in_executor(None, fail),
+    "threadsafe": lambda driver: asyncio.run_coroutine_threadsafe(
+        fail_async(), asyncio.get_running_loop()
+    ),
     "task": lambda driver: driver.spawn(fail_async()),
     "bare task": lambda driver: asyncio.Task(fail_async()),
     "kept gather": lambda driver: setattr(driver, "all", asyncio.gather(fail_async())),
@@ -112,7 +115,8 @@ def when_full(fault):
 def list_hooks():
     return [
         *(threading.excepthook, sys.unraisablehook, threading.Thread.start, Future.__init__),
-        *(asyncio.BaseEventLoop.call_exception_handler, time.sleep, *warnings.filters),
+        *(asyncio.BaseEventLoop.call_exception_handler, time.sleep),
+        *(entry for entry in warnings.filters if "never awaited" in str(entry)),
         gc.get_freeze_count() > 0,
     ]
 
@@ -239,6 +243,21 @@ def test_a_timer_that_no_step_lets_fire(drive_shelf):
 
     assert "would raise LookupError" in drive_shelf(set_timer(fail)).warnings[0]
     assert not drive_shelf(set_timer(int)).warnings
+
+    def wait_briefly(driver):
+        driver.spawn(asyncio.wait_for(asyncio.Event().wait(), 30))
+
+    assert not drive_shelf(when_full(wait_briefly)).warnings
+
+
+def test_an_exception_behind_a_shield(drive_shelf):
+    result = drive_shelf(when_full(lambda driver: asyncio.shield(fail_async())))
+    assert "nothing retrieves the exception of a future: LookupError" in result.warnings[0]
+
+
+def test_a_task_of_teardown_runs_even_with_single_turns(drive_shelf):
+    members = {"settle": False, "teardown": lambda self: self.spawn(fail_async())}
+    assert drive_shelf(members, shrink=False).verdict == "reject"
 
 
 def test_a_task_that_fails_when_it_is_cancelled(drive_shelf):

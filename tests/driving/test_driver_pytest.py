@@ -1,5 +1,6 @@
 """Drivers under pytest, in a project without configuration; `new --driver`; the guide."""
 
+import json
 import re
 import subprocess
 import sys
@@ -55,8 +56,8 @@ def test_mistake(spectrace):
 """
 
 
-def run_pytest(folder):
-    command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider"]
+def run_pytest(folder, *flags):
+    command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", *flags]
     return subprocess.run(command, cwd=folder, capture_output=True, text=True).stdout
 
 
@@ -98,3 +99,37 @@ def test_the_outline_overwrites_nothing(tmp_path):
     file = spectrace.new(driver="two_phase_commit", output=tmp_path / "test_commit.py").file
     with pytest.raises(spectrace.UsageError, match="is there already"):
         spectrace.new(driver="two_phase_commit", output=file)
+
+
+PARALLEL = """
+import os, signal
+import pytest
+from spectrace.testing import Driver, action
+
+class Fragile(Driver, spec="tally.spec"):
+    failures = []
+    def setup(self, top):
+        self.total, self.top = 0, top
+    @action
+    def Add(self):
+        self.total += 1
+        if self.total == self.top:
+            self.failures.append(self.top)
+            if self.failures.count(3) == 2:
+                os.kill(os.getpid(), signal.SIGKILL)  # while it is shrunk
+            raise OverflowError
+
+@pytest.mark.parametrize("top", range(1, 25))
+def test_fragile(spectrace, top):
+    spectrace.drive(Fragile, fixtures={"top": top}, shrink=top == 3)
+"""
+
+
+@pytest.mark.slow(drafts=True)
+def test_parallel_workers_save_every_failure_even_if_one_is_killed(tmp_path):
+    spec = "protocol tally\nvar n: 0..30 = 0\naction Add\n    require n < 30\n    n += 1\n"
+    (tmp_path / "tally.spec").write_text(spec)
+    (tmp_path / "test_tally.py").write_text(PARALLEL)
+    assert "24 failed" in run_pytest(tmp_path, "-n", "2")
+    (file,) = (tmp_path / ".spectrace").glob("*.json")
+    assert sorted(len(entry["steps"]) for entry in json.loads(file.read_text())) == [*range(1, 25)]

@@ -213,8 +213,11 @@ class _Run:
         if self.fires_timers:  # they may have left the code in any state
             with suppress(Exception):
                 self.runtime.evaluate(self.driver.teardown)
-        else:
-            self.runtime.evaluate(self.driver.teardown)
+            return
+        was_at_rest = self.runtime.at_rest
+        self.runtime.evaluate(self.driver.teardown)
+        if was_at_rest and not self.runtime.at_rest:
+            self.runtime.settle()
 
     def _abandon_calls(self) -> None:
         self.player.calls.abandon(self.waiting, self.runtime.holds_calls)
@@ -269,8 +272,7 @@ class _Run:
             self.player.with_timers = self.behaviour.plan
         for _ in range(PROBED_TIMERS if self.fires_timers else 0):
             if not self.runtime.idle:
-                with suppress(TimeoutError):
-                    self.runtime.fire_next_timer()
+                self.runtime.fire_next_timer()
 
     def _set_up(self) -> None:
         driver = self.driver

@@ -86,9 +86,9 @@ class Runner:
         probe.is_covering = False
         self.result.behaviours += 1
         error = repeat(probe, player.with_timers, fires_timers=True).error
-        if error is not None:
+        if error is not None and not _is_timeout(error):
             self.result.warnings.append(
-                f"no step lets time pass, but if it did, the code would raise "
+                "no step lets time pass, but if it did, the code would raise "
                 f"{describe_exception(error)}; call `self.advance()` in a step"
             )
 
@@ -187,3 +187,8 @@ class Runner:
         self._probe_timers()
         Judge(result, self.player).judge_replay()
         return result
+
+
+def _is_timeout(error: BaseException) -> bool:
+    """Is it what code rightly raises when time passes while it waits?"""
+    return any("timeout" in type(x).__name__.lower() for x in (error, error.__context__))

@@ -27,6 +27,7 @@ GRACE_SECONDS = 1.0  # for the threads and jobs that steps have left running
 IDLE_SECONDS = 0.1  # for those of `setup`, which mostly wait for work
 OWN_MARK = "_is_of_driver"  # an attribute of the threads that a run has started
 NEVER_AWAITED = "was never awaited"
+EXECUTORS = ("concurrent.futures.", "asyncio.tasks")  # the second for `run_coroutine_threadsafe`
 PRINTING_HOOKS = ("_thread", "threading", "sys", "_pytest")  # the modules that define them
 
 ListErrors = Callable[[], Iterable[type[BaseException]]]
@@ -181,7 +182,7 @@ def _find_starter() -> Scope | None:
 
 def _is_called_by_executor() -> bool:
     caller = sys._getframe(3)  # above this function, the wrapper and `wrapping`
-    return str(caller.f_globals.get("__name__")).startswith("concurrent.futures.")
+    return str(caller.f_globals.get("__name__")).startswith(EXECUTORS)
 
 
 def _only_prints(hook: Any) -> bool:
@@ -277,15 +278,20 @@ def _create_future(initialize: Callable[..., None], future: Any, *args: Any, **k
 # event loops and finalizers
 
 
-def find_loop_error(context: dict[str, Any]) -> BaseException | None:
+def find_loop_error(scope: Scope, context: dict[str, Any]) -> BaseException | None:
     """The error that asyncio would log, if it is a failure.
 
-    That of a plain future which nobody wanted is none, unlike that of a task or a `gather`.
+    That of a plain future is none, unlike that of a task or a `gather`: code often leaves one there
+    for waiters that may not exist.
     """
     error: BaseException | None = context.get("exception")
-    if type(context.get("future")) is asyncio.Future and not isinstance(error, AssertionError):
+    if error is None or isinstance(error, asyncio.CancelledError):
         return None
-    return None if isinstance(error, asyncio.CancelledError) else error
+    if type(context.get("future")) is not asyncio.Future or isinstance(error, AssertionError):
+        return error
+    if error.__traceback__:  # it was raised, perhaps behind a `shield`
+        scope.warn("nothing retrieves the exception of a future", error)
+    return None
 
 
 def _handle_loop_error(
@@ -293,8 +299,10 @@ def _handle_loop_error(
 ) -> None:
     """For the loops that the code runs itself."""
     scope = _find_scope()
-    error = find_loop_error(context)
-    if not (scope and error and _add_unless_foreign(scope, error)) or loop.get_exception_handler():
+    is_taken = False
+    if scope and (error := find_loop_error(scope, context)) is not None:
+        is_taken = _add_unless_foreign(scope, error)
+    if not is_taken or loop.get_exception_handler():
         handle(loop, context)
 
 

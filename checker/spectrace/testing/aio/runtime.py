@@ -302,12 +302,12 @@ class Runtime:
 
 
 def _add_loop_error(scope: Scope, context: dict[str, Any]) -> None:
-    if (error := find_loop_error(context)) is not None:
+    if (error := find_loop_error(scope, context)) is not None:
         scope.add(error, is_timely="future" not in context)
 
 
 def _warn_of_cleanup(scope: Scope | None, context: dict[str, Any]) -> None:
-    if scope and (error := find_loop_error(context)) is not None:
+    if scope and (error := find_loop_error(scope, context)) is not None:
         scope.warn("a task fails when it is cancelled at the end of a behaviour", error)
 
 
