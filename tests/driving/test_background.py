@@ -209,6 +209,15 @@ def test_an_unrelated_thread_is_not_blamed(drive_shelf, monkeypatch):
     assert (result.verdict, result.warnings, len(seen)) == ("accept", [], 4)
 
 
+def test_a_finalizer_of_unknown_origin_is_a_warning(drive_shelf, monkeypatch):
+    monkeypatch.setattr(sys, "unraisablehook", id)
+    end = threading.Event()
+    threading.Thread(target=end.wait).start()
+    result = drive_shelf(when_full(in_cycle))
+    end.set()
+    assert result.verdict == "accept" and "or of another thread" in result.warnings[0]
+
+
 def test_drivers_in_parallel_threads(drive_shelf):
     hooks = list_hooks()
     together = threading.Barrier(3)

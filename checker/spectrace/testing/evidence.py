@@ -61,19 +61,20 @@ class Evidence:
 
 def is_blank(given: Any) -> bool:
     """Is it `...`, or a container or object with nothing else in it?"""
-    if type(given) in SCALARS:
-        return given is ...
     parts: Collection[Any]
-    if type(given) is dict or isinstance(given, Mapping):
+    if type(given) is dict:
         parts = given.values()
+    elif type(given) in SCALARS:
+        return given is ...
     elif isinstance(given, list | tuple | deque | set | frozenset):
         parts = given
+    elif isinstance(given, Mapping):
+        parts = given.values()
     else:
         names = getattr(given, "__slots__", None) or getattr(given, "__dict__", ())
-        parts = [getattr(given, name, None) for name in names]
-        return bool(parts) and all(part is ... for part in parts)
+        return bool(names) and all(getattr(given, name, None) is ... for name in names)
     for part in parts:
-        if not is_blank(part):
+        if type(part) is int or not is_blank(part):
             return False
     return bool(parts)  # to be empty is a value
 

@@ -6,7 +6,7 @@ import math
 import time
 from collections.abc import Iterator
 
-from spectrace.testing.errors import describe_exception
+from spectrace.testing.errors import DriverError, describe_exception
 from spectrace.testing.graph import Plan
 from spectrace.testing.judging import Judge, add_evidence
 from spectrace.testing.options import DriveOptions
@@ -85,7 +85,10 @@ class Runner:
         probe = Player(self.graph, player.runtime, player.fixtures)
         probe.is_covering = False
         self.result.behaviours += 1
-        error = repeat(probe, player.with_timers, fires_timers=True).error
+        try:
+            error = repeat(probe, player.with_timers, fires_timers=True).error
+        except DriverError:  # such as for a socket, which no step of the test needs
+            return
         if error is not None and not _is_timeout(error):
             self.result.warnings.append(
                 "no step lets time pass, but if it did, the code would raise "

@@ -38,6 +38,7 @@ class _Local(threading.local):
 
 
 _local = _Local()
+_runs: set[Background] = set()  # those that are not over
 
 
 class Background:
@@ -66,10 +67,12 @@ class Background:
     def __enter__(self) -> None:
         self._outer = _local.scope
         _HOOKS.__enter__()
+        _runs.add(self)
 
     def __exit__(self, *exception: object) -> None:
         _local.scope = self._outer
         self.is_over = True
+        _runs.discard(self)
         _HOOKS.__exit__()
 
     def begin(self, list_allowed: ListErrors) -> Scope:
@@ -105,6 +108,9 @@ class Background:
             if work.done() if isinstance(work, Future) else not work.is_alive():
                 self.finished.add(self.running.pop(work))
 
+    def warn(self, circumstance: str, error: BaseException) -> None:
+        self.warnings.setdefault(circumstance, f"{circumstance}: {describe_exception(error)}")
+
     def list_endless(self) -> list[str]:
         """The steps whose threads and jobs have never ended."""
         steps = dict.fromkeys(list(self.running.values()))
@@ -112,8 +118,8 @@ class Background:
 
     def is_alone(self) -> bool:
         """Can no other thread have made the garbage that is collected now?"""
-        others = set(threading.enumerate()) - {self.thread, threading.main_thread()}
-        return _HOOKS.users == 1 and all(hasattr(thread, OWN_MARK) for thread in others)
+        others = set(threading.enumerate()) - {self.thread}
+        return len(_runs) == 1 and all(hasattr(thread, OWN_MARK) for thread in others)
 
 
 class Scope:
@@ -151,8 +157,7 @@ class Scope:
 
     def warn(self, circumstance: str, error: BaseException) -> None:
         if not self.allows(error):
-            text = f"{circumstance}: {describe_exception(error)}"
-            self.background.warnings.setdefault(circumstance, text)
+            self.background.warn(circumstance, error)
 
     def track(self, work: threading.Thread | Future[Any]) -> None:
         self.started.append(work)
@@ -338,7 +343,8 @@ def _add_unless_foreign(scope: Scope, error: BaseException) -> bool:
         return scope.add(error, is_timely=True)
     if scope.background.is_alone():
         return scope.add(error)
-    scope.warn("a finalizer of the code, or of another thread, raises an exception", error)
+    for run in [] if scope.allows(error) else list(_runs):
+        run.warn("a finalizer of the code, or of another thread, raises an exception", error)
     return False
 
 

@@ -57,7 +57,7 @@ class Runtime:
     def behaviour(self, driver: AsyncControls) -> Iterator[None]:
         """Gives the driver a new event loop, and cancels what is left on it afterwards."""
         self._driver = driver
-        self.scope = self.background.begin(lambda: self._driver.allowed_errors)
+        self.scope = self.background.begin(partial(getattr, driver, "allowed_errors"))
         self._loop = VirtualLoop(partial(_add_loop_error, self.scope))
         self.scope.has_cancelled = self._has_cancelled
         self._dropped_cancelled = False
