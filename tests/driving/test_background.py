@@ -230,7 +230,7 @@ def test_drivers_in_parallel_threads(drive_shelf):
             driver.patch_time()
             FAULTS.get(name, id)(driver)
 
-        return drive_shelf(when_full(fault))
+        return drive_shelf(when_full(fault), shrink=False)
 
     with ThreadPoolExecutor(3) as pool:
         results = list(pool.map(drive, ["thread", None, "job"]))

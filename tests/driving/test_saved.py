@@ -26,10 +26,10 @@ def drive(drive_shelf, shelves, tmp_path):
             self.on_failure()
             raise OverflowError
 
-    def drive(bad, on_failure=int, **options):
+    def drive(bad, on_failure=int, shrink=False, **options):
         members = {"setup": setup, "after_put": after_put}
         fixtures = {"bad": bad, "on_failure": on_failure}
-        return drive_shelf(members, saved=tmp_path, fixtures=fixtures, **options)
+        return drive_shelf(members, saved=tmp_path, fixtures=fixtures, shrink=shrink, **options)
 
     return drive
 
@@ -40,7 +40,7 @@ def read(folder):
 
 def test_only_the_shrunk_failure_is_kept(drive, tmp_path):
     for _ in range(2):
-        result = drive(4)
+        result = drive(4, shrink=True)
         (entry,) = read(tmp_path)
         assert (entry["version"], entry["steps"]) == (1, result.inputs)
 
@@ -55,13 +55,13 @@ def test_parallel_tests_keep_each_others_failures(drive, tmp_path, monkeypatch):
     together = threading.Barrier(4)
 
     def run(bad):
-        return drive(bad, together.wait, shrink=False).inputs
+        return drive(bad, together.wait).inputs
 
     with ThreadPoolExecutor(4) as pool:
         found = list(pool.map(run, range(1, 5)))
     assert sorted(entry["steps"] for entry in read(tmp_path)) == sorted(found)
     for bad, inputs in enumerate(found, 1):
-        assert drive(bad, shrink=False).phases == {"saved": len(inputs)}
+        assert drive(bad).phases == {"saved": len(inputs)}
 
 
 def test_a_test_keeps_its_latest_failures(drive_shelf, tmp_path, monkeypatch):
@@ -90,7 +90,7 @@ def test_an_interruption_while_shrinking(drive, tmp_path):
             raise KeyboardInterrupt
 
     with pytest.raises(KeyboardInterrupt):
-        drive(5, interrupt)
+        drive(5, interrupt, shrink=True)
     assert failures[0] == [] and failures[1] == read(tmp_path)  # so a kill would leave it, too
     assert drive(5).found_by == "saved"
 
