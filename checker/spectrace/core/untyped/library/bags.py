@@ -36,7 +36,7 @@ def _total(pairs: Iterable[tuple[Value, int]]) -> Value:
     counts: dict[Value, int] = {}
     for element, count in pairs:
         counts[element] = within_range(counts.get(element, 0) + count)
-    make_set(counts)
+    make_set(counts)  # the elements must be comparable
     return make_function(counts)
 
 
@@ -62,7 +62,7 @@ def is_bag(bag: Value) -> Value:
 
 @define("Bags!(-)")
 def subtract(left: Value, right: Value) -> Value:
-    _counts(right)
+    _counts(right)  # all must be numbers
     return _positive((key, count - _count(right, key)) for key, count in _counts(left).items())
 
 
@@ -104,7 +104,7 @@ def remove(bag: Value, element: Value) -> Value:
 
 @define("BagsExt!BagRemoveAll")
 def remove_all(bag: Value, element: Value) -> Value:
-    _count(bag, element)
+    _count(bag, element)  # it must be comparable with the others
     return make_function({key: count for key, count in as_mapping(bag).items() if key != element})
 
 

@@ -48,7 +48,7 @@ define("TLC!JavaTime")(lambda: int(time.time()) & MAX_INT)
 @define("TLC!@@")
 def merge(left: Value, right: Value) -> Value:
     entries = as_mapping(right) | as_mapping(left)
-    make_set(entries)
+    make_set(entries)  # the keys must be comparable
     return make_function(entries)
 
 
