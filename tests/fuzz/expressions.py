@@ -14,9 +14,10 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from fuzz.datatypes import BOOL, MAX_LENGTH, NUMBER, Type, reorderable, set_of
-from fuzz.tree import Spec, either
+from fuzz.tree import Spec, either, resolve
 
 KEY_KINDS = ("bool", "number", "rank", "sort", "enum")
+PRIMED = re.compile("‹([^›]*)›")  # an expression in the state after the step
 
 
 class Impossible(Exception):
@@ -42,6 +43,7 @@ class Scope:
     values: tuple[Value, ...] = ()
     definitions: tuple[Definition, ...] = ()
     risky: bool = False  # may expressions have spec faults?
+    primable: re.Pattern | None = None  # matches variables; parts with one may be marked as PRIMED
 
     def plus(self, *values: Value) -> Scope:
         return replace(self, values=(*self.values, *values))
@@ -113,6 +115,9 @@ class Expressions:
 
     def draw(self, t: Type, scope: Scope, depth: int) -> str:
         """An expression of this type.  Raises Impossible."""
+        if scope.primable and self.chance(25 if depth > 0 else 60):
+            text = self.draw(t, replace(scope, primable=None), depth)
+            return f"‹{text}›" if scope.primable.search(resolve(text, frozenset())) else text
         if depth <= 0 or (t != BOOL and self.chance(25)):
             return self.leaf(t, scope)
         if t == BOOL and not scope.risky and self.chance(70 if self.small else 20):
@@ -166,7 +171,10 @@ class Expressions:
         if t == BOOL:
             families += [list(self._quorum_rules(name, sort)) for name, sort in self.quorums]
         families += [[self._call(d, scope)] for d in scope.definitions if d.result == t] * 2
-        risky = [r for v in values for r in _partial(v) if r.result == t] if scope.risky else []
+        if self.chance(20):
+            families.append(list(_with_empty(t)))
+        partial = [r for v in values for r in _partial(v)] if scope.risky else []
+        risky = [r for r in (*partial, *map(_unused, partial)) if r.result == t]
         if risky and self.chance(50):
             return risky
         rules = self.rng.choice(families) if families else []
@@ -180,12 +188,13 @@ class Expressions:
         for i, argument in enumerate(rule.arguments):
             if isinstance(argument, Under):
                 inner = Scope((*scope.values[-2:], Value(bound, argument.bound)))
+                inner = replace(inner, primable=scope.primable)
                 filled = self.draw(argument.result, inner, max(depth - 1, argument.result == BOOL))
             else:
                 filled = self.draw(argument, scope, depth - 1)
                 if filled in rule.template.split():  # `v == v` would be constant
                     filled = self.draw(argument, scope.without(Value(filled, argument)), 0)
-            text = text.replace(f"${i}", filled)
+            text = text.replace(f"${i}", _bracketed(filled) if self.chance(20) else filled)
         if rule.forbids:
             self.spec.forbidden.add(rule.forbids)
         return text
@@ -204,6 +213,43 @@ class Expressions:
     def _quorum_rules(self, name: str, sort: Type) -> Iterator[Rule]:
         yield Rule(BOOL, f"exists $y in {name}. forall $x in $y. $0", Under(sort, BOOL))
         yield Rule(BOOL, f"$0 in {name}", set_of(sort))
+
+
+def _bracketed(text: str) -> str:
+    return either("brackets added", "", "(") + text + either("brackets added", "", ")")
+
+
+def _empty(kind: str, item: Type) -> str:
+    """An empty set or sequence. As a literal it has no type, and is simplified away."""
+    x = item.literals[0]
+    if kind == "set":
+        return either("empty literals", f"({{{x}}} - {{{x}}})", "{}")
+    return either("empty literals", f"[{x}][1:]", "[]")
+
+
+def _with_empty(t: Type) -> Iterator[Rule]:
+    """Rules with an empty collection as an operand."""
+    for kind in ("set", "seq"):
+        empty = _empty(kind, NUMBER)
+        if t == BOOL:
+            yield Rule(t, f"$0 in {empty} or $1", NUMBER, BOOL)
+            yield Rule(t, f"(forall $x in {empty}. $x > $0) and $1", NUMBER, BOOL)
+        if t == NUMBER:
+            yield Rule(t, f"$0 + sum($x + 1 for $x in {empty})", t)
+    if t.kind in ("set", "seq") and t.item.literals:
+        yield Rule(t, f"{_empty(t.kind, t.item)} + $0", t)
+    if t.kind == "set" and t.item.literals:
+        yield Rule(t, f"$0 - union({_empty('set', t.item)} for $x in $1)", t, t)
+
+
+def _unused(rule: Rule) -> Rule:
+    """A condition that needs the rule's value only to see whether it has one."""
+    if rule.result.literals:
+        text = f"({rule.template}) not in {_empty('set', rule.result)}"
+    else:
+        empty = _empty("set", NUMBER)
+        text = f"forall $x in union({empty} for $y in [{rule.template}]). false"
+    return Rule(BOOL, text, *rule.arguments, forbids=rule.forbids)
 
 
 def _constructors(t: Type) -> Iterator[Rule]:

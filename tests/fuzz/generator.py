@@ -124,6 +124,7 @@ def _add_safety(properties: Properties, may_be_violated: bool) -> None:
         properties.progress: 25 if properties.spec.bounds else 2,
         properties.tight_invariant: 40,
         properties.true_step: 30,
+        properties.same_primes: 30,
         properties.witness: 35,
         properties.bound: 10 if may_be_violated else 20,
     }

@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
+import re
 from functools import reduce
 from itertools import product
 from operator import and_
 
 from fuzz.atoms import EACH, Atom
-from fuzz.expressions import Scope
+from fuzz.expressions import PRIMED, Scope, Value
 from fuzz.protocols import Protocol
 from fuzz.survey import Survey
-from fuzz.tree import SAFETY_ONLY, Line, only, together
+from fuzz.tree import SAFETY_ONLY, Line, either, only, together
 
 WITNESSES = 10
 CANDIDATES = 30  # random conjunctions, of which the rarest is taken
@@ -145,6 +146,36 @@ class Properties:
         self.spec.bounds.append(only("step as bound", True, Line(text, keep=True)))
         if self.survey.is_cut or self.survey.has_fault:
             self.spec.forbidden.add("step as bound")
+
+    def same_primes(self) -> None:
+        """A step property that holds if a prime on an expression is one on each variable in it."""
+        owner = self.rng.choice(self.protocol.owners)
+        variables = [*owner.variables, *owner.observed]
+        names = re.compile("|".join(rf"(?<!\w){re.escape(v.text)}(?!\w)" for v in variables))
+        index = f"[{EACH}]" * bool(owner.identity)
+        values = tuple(Value(v.text + index, v.type) for v in variables)
+        scope = Scope(values, primable=names)
+        texts = [self.protocol.expressions.condition(scope, 2) for _ in range(3 * len(values))]
+        equations = []
+        for text in [*filter(PRIMED.search, texts)][:3] + self._primed_selections(values):
+            whole = PRIMED.sub(r"(\1)'", text)
+            each = PRIMED.sub(lambda primed: names.sub(r"\g<0>'", f"({primed[1]})"), text)
+            equations.append(f"({either('primes on variables', whole, each)}) == ({each})")
+        if equations:
+            quantifier = f"forall {EACH}: {owner.name}. " * bool(owner.identity)
+            self._add("step", quantifier + " and ".join(equations))
+
+    def _primed_selections(self, values: tuple[Value, ...]) -> list[str]:
+        """Primes that must reach an index, and primes that must not reach a bound name."""
+        texts = []
+        for v, t in values:
+            if t.kind == "seq":
+                x = self.spec.fresh("x")
+                texts.append(f"‹{v}[len({v}) - 1]› if ‹{v}› != [] else none")
+                texts.append(f"[‹({x}, len({v}))› for {x} in {v}]")
+            if t.kind == "map":
+                texts += [f"‹{v}[{k.text}]›" for k in values if k.type == t.parts[0]]
+        return texts
 
     def progress(self) -> None:
         """A step property that notices a step in which nothing happens."""

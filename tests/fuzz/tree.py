@@ -42,6 +42,9 @@ REWRITES = {
     "ranges shifted": "ranges that are only compared begin at another number",
     "faults by flag": "--faults gives the faults, not the instance",
     "sizes by flag": "-D gives the sizes, not the instance",
+    "brackets added": "operands stand in redundant brackets",
+    "primes on variables": "the prime of an expression stands on each of its variables",
+    "empty literals": "`{}` and `[]` stand for empty collections that have a type",
     "step as bound": "a step property that holds is a bound, which then cuts nothing",
 }
 SAFETY_ONLY = "safety only"  # a switch that leaves out liveness, `recoverable` and refinement
