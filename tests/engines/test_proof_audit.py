@@ -299,3 +299,21 @@ def test_the_audit_is_reproducible_and_follows_its_budget() -> None:
     assert audit("off") is None
     with pytest.raises(UsageError, match="--audit"):
         audit("sometimes")
+
+
+def test_a_broadcast_is_encoded_for_the_identities_only(tmp_path: Path) -> None:
+    text = """network bag
+type Node = 0..1
+message Ping
+single process Sender
+    var pings: 0..3 = 0
+    action Go
+        require pings == 0
+        pings += 1
+        send Ping
+process Node
+    on Ping
+        pass
+"""
+    result = spectrace.prove(write(tmp_path, text), unbounded=True, deadlock=False)
+    assert result.verdict == "holds"

@@ -162,7 +162,11 @@ class Writer:
         by_field = self.theory.relations.split(message, pattern, terms)
         condition = TRUE
         for (_, t), value, tag, field_terms in zip(fields, values, pattern, by_field, strict=True):
-            if tag == WILDCARD or value is None:
+            if tag == WILDCARD:
+                continue
+            if value is None:  # a broadcast reaches the processes, not every integer
+                receiver = self.theory.alternative(t, tag).make(field_terms)
+                condition = both(condition, self.theory.fits(t, receiver))
                 continue
             form = next((f for f in self.theory.decompose(t, value) if f.tag == tag), None)
             if form is None:
