@@ -5,6 +5,7 @@ A value is narrow if it has at most 64 bits, and wide otherwise (core/lower/layo
 
 from __future__ import annotations
 
+from spectrace.base.errors import UnsupportedError
 from spectrace.core.lower.layout import WORD, layout
 from spectrace.core.lower.packing import pack
 from spectrace.core.typed import ir, types
@@ -12,6 +13,8 @@ from spectrace.core.typed.values import Value
 from spectrace.engines.native.codegen.emit import Bit, Num, ones, signed
 from spectrace.engines.native.codegen.module import Emitter
 from spectrace.engines.native.codegen.operands import Mem, Val, needs_memory, register_bits
+
+STACK_WORDS = 1 << 20  # the usual size of a thread's stack
 
 
 def to_register(gen: Emitter, value: Val) -> Val:
@@ -139,6 +142,8 @@ def get_address(gen: Emitter, value: Val) -> str:
 def allocate(gen: Emitter, t: types.Type, zero: bool = True) -> Val:
     """A temporary: new words on the stack for a value of this type."""
     words = layout(t).words
+    if words >= STACK_WORDS:
+        raise UnsupportedError(f"a value of type {types.show(t)} is too large to be computed")
     ptr = gen.fn.alloca(words)
     if zero:
         gen.fn.zero(ptr, words)
