@@ -68,9 +68,13 @@ def test_an_acknowledgement_is_read(tmp_path, result, level):
         ([{"op": "txn", "value": [["r", "x", None]], "seen": [["r", "x", 3]]}], "`seen`"),
         ([PUT, {**GET, "response": 2}], "`response`"),
         ([{**GET, "result": None, "value": 2}], "`value`"),
-        ([{**PUT, "success": False}, GET], "each counts as done"),
+        ([{**PUT, "success": False}, GET], "`success` is false"),
+        ([{**PUT, "result": {"ok": False, "code": 5}}], "`result`"),
+        ([{**WRITE, "result": 409}, READ], "`result` is 409"),
+        ([PUT, {"op": "get", "result": None}], "without a key"),
+        ([{**GET, "result": None, "args": x} for x in "ab"], "arguments of reads"),
         ([{**PUT, "table": "a"}, {**GET, "table": "b"}], "`table` is not read"),
-        ([{**call, "shop": x} for x in "ab" for call in (WRITE, READ)], "`shop` is not read"),
+        ([{**WRITE, "shop": "a"}, {**READ, "shop": "b"}], "`shop` is not read"),
         ([{**PUT, "key": 4}, {**GET, "key": "4"}], "one key"),
     ],
 )
@@ -79,11 +83,26 @@ def test_what_is_not_read_is_named(tmp_path, calls, warning, level):
     assert warning in "".join(result.warnings) and warning in str(result)
 
 
+def test_what_an_object_reads_is_not_named(tmp_path):
+    (tmp_path / "slot.spec").write_text(
+        "protocol slot\nvar full: bool = false\n"
+        "action Enqueue(size: 1..2, result: bool)\n    require result != full\n    full := true\n"
+    )
+    for last, verdict in ((False, "accept"), (True, "reject")):
+        calls = [{"op": "enqueue", "size": 1 + i, "success": x} for i, x in enumerate((True, last))]
+        result = spectrace.linearizable(write_calls(tmp_path, *calls), tmp_path / "slot.spec")
+        assert (result.verdict, result.warnings) == (verdict, [])
+    log = write_calls(tmp_path, {"input": {"op": "get", "key": "x"}, "output": None, "node": 1})
+    assert spectrace.linearizable(log).warnings == []
+
+
 @BOTH
 def test_the_response_of_an_event(tmp_path, level):
     read = {"f": "read", "key": "x", "value": None}
     log = write_events(tmp_path, read, {**read, "found": 3, "node": "n1"})
     assert len(spectrace.linearizable(log, isolation=level).warnings) == 1
+    log = write_events(tmp_path, {"f": "write", "value": 1}, {"f": "write", "value": 2, "key": "x"})
+    assert len(spectrace.linearizable(log, isolation=level).warnings) == 2
     log = write_events(tmp_path, *({"f": "write", "value": [key, 1]} for key in "ab"))
     with pytest.raises(spectrace.UsageError, match='has the key "b"'):
         spectrace.linearizable(log, isolation=level)

@@ -98,13 +98,10 @@ class HistoryResult(CommandResult):
         self.reason = caveats.why_vacuous(history) if self.verdict == "accept" else None
         if self.reason:
             self.verdict = "inconclusive"
-        objects = {obj, *(part.object for part in parts.values())}
-        specs = [x for x in objects if isinstance(x, SpecObject)]
-        parameters = {name for x in specs for name in x.parameters}
         keys = [op.key for op in history.operations]
         keys += obj.spellings if isinstance(obj, StoreObject) else []
         self.warnings = [
-            *caveats.reading_warnings(history, self.verdict, keys, parameters),
+            *caveats.reading_warnings(history, self.verdict, keys),
             *caveats.warnings(history, self.verdict),
         ]
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 from spectrace.conformance.logs.tables import NUMBER
@@ -31,12 +31,10 @@ def why_vacuous(history: History) -> str | None:
     return None
 
 
-def reading_warnings(
-    history: History, verdict: str, keys: Iterable[Any], parameters: Collection[str] = ()
-) -> Iterator[str]:
-    """The warnings about how a history was read. `parameters`: the fields that its object reads."""
+def reading_warnings(history: History, verdict: str, keys: Iterable[Any]) -> Iterator[str]:
+    """The warnings about how a history with these keys was read."""
     yield from history.warnings
-    yield from list_unread_fields(history, parameters, verdict)
+    yield from list_unread_fields(history, verdict)
     keys = dict.fromkeys(key for key in keys if type(key) in (str, int, float))
     if pair := _find_look_alikes(keys):
         yield f"{pair} are different keys"

@@ -61,7 +61,6 @@ from spectrace.conformance.objects.fields import (
     arguments,
     field_name,
     find_answer,
-    find_flag,
     find_unread_keys,
     first,
     first_name,
@@ -104,6 +103,7 @@ class ClientOperation:
     failed: bool = False  # it certainly had no effect
     changed: Any = MISSING  # whether it changed anything, if a separate field says so
     envelope: dict[str, Any] | None = None  # the object from which `answer` was taken
+    parameters: tuple[str, ...] = ()  # of its action in a spec, with `result` if it is checked
 
     @property
     def known(self) -> bool:
@@ -172,7 +172,7 @@ def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequenc
         spans = _read_complete(history, lines, names, clock)
     else:
         spans = _read_events(history, lines, clock)
-    _read_values(spans, initial, history.warnings)
+    _read_values(spans, initial)
     _rank_times(history, spans, clock.margin)
     if not history.operations and not history.failed:
         fields = ", ".join(f"`{k}`" for k in lines[0].data)
@@ -588,7 +588,7 @@ def _rank_times(history: History, spans: list[TimedOperation], margin: int) -> N
 # ── arguments and results ──
 
 
-def _read_values(spans: list[TimedOperation], initial: Sequence[Any], warnings: list[str]) -> None:
+def _read_values(spans: list[TimedOperation], initial: Sequence[Any]) -> None:
     """Decides what arguments and results stand for, which depends on what the history writes.
 
     Raises UsageError.
@@ -606,8 +606,8 @@ def _read_values(spans: list[TimedOperation], initial: Sequence[Any], warnings: 
     written += initial
     answered = [span for span in spans if span.status == "ok"]
     _read_outcome_words(answered, written)
+    _read_success_flags(answered)
     objects = WrittenObjects(written)
-    warnings += _read_success_flags(answered, objects)
     writes_nan = any(map(is_nan, written))
     by_name: dict[tuple[str, str], list[ClientOperation]] = defaultdict(list)
     for span in answered:
@@ -672,32 +672,20 @@ def _read_outcome_words(spans: list[TimedOperation], written: list[Any]) -> None
             span.set_status(status)
 
 
-def _read_success_flags(spans: list[TimedOperation], objects: WrittenObjects) -> list[str]:
-    """A write with `success: false` has an unknown outcome, if other writes have `true` there.
-
-    Otherwise the field may be for other operations, as in Go's structs, and there is a warning.
-    """
-    flags: dict[bool | None, list[TimedOperation]] = defaultdict(list)
-    for span in spans:
-        operation = span.operation
-        flag = operation.changed
-        if flag is MISSING and type(operation.answer) is dict and operation.answer not in objects:
-            flag = find_flag(operation.answer)
-        if flag is not MISSING and span.status == "ok" and _is_unconditional_write(operation):
-            flags[parse_bool(flag)].append(span)
-    if flags[False] and not flags[True]:
-        operation = flags[False][0].operation
-        place = (operation.done or operation.at).place
-        return [f"{place}: no `{operation.f}` says that it succeeded, but each counts as done"]
-    for span in flags[False]:
-        span.set_status("info")
-    return []
+def _read_success_flags(spans: list[TimedOperation]) -> None:
+    """A write with `success: false` has an unknown outcome, if other writes have `true` there."""
+    flagged = [s for s in spans if s.status == "ok" and s.operation.changed is not MISSING]
+    writes = [span for span in flagged if _is_unconditional_write(span.operation)]
+    if any(parse_bool(s.operation.changed) for s in writes):
+        for span in writes:
+            if parse_bool(span.operation.changed) is False:
+                span.set_status("info")
 
 
 def _is_unconditional_write(operation: ClientOperation) -> bool:
     if kind(operation.f) == "txn":
         return from_micro_operations(operation.given) is not None
-    return not {"write", "append", "enqueue"}.isdisjoint(possible_actions(operation.f))
+    return kind(operation.f) in ("w", "append")
 
 
 # ── keys ──

@@ -25,7 +25,8 @@ FORMS_HINT = (
 def resolve_outer_keys(operations: Sequence[ClientOperation], whole: bool) -> None:
     """Removes the keys of whole transactions unless they separate stores. Raises UsageError."""
     keyed = [op for op in operations if op.key is not None and kind(op.f) == "txn"]
-    is_one_store = whole or len({identity_name(op.key) for op in keyed}) < 2
+    stores = {identity_name(op.key) for op in operations if kind(op.f) == "txn"}
+    is_one_store = whole or len(stores) < 2
     if is_one_store or all(is_same(k, op.key) for op in keyed for k in _parse(op).keys):
         for operation in keyed:
             operation.key = None

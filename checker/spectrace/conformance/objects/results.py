@@ -78,7 +78,9 @@ def is_failure(reply: Any) -> bool:
     """Is it false, an error message, or an object that says one of these and has no value?"""
     if isinstance(reply, dict):
         parts = normalize_fields(reply)
-        if len(parts) == 1 and parse_bool(find_flag(parts)) is False:
+        if len(parts) == 1 and (
+            parse_bool(find_flag(parts)) is False or parts.get("result") is False
+        ):
             return True
         return any(is_failure(parts.get(name)) for name in ("status", "outcome"))
     return reply is False or (isinstance(reply, str) and FAILURE.search(reply) is not None)

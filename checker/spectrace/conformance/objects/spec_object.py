@@ -146,7 +146,6 @@ class SpecObject:
             if operation.known and _has_implicit_result(operation)
         }
         self.has_sequences = any(isinstance(t, Seq) for a in model.actions for _, t in a.params)
-        self.parameters = {base_name(n) for action in model.actions for n, _ in action.params}
         self._pattern = self._make_splitter()
         self._collect_identities(operations, initial)
         self.instance = self._bind_instance(instance)
@@ -182,11 +181,12 @@ class SpecObject:
         self, operations: list[ClientOperation], initial: tuple[Any, ...]
     ) -> None:
         """Makes an identity of every value that a parameter or variable may have to hold."""
-        argument_names = self.parameters - {"process", "result"}
+        parameters = {base_name(n) for action in self.model.actions for n, _ in action.params}
+        argument_names = parameters - {"process", "result"}
         for operation in operations:
             self._collect(operation.given)
             self._collect(operation.answer)
-            if "process" in self.parameters:
+            if "process" in parameters:
                 self._collect(operation.process)
             if operation.given is MISSING:
                 for name in argument_names.intersection(operation.at.data):
@@ -279,6 +279,7 @@ class SpecObject:
                 f"{operation.at.place}: {TooManyOpenValues(action, 'result', card(result))}",
                 "let it be chosen: `choose result in {…}`",
             )
+        operation.parameters = tuple(values)
         key = (action.name, tuple(values.items()))
         if key not in self.classes:
             self.classes[key] = len(self.calls)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 from typing import Any
 
 from spectrace.conformance.events.expressions import MISSING
@@ -13,96 +13,109 @@ from spectrace.conformance.objects.json_values import identity_name, value_text
 from spectrace.conformance.objects.transactions import from_micro_operations, kind
 from spectrace.conformance.plain.scalars import is_same
 
-REPLY = re.compile(r"(res|resp|results|ret|retval|return|returns|rv|out|got|reads?|observed)$")
+REPLY = re.compile(r"(res|resp|results|ret|retval|returns?|rv|out|got|reads?|observed)$")
 # fields that tell keys of the same name apart
-SCOPES = (
-    "table",
-    "bucket",
-    "namespace",
-    "collection",
-    "database",
-    "db",
-    "tenant",
-    "topic",
-    "queue",
-)
+SCOPES = ("table", "bucket", "namespace", "collection", "database", "db", "tenant", "topic")
 # fields that say where an operation ran, and not what it was about
 PLACES = ("node", "host", "server", "replica", "region", "leader", "pid", "level", "logger", "term")
-WITHOUT_REPLY = {*fields.NAMES, *fields.CLIENTS, *fields.KEYS, *fields.CALL_IDS, *fields.STAMPS}
-WITHOUT_REPLY |= {*PLACES, *fields.CHANGED, "type", "ok", "index", "number"}
+WITHOUT_REPLY = {*fields.NAMES, *fields.CLIENTS, *fields.CALL_IDS, *fields.STAMPS, *PLACES}
+WITHOUT_REPLY |= {"type", "ok", "index", "number"}
+WITHOUT_KEY = {*fields.KNOWN, *fields.OTHER_FIELDS, *PLACES, "ok", "index", "number"}
 
 
-def list_unread_fields(
-    history: History, parameters: Collection[str], verdict: str
-) -> Iterator[str]:
-    """A warning for each such field. `parameters`: the fields that the object reads itself."""
-    answered = [op for op in history.operations if op.known and op.done]
-    names = set[str]().union(*(op.done.data for op in answered if op.done))
-    for name in sorted(names - WITHOUT_REPLY - {*history.time_fields, *parameters}):
-        if operation := next((op for op in answered if _is_unread_reply(op, name)), None):
-            assert operation.done is not None
-            yield (
-                f"{operation.done.place}: `{name}` is {value_text(operation.done.data[name]):.40} "
-                "and is not read; a reply belongs in `result`, an outcome in `status`"
-            )
-    keys = _list_other_keys(history)
-    if verdict == "accept":  # a rejection names these itself
-        keys += [name for name in history.unread if name not in PLACES]
-    for name in dict.fromkeys(name for name in keys if name not in parameters):
-        yield f"`{name}` is not read; if it tells objects apart, make it a part of `key`"
+def list_unread_fields(history: History, verdict: str) -> Iterator[str]:
+    """A warning for each such field."""
+    operations = history.operations
+    answered = [(op, op.done) for op in operations if op.known and op.done]
+    names = set[str]().union(*(line.data for _, line in answered))
+    for name in sorted(names - WITHOUT_REPLY - set(history.time_fields)):
+        for operation, line in answered:
+            if line.data.get(name) is not None and _is_unread(operation, line.data, name):
+                what = f"`{name}` is {value_text(line.data[name]):.40} and is not read"
+                yield f"{line.place}: {what}; {_suggest_place(name)}"
+                break
+    if verdict == "accept":  # a rejection shows the keys, and names the likely fields itself
+        yield from _list_unread_keys(operations)
 
 
-def _is_unread_reply(operation: ClientOperation, name: str) -> bool:
-    assert operation.done is not None
-    data = operation.done.data
-    value = data.get(name)
-    if value is None or (
-        name == "value" and not operation.explicit and operation.done is operation.at
-    ):
-        return False
-    if name == "value" and not operation.explicit:
-        # Jepsen's reply to a write repeats the value, so another one contradicts the call.
-        is_write = "f" in data and kind(operation.f) in ("w", "append")
-        return is_write and operation.answer is not None and not results.is_echo(operation)
+def _suggest_place(name: str) -> str:
+    if name in fields.KEYS:
+        return "a key belongs in the call"
+    return "a reply belongs in `result`, an outcome in `status`"
+
+
+def _is_unread(operation: ClientOperation, reply: dict[str, Any], name: str) -> bool:
+    """Does a field of a reply say something that the check has not used?"""
+    value = reply[name]
+    is_answer = name == (fields.find_answer(reply) or "value")
+    if is_answer or name in fields.CHANGED:
+        return _contradicts_success(operation, reply, value, is_answer)
     if name in fields.ANSWERS:
-        return value is not data[fields.find_answer(data) or name] and not _repeats(
-            operation, value
-        )
-    if fields.is_blank(value):
+        return not (results.is_acknowledgement(value) or is_same(value, operation.answer))
+    if fields.is_blank(value) or name in operation.parameters:
         return False
+    if name in fields.KEYS:
+        return operation.key is None and name not in operation.at.data
     if name in fields.OUTCOMES:
         return fields.parse_outcome(value) in ("fail", "info")
     if name in fields.ERRORS or results.FAILURE.match(name):
         return fields.is_error(value)
-    if name in (*fields.ARGUMENTS, *fields.OLD, *fields.NEW):
-        if kind(operation.f) == "r":
-            return operation.answer is None and operation.envelope is None and value != []
-        if operation.done is operation.at:
-            return False
-    if operation.done is not operation.at and is_same(value, operation.at.data.get(name)):
+    is_one_line = operation.done is operation.at
+    is_empty_read = kind(operation.f) == "r" and operation.answer is None
+    if is_one_line and name in fields.OTHER_FIELDS:  # an argument
+        return is_empty_read and name in ("value", "val", "v") and not isinstance(value, dict)
+    if not is_one_line and is_same(value, operation.at.data.get(name)):
         return False
     if operation.explicit and operation.answer is not None:
         return False
-    is_empty_read = kind(operation.f) == "r" and operation.answer in (None, MISSING)
-    is_reply_field = REPLY.match(name) or (is_empty_read and name not in operation.at.data)
-    return bool(
-        is_reply_field or results.is_failure(value) or (value and from_micro_operations(value))
-    )
+    if kind(operation.f) == "cas" and fields.parse_bool(value) is False:
+        return True
+    if REPLY.match(name) or results.is_failure(value) or (value and from_micro_operations(value)):
+        return True
+    return is_empty_read and name not in operation.at.data
 
 
-def _repeats(operation: ClientOperation, value: Any) -> bool:
-    return results.is_acknowledgement(value) or is_same(value, operation.answer)
+def _contradicts_success(
+    operation: ClientOperation, reply: dict[str, Any], value: Any, is_answer: bool
+) -> bool:
+    """Does the reply to an operation without a result cast doubt on its effect?"""
+    step = kind(operation.f)
+    if step == "txn":
+        return is_answer and type(value) is int and fields.parse_outcome(value) == "info"
+    if "result" in operation.parameters or step in ("r", "cas"):
+        return False
+    if not is_answer:
+        return fields.parse_bool(value) is False
+    if step in ("w", "append") and not operation.explicit:
+        # Jepsen's reply repeats the value, so another one contradicts the call.
+        return "f" in reply and operation.answer is not None and not results.is_echo(operation)
+    return fields.parse_bool(fields.find_flag(operation.envelope)) is False
 
 
-def _list_other_keys(history: History) -> list[str]:
-    """The fields with names of keys that are not the key, and that vary for one key."""
-    rows = [operation.at.data for operation in history.operations]
-    candidates = set[str]().union(*rows).intersection((*fields.KEYS, *SCOPES))
-    candidates.discard(next((name for name in fields.KEYS if name in candidates), ""))
-    found = []
-    for name in sorted(candidates):
-        having = [op for op in history.operations if op.at.data.get(name) is not None]
-        pairs = {(identity_name(op.key), identity_name(op.at.data[name])) for op in having}
-        if len(pairs) > len({key for key, _ in pairs}):
-            found.append(name)
-    return found
+def _list_unread_keys(operations: list[ClientOperation]) -> Iterator[str]:
+    """The warnings about what may tell the objects of one key apart."""
+    keyless = [op for op in operations if op.key is None and kind(op.f) != "txn"]
+    has_keys = any(op.key is not None for op in operations)
+    if keyless and has_keys:
+        yield f"{keyless[0].at.place}: the operations without a key are on an object of their own"
+    names = set[str]().union(*(op.at.data for op in operations))
+    for synonyms in (fields.KEYS, fields.NAMES):  # only the first is read
+        names.discard(next((name for name in synonyms if name in names), ""))
+    likely = names.intersection((*fields.KEYS, *SCOPES, *(() if has_keys else ["name"])))
+    for name in sorted(likely if has_keys else likely | (names - WITHOUT_KEY)):
+        values = [(op.key, op.at.data.get(name)) for op in operations if name not in op.parameters]
+        if _divides_keys(values, must_recur=name not in likely):
+            yield f"`{name}` is not read; if it tells objects apart, make it a part of `key`"
+    reads = [op for op in operations if kind(op.f) == "r" and set(op.parameters) <= {"result"}]
+    reads = [op for op in reads if op.known and op.given is not MISSING]
+    arguments = [(op.key, op.given) for op in reads if not is_same(op.given, op.answer)]
+    if _divides_keys(arguments, must_recur=False):
+        yield "the arguments of reads are not read; if they tell objects apart, name them `key`"
+
+
+def _divides_keys(pairs: list[tuple[Any, Any]], must_recur: bool) -> bool:
+    """Does a key occur with several values? Those that rarely recur may be serial numbers."""
+    given = [(key, x) for key, x in pairs if not fields.is_blank(x) and type(x) is not bool]
+    distinct = {(identity_name(key), identity_name(x)) for key, x in given}
+    is_plausible = not must_recur or len(distinct) <= max(2, len(given) / 2)
+    return is_plausible and len(distinct) > len({key for key, _ in distinct})
