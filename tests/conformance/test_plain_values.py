@@ -221,6 +221,7 @@ KEYS = [  # in each row, the forms of one key
     ["01"],
     [2.5, "2.5", Decimal("2.50"), np.float32(2.5)],
     [10**20, str(10**20), Decimal("1e20")],
+    [2**60, float(2**60)],
     ["Key1"],
     [str(ID), ID],
     ["red", Valued.STOP, b"red"],
@@ -250,6 +251,14 @@ def test_the_keys_of_a_watcher(once):
     for no_key in (None, float("nan"), object()):
         with pytest.raises(spectrace.UsageError, match="is not an id"):
             spectrace.watch(once, per="Key").did("Use", no_key)
+
+
+@pytest.mark.parametrize("per", ["Key", None])
+@pytest.mark.parametrize("other", ["7.0", "007", " 7", "\uff17"])
+def test_keys_that_look_alike_are_named(once, other, per, tmp_path):
+    log = write_calls(tmp_path, {"key": other}, {"key": 8}, {"key": 7})
+    result = spectrace.validate(once, log, KEY_BINDING, per=per)
+    assert result.verdict == "accept" and str(result).count(f"'7' and {other!r} are diff") == 1
 
 
 @pytest.mark.parametrize("rounds", [8, pytest.param(80, marks=pytest.mark.slow)])

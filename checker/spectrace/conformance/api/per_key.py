@@ -12,6 +12,7 @@ from spectrace.base.errors import UsageError
 from spectrace.conformance.api.text import count_of
 from spectrace.conformance.api.validation_results import LogReport
 from spectrace.conformance.events.binding import Binding
+from spectrace.conformance.plain.look_alikes import warn_of_look_alikes
 from spectrace.conformance.validation.coverage import Coverage
 from spectrace.conformance.validation.diagnose import Diagnosis, diagnose
 from spectrace.conformance.validation.validate import LogResult, StopPoint
@@ -69,6 +70,7 @@ def run_per_key(
         raise UsageError(f"{names}: there are no lines to read")
     result = _summarise(search)
     result.seconds = time.perf_counter() - started
+    result.warnings = warn_of_look_alikes(search.sort, search.keys)
     if stop is None:
         result.events = result.explained  # spans that still wait at an interruption do not count
         return KeyedReport(traces, result, None, len(search.keys), None)

@@ -32,6 +32,7 @@ from spectrace.conformance.events.regex import limit_search_time
 from spectrace.conformance.logs import otlp
 from spectrace.conformance.logs.following import FollowedLog, is_stdin_ndjson
 from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.plain.look_alikes import warn_of_look_alikes
 from spectrace.conformance.records.record import is_record, validate_record
 from spectrace.conformance.validation.diagnose import diagnose
 from spectrace.conformance.validation.itf import ItfValidation, is_itf
@@ -202,7 +203,9 @@ def _validate_logs(
         else:
             report = _validate_whole(model, binding, logs, options)
     report.result.interrupted = any(log.interrupted for log in logs)
-    report.result.warnings = _reading_warnings(logs)
+    report.result.warnings += _reading_warnings(logs)
+    for sort, names in report.result.instance.names.items():
+        report.result.warnings += warn_of_look_alikes(sort, dict.fromkeys(names))
     return report
 
 
@@ -299,7 +302,6 @@ def _run_with_growing_sizes(
 
 
 def _report(traces: list[str], logs: list[Log], result: LogResult) -> LogReport:
-    result.warnings = _reading_warnings(logs)
     return LogReport(traces, result, diagnose(result, logs) if result.stopped else None)
 
 

@@ -2,18 +2,14 @@
 
 from __future__ import annotations
 
-import re
-import unicodedata
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from spectrace.conformance.logs.tables import NUMBER
 from spectrace.conformance.objects.fields import possible_actions
 from spectrace.conformance.objects.histories import ClientOperation, History
 from spectrace.conformance.objects.json_values import objects_in, value_text
 from spectrace.conformance.objects.unread import list_unread_fields
-
-GROUPED_DIGITS = re.compile(r"-?[1-9]\d{0,2}(?:[, ']\d{3})+(?:\.\d+)?", re.ASCII)
+from spectrace.conformance.plain.look_alikes import find_look_alikes
 
 
 def why_vacuous(history: History) -> str | None:
@@ -80,14 +76,6 @@ def _all_overlap(operations: list[ClientOperation]) -> bool:
 
 
 def _find_look_alikes(values: Iterable[Any]) -> str | None:
-    """Two values that differ only in spaces, in the encoding of accents, or in their notation."""
-    spellings: dict[Any, Any] = {}
-    for value in dict.fromkeys(x for x in values if type(x) in (str, int, float)):
-        text = unicodedata.normalize("NFKC", str(value)).strip()
-        if GROUPED_DIGITS.fullmatch(text):
-            text = re.sub("[, ']", "", text)
-        is_decimal = NUMBER.fullmatch(text) and len(text) < 16 and abs(float(text)) < 1e15
-        other = spellings.setdefault(float(text) if is_decimal else text, value)
-        if str(other) != str(value):
-            return f"{value_text(other)} and {value_text(value)}"
-    return None
+    scalars = {str(x): x for x in values if type(x) in (str, int, float)}
+    pair = find_look_alikes(scalars)
+    return " and ".join(value_text(scalars[text]) for text in pair) if pair else None

@@ -28,9 +28,10 @@ def list_unread_fields(history: History, verdict: str) -> Iterator[str]:
     operations = history.operations
     answered = [(op, op.done) for op in operations if op.known and op.done]
     names = set[str]().union(*(line.data for _, line in answered))
+    has_values = any(kind(op.f) == "r" and op.answer is not None for op, _ in answered)
     for name in sorted(names - WITHOUT_REPLY - set(history.time_fields)):
         for operation, line in answered:
-            if line.data.get(name) is not None and _is_unread(operation, line.data, name):
+            if line.data.get(name) is not None and _is_unread(operation, name, has_values):
                 what = f"`{name}` is {value_text(line.data[name]):.40} and is not read"
                 yield f"{line.place}: {what}; {_suggest_place(name)}"
                 break
@@ -44,8 +45,13 @@ def _suggest_place(name: str) -> str:
     return "a reply belongs in `result`, an outcome in `status`"
 
 
-def _is_unread(operation: ClientOperation, reply: dict[str, Any], name: str) -> bool:
-    """Does a field of a reply say something that the check has not used?"""
+def _is_unread(operation: ClientOperation, name: str, has_values: bool) -> bool:
+    """Does a field of a reply say something that the check has not used?
+
+    `has_values`: some reads return values, so the field with those is known.
+    """
+    assert operation.done is not None
+    reply = operation.done.data
     value = reply[name]
     is_answer = name == (fields.find_answer(reply) or "value")
     if is_answer or name in fields.CHANGED:
@@ -72,7 +78,7 @@ def _is_unread(operation: ClientOperation, reply: dict[str, Any], name: str) -> 
         return True
     if REPLY.match(name) or results.is_failure(value) or (value and from_micro_operations(value)):
         return True
-    return is_empty_read and name not in operation.at.data
+    return is_empty_read and not has_values and name not in operation.at.data
 
 
 def _contradicts_success(

@@ -18,7 +18,7 @@ from numbers import Number
 from typing import Any
 
 MAX_DIGITS = 400
-MAX_EXACT = 1 << 53  # floats are exact up to here
+MAX_WHOLE = 1 << 64  # a larger float is no integer that a program has stored
 MAX_SHOWN = 200  # characters of a value in a message
 BOOL_TYPES = ("bool", "bool_")  # also those of NumPy
 NORMALIZED = (enum.Enum, Number, bytes, bytearray, list, tuple, AbstractSet, Mapping)
@@ -193,8 +193,8 @@ def _normalize_text(text: str) -> str | int | float:
 
 def _normalize_number(number: Any) -> str | int | float:
     if isinstance(number, float):
-        is_exact = number.is_integer() and abs(number) < MAX_EXACT
-        return int(number) if is_exact else float(number)
+        is_whole = number.is_integer() and abs(number) < MAX_WHOLE
+        return int(number) if is_whole else float(number)
     if (whole := read_whole_number(number)) is not None:
         return whole
     text = str(number)
