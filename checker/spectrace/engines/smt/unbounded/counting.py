@@ -188,11 +188,17 @@ class CountedSets:
         ]
 
     def costly_axioms(self) -> list[Any]:
-        """The axiom for any three sets."""
+        """The axiom for any three sets, and that for a set which lacks two values."""
         if not self.is_finite:
             return []
         sets = [unknown(self.sort, name) for name in "abc"]
-        return [for_all_sets(sets, list(map(self.size, sets)), *self._of_three(*sets))]
+        axioms = [for_all_sets(sets, list(map(self.size, sets)), *self._of_three(*sets))]
+        if self.total is not None:
+            a = sets[0]
+            lacks_two = self.theory.at_least(self._where([], [a]), 2)
+            is_short = same(self.size(a) + 2 <= self.total)
+            axioms.append(for_all_sets([a], [self.size(a)], implies(lacks_two, is_short)))
+        return axioms
 
     def _memberships(self, constants: list[Any]) -> Iterator[Any]:
         """Trivial axioms that make the solver ask whether the constants are in the counted sets."""

@@ -17,6 +17,7 @@ from spectrace.core.typed import types
 from spectrace.core.typed.model import MessageDecl
 from spectrace.engines.smt.unbounded import names
 from spectrace.engines.smt.unbounded.formula import FALSE, Formula, every, implies, same, unknown
+from spectrace.engines.smt.unbounded.shapes import Term
 from spectrace.engines.smt.unbounded.values import ValueOperations
 
 WILDCARD = "_"
@@ -123,9 +124,16 @@ class Relations:
             fresh = [unknown(sort) for sort in self.sorts(message, full_pattern)]
             projected = self._project(message, full_pattern, pattern, fresh)
             agree = [x == term for x, term in zip(projected, terms, strict=True)]
-            condition = z3.And(self.symbol(message, full_pattern)(*fresh), *agree)
+            in_range = self._ranges(message, pattern, self.split(message, full_pattern, fresh))
+            condition = z3.And(self.symbol(message, full_pattern)(*fresh), *agree, *in_range)
             cases.append(z3.Exists(fresh, condition) if fresh else condition)
         return z3.Implies(self.used[message, pattern](*terms), z3.Or(*cases))
+
+    def _ranges(self, message: str, pattern: Pattern, by_field: list[list[Any]]) -> Iterator[Any]:
+        """The numbers in place of wildcards fit their fields, as those of every sent message do."""
+        for (_, t), tag, terms in zip(self.fields(message), pattern, by_field, strict=True):
+            if tag == WILDCARD and isinstance(t, types.Int) and self.theory.numbers:
+                yield self.theory.fits(t, Term(terms[0])).pos
 
 
 def empty_network(_message: str, _pattern: Pattern, _terms: list[Any]) -> Formula:
