@@ -37,9 +37,10 @@ from spectrace.engines.smt.terms import (
 
 MAX_CASES = 512  # the most values of a type that is encoded one-hot: a number, an enum or a sort
 MAX_BITS = 1 << 14  # the most bits of a state
-# kinds of bits: independent, or one case of a one-hot
+# kinds of bits: independent, one case of a one-hot, or its case for a negative number
 FACT = "fact"
 CASE = "case"
+NEGATIVE = "negative"
 
 
 @dataclass
@@ -144,7 +145,7 @@ class Row:
     """The bits of a state."""
 
     bits: list[Any]
-    kinds: list[str]  # FACT or CASE, for each bit
+    kinds: list[str]  # FACT, CASE or NEGATIVE, for each bit
     state: dict[str, Sym]  # the values that the bits encode
     spans: dict[str, range]  # the positions of each variable's bits
     # As collected by `CellReader`:
@@ -253,7 +254,8 @@ def _names(t: types.Type) -> Iterator[tuple[str, str]]:
 def _case_names(keys: list[Any]) -> Iterator[tuple[str, str]]:
     if len(keys) <= 2:  # one value needs no bit, and two values need one
         keys = keys[1:]
-    yield from ((f"={_text(k)}", CASE) for k in keys)
+    for key in keys:
+        yield f"={_text(key)}", NEGATIVE if isinstance(key, int) and key < 0 else CASE
 
 
 def _text(v: Value) -> str:

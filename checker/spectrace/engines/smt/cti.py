@@ -1,9 +1,10 @@
 """Finds the smallest counterexample to induction (CTI), and replays it.
 
-Smallest means the fewest facts in the first state (elements of sets, options that are not none,
-true booleans); ties go to the earliest values of enums and numbers. The reference interpreter
-confirms that the last step or state shows the failure, and that the states in the induction
-hypothesis satisfy all lemmas and invariants.
+Smallest means that numbers are negative only as far as they must be, and then that the first state
+has the fewest facts (elements of sets, options that are not none, true booleans); ties go to the
+earliest values of enums and numbers. The reference interpreter confirms that the last step or state
+shows the failure, and that the states in the induction hypothesis satisfy all lemmas and
+invariants.
 """
 
 from __future__ import annotations
@@ -25,7 +26,7 @@ from spectrace.engines.replay import (
 )
 from spectrace.engines.results import LocatedError, Trace
 from spectrace.engines.smt import plan as p
-from spectrace.engines.smt.cells import FACT
+from spectrace.engines.smt.cells import FACT, NEGATIVE
 from spectrace.engines.smt.induction import Induction
 from spectrace.engines.smt.plan import Query
 
@@ -53,6 +54,7 @@ class Minimiser:
         self.row = t.row(0)
         self.facts = [b for b, kind in zip(self.row, t.pre.kinds, strict=True) if kind == FACT]
         self.others = [b for b, kind in zip(self.row, t.pre.kinds, strict=True) if kind != FACT]
+        self.negative = [b for b, k in zip(self.row, t.pre.kinds, strict=True) if k == NEGATIVE]
         self.model: z3.ModelRef | None = None
 
     def smallest(self) -> tuple[z3.ModelRef | None, bool]:
@@ -60,7 +62,8 @@ class Minimiser:
         if not self._sat():
             return None, False
         minimal = (
-            self._minimise_facts()
+            self._prefer_false(self.negative[::-1])
+            and self._minimise_facts()
             and self._prefer_false(self.facts)
             and self._prefer_false(self.others)
             and self._prefer_false(self.induction.template.selected(self.induction.k - 1))
