@@ -4,14 +4,17 @@ from __future__ import annotations
 
 import random
 import time
+from dataclasses import replace
 from functools import cache
 from itertools import combinations, combinations_with_replacement, product
 from math import inf
+from pathlib import Path
 
 import numpy as np
 import pytest
 
 from spectrace.base.source import Source
+from spectrace.base.spec_files import read
 from spectrace.core.instantiate.bind import bind
 from spectrace.core.semantics.initial import initial_states
 from spectrace.core.semantics.interpreter import successors
@@ -19,11 +22,14 @@ from spectrace.engines.replay import evaluate_property
 from spectrace.engines.smt.induction import Induction
 from spectrace.language.load import load_model
 from spectrace.proving.lemmas import derived
-from spectrace.proving.lemmas.atoms import load_with_lines, read_atoms
+from spectrace.proving.lemmas.atoms import load_with_lines
 from spectrace.proving.lemmas.backward import Statistics
 from spectrace.proving.lemmas.clauses import Clause
+from spectrace.proving.lemmas.integers import can_be_written
 from spectrace.proving.lemmas.pool import ClausePool, Language, StateSets
 from spectrace.proving.lemmas.search import ClauseSearch
+from spectrace.proving.lemmas.sizes import SizeChooser
+from spectrace.proving.lemmas.vocabulary import Vocabulary
 from spectrace.proving.lemmas.writing import write_clause
 
 VOTING = """
@@ -53,7 +59,9 @@ MODEL = load_model(Source("voting.spec", VOTING))
 @cache
 def prepare():
     """The search, its only instance, and the sampled states."""
-    search = ClauseSearch(read_atoms(MODEL), Induction, Statistics(), time.perf_counter() + 1e6)
+    search = ClauseSearch(
+        Vocabulary(MODEL), list, Induction, Statistics(), time.perf_counter() + 1e6
+    )
     search.add_instances([bind(MODEL)])
     small = search.instances[0].small
     search.atoms += derived.join(search.atoms)[::10]
@@ -115,7 +123,7 @@ def test_the_text_of_a_clause_means_what_the_kernel_computes(seed):
     ]
     lines = [f"lemma L{i}: {write_clause(c, search.atoms, MODEL)}" for i, c in enumerate(clauses)]
     instance = bind(load_with_lines(MODEL, lines))
-    pool = ClausePool(search.atoms, [small], Language(1, 0, 1), ())
+    pool = ClausePool(search.atoms, [small], Language(1, 0, 1), bool)
     for _ in range(8):
         row = mix(small, states, rng)
         tables = StateSets([small.tabulate(row)])
@@ -124,13 +132,52 @@ def test_the_text_of_a_clause_means_what_the_kernel_computes(seed):
             assert pool.holds(clause, tables) is evaluate_property(instance, lemma, state), line
 
 
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize(
+    "name", ["log_consumer_group", "outbox_counters", "outbox_ids", "semaphore"]
+)
+def test_the_text_of_a_clause_about_numbers_means_what_the_kernel_computes(name):
+    model = load_model(read(str(Path(__file__).parent / "counting" / f"{name}.spec")))
+    search = ClauseSearch(
+        Vocabulary(model), list, Induction, Statistics(), time.perf_counter() + 1e6
+    )
+    search.add_instances(SizeChooser(bind(model), True).main_instances(), 1)
+    search._add_relations()
+    atoms = search.atoms + search._read(search._postponed)
+    small = search.instances[0].small
+    small.encode_atoms(atoms)
+    states = search._samples[0].states
+
+    rng = random.Random(0)
+    types = tuple(sorted(small.domains))
+    literals = list(literals_over(atoms, types))
+    drawn = (Clause(types, tuple(rng.sample(literals, rng.randint(1, 3)))) for _ in range(150))
+    clauses = [c for c in map(Clause.normalise, drawn) if can_be_written(c, atoms)]
+    lines = [f"lemma L{i}: {write_clause(c, atoms, model)}" for i, c in enumerate(clauses)]
+    loaded = replace(load_with_lines(model, lines), capacities=small.instance.model.capacities)
+    instance = bind(loaded, None, small.instance.sizes)
+    lemmas = [prop for prop in instance.properties if prop.kind == "lemma"]
+    pool = ClausePool(atoms, [small], Language(1, 0, 1), bool)
+    for _ in range(8):
+        row = mix(small, states, rng)
+        tables = StateSets([small.tabulate(row)])
+        state = decode(small, row[0])
+        for clause, lemma, line in zip(clauses, lemmas, lines, strict=True):
+            value = evaluate_property(instance, lemma, state)
+            # A range that begins at 0 leaves out negative numbers, and may exceed the sampled ones.
+            is_exact = " in range(" not in line and " in 0.." not in line
+            assert value is pool.holds(clause, tables) if is_exact else isinstance(value, bool), (
+                line
+            )
+
+
 @pytest.mark.slow
 def test_the_search_finds_a_clause_exactly_if_there_is_one():
     search, small, states = prepare()
     atoms = [atom for atom in search.atoms if not any(atom.cyclic)]
     allowed = {i for i, atom in enumerate(search.atoms) if atom in atoms}
     language = Language(cost=7, variables=2, literals=2)
-    pool = ClausePool(search.atoms, [small], language, ())
+    pool = ClausePool(search.atoms, [small], language, bool)
     pool.samples.add(small.tabulate(states))
 
     valid = []

@@ -25,7 +25,8 @@ COPIES_HINT = (
     "`in_flight` can, and only in an instance); "
     "number the messages, or let the receiver ignore duplicates"
 )
-MISSING_LEMMA = "a lemma that excludes it is missing (`--find-lemmas` searches for it)"
+MISSING_LEMMA = "a lemma that excludes it is missing"
+SEARCH_HINT = " (`--find-lemmas` searches for it)"
 VERDICT_COLOURS = {Verdict.HOLDS: text.GOOD, Verdict.UNKNOWN: text.DOUBT}
 VERDICT_NAMES = {Verdict.NOT_INDUCTIVE: "not inductive", Verdict.SPEC_FAULT: "spec fault"}
 STATUS_COLOURS = {"proved": text.GOOD, "refuted": text.BAD, "unknown": text.DOUBT}
@@ -34,9 +35,17 @@ GOALS = {p.FAULT: "no spec fault", p.DEADLOCK: "no deadlock"}
 
 
 def format_report(
-    proof: Proof, total: float, audit_lines: Sequence[str] = (), warnings: Sequence[str] = ()
+    proof: Proof,
+    total: float,
+    audit_lines: Sequence[str] = (),
+    warnings: Sequence[str] = (),
+    searched: bool = False,
 ) -> text.Lines:
-    """The report as text. `total` is the duration of the request in seconds."""
+    """The report as text.
+
+    total: the duration of the request in seconds.
+    searched: whether lemmas were searched for.
+    """
     verdict = VERDICT_NAMES.get(proof.verdict, proof.verdict.value)
     colour = VERDICT_COLOURS.get(proof.verdict, text.BAD)
     lines = [
@@ -54,7 +63,7 @@ def format_report(
     if counterexample and counterexample.result.trace is not None:
         trace = text.format_trace(counterexample.instance, counterexample.result.trace)
         return [*lines, Text(""), *trace, *counterexample.why(), *counterexample.format_footer()]
-    return lines + _format_cti(proof)
+    return lines + _format_cti(proof, MISSING_LEMMA + ("" if searched else SEARCH_HINT))
 
 
 def _lemma_file(proof: Proof) -> str | None:
@@ -256,7 +265,7 @@ def _action_name(proof: Proof, answer: Answered) -> str | None:
 # The counterexample to induction
 
 
-def _format_cti(proof: Proof) -> text.Lines:
+def _format_cti(proof: Proof, advice: str) -> text.Lines:
     if proof.cti_report is None or proof.cti is None or proof.reachability is None:
         if proof.verdict is not Verdict.NOT_INDUCTIVE:
             return []
@@ -270,7 +279,7 @@ def _format_cti(proof: Proof) -> text.Lines:
         lines.append(Text(f"at {_format_sizes(proof, proof.small_instance)}"))
     lines += text.format_trace(proof.cti_instance, trace, heading)
     lines += proof.cti_report.why()
-    lines += [Text(""), Text(_format_reachability(proof.reachability), text.BOLD)]
+    lines += [Text(""), Text(_format_reachability(proof.reachability, advice), text.BOLD)]
     if _has_duplicate_messages(proof.cti_instance, trace.initial):
         lines.append(Text(COPIES_HINT))
     return lines
@@ -288,7 +297,7 @@ def _has_duplicate_messages(instance: Instance, state: State) -> bool:
     return False
 
 
-def _format_reachability(reachability: Reachability) -> str:
+def _format_reachability(reachability: Reachability, advice: str) -> str:
     if reachability.why_not:
         return f"whether the first state is reachable was not checked: {reachability.why_not}"
     states = text.format_count(reachability.states, "state")
@@ -299,10 +308,10 @@ def _format_reachability(reachability: Reachability) -> str:
         reason = "only the initial state is reachable"
         if reachability.states > 1:
             reason = f"the search covered all {states}"
-        return f"the first state is unreachable{within}: {reason}; {MISSING_LEMMA}"
+        return f"the first state is unreachable{within}: {reason}; {advice}"
     return (
         f"the first state is not among the {states} explored{within}, "
-        f"to depth {reachability.depth}: if it is unreachable, {MISSING_LEMMA}"
+        f"to depth {reachability.depth}: if it is unreachable, {advice}"
     )
 
 

@@ -118,7 +118,10 @@ class Inductive(CommandResult):
         from spectrace.proving.lemmas import report as lemma_report
 
         audit = _audit_lines(self.audit)
-        lines = report.format_report(self.proof, self.total, audit, self.options.warnings)
+        options = self.options
+        lines = report.format_report(
+            self.proof, self.total, audit, options.warnings, options.find_lemmas
+        )
         if self.lemma_search:
             lines += lemma_report.format_report(self.lemma_search)
         return to_lines(lines)

@@ -23,6 +23,7 @@ from spectrace.core.typed import ir, types
 from spectrace.core.typed.build import build, elem, elem_type, fit, keep_errors
 from spectrace.core.typed.capacities import (
     CapacityExceeded,
+    ListedSize,
     OpenSize,
     capacity_for_set,
     get_capacity,
@@ -101,7 +102,8 @@ class Binder:
 
     def _number(self, bound: Any) -> int | None:
         if isinstance(bound, OpenSize):
-            return get_capacity(self.model.capacities, bound.name)
+            capacity = get_capacity(self.model.capacities, bound.name)
+            return int(capacity) if isinstance(bound, ListedSize) else capacity
         return (
             bound if bound is None or isinstance(bound, int) else int(self.evaluate_constant(bound))
         )

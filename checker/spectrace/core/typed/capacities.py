@@ -45,6 +45,15 @@ class OpenSize(ir.Param):
     left_out = True  # see types.show
 
 
+@dataclass(frozen=True)
+class ListedSize(OpenSize):
+    """An end of `int` in the `forall n: int` of an inferred lemma, which no spec can write.
+
+    A proof for any size has no such end. An instance, which then only gives that proof hints and
+    counterexamples to induction, lists the numbers up to the capacity.
+    """
+
+
 class Capacity(int):
     """The value of an `OpenSize` in an instance, with the same `name`."""
 
@@ -236,6 +245,7 @@ __all__ = [
     "UPPER_PREFIX",
     "Capacity",
     "CapacityExceeded",
+    "ListedSize",
     "OpenSize",
     "capacities_in",
     "capacity_for_set",

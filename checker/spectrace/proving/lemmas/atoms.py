@@ -12,8 +12,10 @@ from spectrace.core.typed.model import Model
 from spectrace.core.typed.types import Type
 from spectrace.engines.native.kernels.cover_fields import MAX_SLOTS
 from spectrace.language.load import load_model
-from spectrace.proving.lemmas.phrases import find_phrases, relax_limits
-from spectrace.proving.lemmas.vocabulary import Pattern, Vocabulary
+from spectrace.proving.lemmas.phrases import NAME, find_phrases, relax_limits
+from spectrace.proving.lemmas.vocabulary import ANY_INT, Pattern, Vocabulary
+
+STAND_IN = "-999983..999983"  # is read in place of `int`, over which a spec cannot quantify
 
 # the index of an atom, the variables in its slots, and its polarity
 Literal = tuple[int, tuple[int, ...], bool]
@@ -79,10 +81,17 @@ class Atom:
         return isinstance(self.meaning, Expression) and self.meaning.pattern.cost == 0
 
 
-def read_atoms(model: Model, byzantine: Sequence[str] = ()) -> list[Atom]:
+def read_atoms(vocabulary: Vocabulary) -> list[Atom]:
     """The atoms of the vocabulary and the phrases of a model, as far as they type check."""
-    phrases = find_phrases(model)
-    generated = [*Vocabulary(model, byzantine).atoms(), *relax_limits(phrases)]
+    model = vocabulary.model
+    phrases = list(filter(vocabulary.can_quantify, find_phrases(model)))
+    generated = [*vocabulary.atoms(), *relax_limits(phrases)]
+    if vocabulary.counts:
+        # `2 * n > len(Node)` must not count as a repetition of `n > 1` because there are 3 nodes.
+        sizes = {*model.params, *model.sorts}
+        generated += [
+            phrase for phrase in phrases if not sizes.isdisjoint(NAME.findall(phrase.text))
+        ]
     patterns = [pattern for pattern in (*generated, *phrases) if len(pattern.slots) <= MAX_SLOTS]
     return type_check(model, patterns, set(phrases).difference(generated))
 
@@ -116,7 +125,8 @@ def load_with_lines(model: Model, lines: Sequence[str]) -> Model:
 
 def _quantify(pattern: Pattern) -> str:
     names = [f"slot_{i}" for i in range(len(pattern.slots))]
-    heads = ", ".join(f"{name}: {kind}" for name, kind in zip(names, pattern.slots, strict=True))
+    kinds = [STAND_IN if kind == ANY_INT else kind for kind in pattern.slots]
+    heads = ", ".join(f"{name}: {kind}" for name, kind in zip(names, kinds, strict=True))
     body = pattern.fill(names)
     return f"forall {heads}. {body}" if heads else body
 

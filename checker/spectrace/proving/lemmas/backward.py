@@ -20,6 +20,7 @@ from spectrace.proving.lemmas.pool import ClausePool, StateSets
 from spectrace.proving.lemmas.queries import InstanceQueries, Target
 
 RECENT_COUNTEREXAMPLES = 256  # a new clause should exclude many of these
+MAX_UNUSED = 20  # clauses that are tried after a failure although no proof has used them
 FOLLOWED_STATES = 1000  # are sampled from a state that cannot be excluded
 
 
@@ -50,6 +51,7 @@ class Backward:
         self.pool = pool
         self.statistics = statistics
         self.clauses: list[Clause] = []  # they hold in the samples
+        self.wanted: list[Clause] = []  # those of them to keep even if no proof uses them
         # the clauses that each proof has used
         self.proofs: dict[tuple[Target, InstanceQueries], frozenset[Clause]] = {}
         self._counterexamples: dict[InstanceQueries, list[Flags]] = {}
@@ -59,6 +61,9 @@ class Backward:
 
         Raises Inexpressible, TimeLimitExceeded.
         """
+        if self.wanted:  # a minimal set would count where the proof for any size cannot
+            self._close(instances)
+            return self._needed(instances)
         self._close(instances[:1])
         self._minimise(instances[:1])
         minimal = set(self._needed(instances[:1]))
@@ -90,7 +95,8 @@ class Backward:
     def _needed(self, instances: Sequence[InstanceQueries]) -> list[Clause]:
         """The clauses that the proofs of the goals use so far, directly or not."""
         targets: list[Target] = [goal for queries in instances for goal in queries.goals]
-        needed: dict[Clause, None] = {}
+        needed = dict.fromkeys(self.wanted)
+        targets += needed
         for target in targets:
             for queries in instances:
                 for clause in sorted(self.proofs.get((target, queries), ())):
@@ -135,6 +141,11 @@ class Backward:
         self.pool.samples.add(table)
         self.keep_true(StateSets([table]))
 
+    def want(self, clauses: Sequence[Clause]) -> None:
+        """Adds the clauses to the result, as far as they can be proved."""
+        self.wanted = [clause for clause in clauses if self.pool.holds(clause, self.pool.samples)]
+        self.clauses += [clause for clause in self.wanted if clause not in self.clauses]
+
     def keep_true(self, states: StateSets) -> None:
         """Gives up the clauses that are false in one of these states."""
         self.give_up({clause for clause in self.clauses if not self.pool.holds(clause, states)})
@@ -143,6 +154,7 @@ class Backward:
         """Forgets some clauses, and the proofs that use them."""
         self.statistics.banned += len(clauses)
         self.clauses = [clause for clause in self.clauses if clause not in clauses]
+        self.wanted = [clause for clause in self.wanted if clause not in clauses]
         self.proofs = {
             key: core
             for key, core in self.proofs.items()
@@ -197,12 +209,12 @@ class Backward:
                 return False
 
     def salvage(self, instances: Sequence[InstanceQueries]) -> Iterator[list[Clause]]:
-        """Yields the clauses that some proof has used and that are inductive together.
+        """Yields clauses that are inductive together, and again without those that others imply.
 
-        Then yields them again, without those that follow from the others.
+        They are the simplest ones, and those that some proof has used.
         """
         used = {clause for core in self.proofs.values() for clause in core}
-        kept = self._costliest_first(used)
+        kept = self._costliest_first(used.union(self._costliest_first(self.clauses)[-MAX_UNUSED:]))
         count = None
         while count != len(kept):
             count = len(kept)

@@ -15,6 +15,7 @@ import numpy as np
 from spectrace.proving.lemmas.atoms import Atom, Expression, Family, Literal, Quantified
 from spectrace.proving.lemmas.circuit import Sliced
 from spectrace.proving.lemmas.instances import SmallInstance, Table
+from spectrace.proving.lemmas.vocabulary import ANY_INT
 from spectrace.proving.lemmas.walks import Sample
 
 MAX_STEPS = 8192  # sampled steps in which stability is tested
@@ -68,12 +69,14 @@ def _is_relation(atom: Atom) -> bool:
     if not isinstance(atom.meaning, Expression) or atom.meaning.pattern.cost != 1:
         return False
     text = atom.meaning.pattern.text
+    if atom.meaning.pattern.guard or text.startswith("len(") or " for " in text:
+        return False
     return " in " in text or (text.endswith("]") and " " not in text)
 
 
 def _is_record(atom: Atom) -> bool:
     """Does it give all fields of a record, which the wildcard `_` cannot leave open?"""
-    if not isinstance(atom.meaning, Expression) or atom.meaning.is_phrase:
+    if not isinstance(atom.meaning, Expression) or atom.is_phrase or atom.meaning.pattern.guard:
         return False
     text = atom.meaning.pattern.text
     return atom.meaning.pattern.cost == 1 and " == " in text and text.endswith(")")
@@ -87,7 +90,7 @@ def project(atoms: Sequence[Atom]) -> list[Atom]:
         if _is_relation(atom) or _is_record(atom)
         for count in range(1, len(atom.types) + 1)
         for bound in combinations(range(len(atom.types)), count)
-        if count < len(atom.types) or count > 1
+        if (count < len(atom.types) or count > 1) and _can_bind(atom.types, bound)
     ]
 
 
@@ -103,7 +106,12 @@ def project_quorums(atoms: Sequence[Atom], first: int) -> list[Atom]:
         for i, atom in enumerate(atoms[first:], first)
         if len(atom.types) > 1 and _is_quorum_of_plain_atom(atom, atoms)
         for slot in range(len(atom.types))
+        if _can_bind(atom.types, [slot])
     ]
+
+
+def _can_bind(types: Sequence[str], bound: Sequence[int]) -> bool:
+    return all(types[slot] != ANY_INT for slot in bound)
 
 
 def _is_quorum_of_plain_atom(atom: Atom, atoms: Sequence[Atom]) -> bool:
@@ -128,6 +136,8 @@ def join(atoms: Sequence[Atom]) -> list[Atom]:
             continue
         for shared, slot in product(range(count), range(len(second.types))):
             if first.types[shared] != second.types[slot] or _is_equality(first):
+                continue
+            if not _can_bind(first.types, [shared]):
                 continue
             others = iter(range(count, count + len(second.types)))
             variables = tuple(

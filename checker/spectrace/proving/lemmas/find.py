@@ -18,6 +18,7 @@ from operator import attrgetter
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_deadline
 from spectrace.core.instantiate.bind import bind
+from spectrace.core.typed import types
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.ir import ErrorKind
 from spectrace.core.typed.model import Model
@@ -27,18 +28,22 @@ from spectrace.engines.smt.induction import Induction
 from spectrace.engines.smt.plan import Answered, Query
 from spectrace.proving.any_size import AttemptAny, prepare
 from spectrace.proving.induction import FIRST_TIMEOUT, Attempt
-from spectrace.proving.lemmas.atoms import Atom, load_with_lines, read_atoms
+from spectrace.proving.lemmas.atoms import Atom, load_with_lines
 from spectrace.proving.lemmas.backward import Inexpressible, Statistics
 from spectrace.proving.lemmas.clauses import Clause
+from spectrace.proving.lemmas.gaps import GENERAL_GAP, describe_gaps, find_suspects
+from spectrace.proving.lemmas.instances import find_int_range
+from spectrace.proving.lemmas.integers import with_stand_in, without_stand_in
 from spectrace.proving.lemmas.polarity import keep_encodable
 from spectrace.proving.lemmas.search import ClauseSearch, Violated
 from spectrace.proving.lemmas.sizes import SizeChooser
-from spectrace.proving.lemmas.vocabulary import declared_names
+from spectrace.proving.lemmas.vocabulary import ANY_INT, Vocabulary, declared_names
 from spectrace.proving.lemmas.writing import write_clause
 from spectrace.proving.proof import Proof, Settings
 from spectrace.proving.reachability import search_counterexample
 from spectrace.proving.sizes import open_sizes, sizes_text
 from spectrace.report.check import CheckReport
+from spectrace.sizing.widening import capacities_of
 
 SECONDS = 120.0  # for everything, by default
 FIRST_PROOF_SHARE = 0.4  # of the time, at most, for a proof without new lemmas
@@ -46,7 +51,10 @@ EXPLAIN_SECONDS = 15.0  # at most, kept for showing what is missing after a fail
 SALVAGE_SHARE = 0.05  # of the time, kept for sorting out the lemmas after a failure
 PATIENT_SHARE = 0.5  # of the remaining time, for a proof with long time-outs
 MAX_EXACT_SIZE = 8  # for the proof of an instance with larger sizes, smaller ones are searched
+MAX_EXPLORED = 10_000  # states in a search for a violation, if numbers or collections can grow
+OUT_OF_TIME = "time limit reached"
 VIOLATED = "a property is violated"
+INEXPRESSIBLE = "there is a counterexample to induction that no such lemma excludes"
 
 
 @dataclass
@@ -65,10 +73,23 @@ class FoundLemmas:
     seconds: float = 0.0
     open: list[str] = field(default_factory=list)
     """The obligations that have a counterexample to induction in spite of the lemmas."""
+    suspects: list[str] = field(default_factory=list)
+    """Variables and messages whose values in the counterexample no sampled state has together."""
+    gaps: list[str] = field(default_factory=list)
+    """What the lemmas that were searched for cannot express about the spec."""
     violation: CheckReport | None = None
     """A counterexample from an initial state, in one of the small instances."""
     written_to: str | None = None
     """The file to which the lemmas were added."""
+
+    @property
+    def is_out_of_time(self) -> bool:
+        return self.failure == OUT_OF_TIME
+
+    @property
+    def can_be_written(self) -> bool:
+        """False if a lemma quantifies over `int`, which a spec cannot do."""
+        return all(lemma == with_stand_in(lemma) for lemma in self.lemmas)
 
     # Former names.
     tried = property(attrgetter("statistics"))
@@ -88,6 +109,8 @@ def prove_with_search(
     """
     now = time.perf_counter()
     end = settings.end or now + SECONDS
+    if unbounded:  # capacities only limit its counterexamples, and small ones are found sooner
+        instance = SizeChooser(instance, unbounded).narrow(instance)
     first = _attempt(
         instance, replace(settings, end=now + (end - now) * FIRST_PROOF_SHARE), unbounded
     )
@@ -114,6 +137,12 @@ def prove_with_search(
         search.lemmas = []
     else:
         search.open = [describe_obligation(proof, x.query) for x in proof.status("refuted")]
+        if proof.cti is not None:
+            with suppress(TimeLimitExceeded, MemoryLimitExceeded), enforce_deadline(end):
+                search.suspects = find_suspects(proof.cti_instance, proof.cti.trace.initial, end)
+        search.gaps = describe_gaps(instance.model, search.suspects, unbounded)
+        if search.failure == INEXPRESSIBLE and not search.gaps:
+            search.gaps = [GENERAL_GAP]
     return proof, search
 
 
@@ -166,8 +195,11 @@ class Finder:
         self.last_end = self.started + self.seconds
         self.end = self.last_end - self.seconds * SALVAGE_SHARE
         self.settings = replace(self.settings, end=self.end)
+        if self.unbounded and capacities_of(self.instance):  # its states may have no end
+            max_states = min(self.settings.max_states, MAX_EXPLORED)
+            self.settings = replace(self.settings, max_states=max_states)
         self.model: Model = self.instance.model
-        self.sizes = SizeChooser(self.instance)
+        self.sizes = SizeChooser(self.instance, self.unbounded)
         self.search: ClauseSearch | None = None
         self.names: dict[str, Clause] = {}
 
@@ -177,7 +209,7 @@ class Finder:
             with enforce_deadline(self.end):
                 self.result.failure = self._search() or ""
         except TimeLimitExceeded:
-            self.result.failure = "time limit reached"
+            self.result.failure = OUT_OF_TIME
         except MemoryLimitExceeded:
             self.result.failure = "memory limit reached"
         if self.result.proof is None:
@@ -187,7 +219,7 @@ class Finder:
 
     def _search(self) -> str | None:
         """Returns the reason why there is no proof, or None if one was found."""
-        search = ClauseSearch(self._read_atoms(), self._encode, self.result.statistics, self.end)
+        search = self._start_search()
         self.search = search
         try:
             if not search.add_instances(self._main_instances(), 1):
@@ -203,16 +235,19 @@ class Finder:
             sizes = sizes_text(open_sizes(violated.instance))
             return f"{VIOLATED} at {sizes}" if sizes else VIOLATED
         except Inexpressible:
-            return "there is a counterexample to induction that no such lemma excludes"
+            return INEXPRESSIBLE
 
-    def _read_atoms(self) -> list[Atom]:
+    def _start_search(self) -> ClauseSearch:
         decl = self.model.instances.get(self.instance.name)
         faults = decl.faults if decl else ()
         byzantine = [fault.target for fault in faults if fault.kind == "byzantine" and fault.target]
-        atoms = read_atoms(self.model, byzantine)
-        if not self.unbounded:
-            return atoms
-        return keep_encodable(prepare(self.instance, self.settings)[1], atoms)
+        encoded = prepare(self.instance, self.settings)[1] if self.unbounded else None
+
+        def keep_usable(atoms: list[Atom]) -> list[Atom]:
+            return keep_encodable(encoded, atoms) if encoded else atoms
+
+        vocabulary = Vocabulary(self.model, byzantine)
+        return ClauseSearch(vocabulary, keep_usable, self._encode, self.result.statistics, self.end)
 
     def _encode(self, instance: Instance) -> Induction:
         deadlock = self.settings.deadlock and not self.unbounded
@@ -271,7 +306,9 @@ class Finder:
                 return None
             if search.be_patient() and set(self._find_clauses(search)) != set(clauses):
                 continue
-            if search.add_instances(larger, 1) and set(self._find_clauses(search)) != set(clauses):
+            if self._try_larger(search, larger, clauses, proof):
+                continue
+            if search.want_equations() and set(self._find_clauses(search)) != set(clauses):
                 continue
             if not proof.status("refuted"):
                 now = time.perf_counter()
@@ -283,6 +320,17 @@ class Finder:
             if not clauses:
                 return "small instances need no lemma, but the proof for any size fails"
             search.ban([self._blame(proof)])
+
+    def _try_larger(
+        self, search: ClauseSearch, larger: Iterator[Instance], clauses: list[Clause], proof: Proof
+    ) -> bool:
+        """Does a larger instance need other clauses? One is tried, or all if a count may differ."""
+        while search.add_instances(larger, 1):
+            if set(self._find_clauses(search)) != set(clauses):
+                return True
+            if not (search.vocabulary.counts and proof.status("refuted")):
+                break
+        return False
 
     def _blame(self, proof: Proof) -> Clause:
         """The lemma whose proof has failed, or else the most complex one."""
@@ -326,8 +374,9 @@ class Finder:
         names = (name for number in count(1) if (name := f"Found{number}") not in taken)
         ordered = sorted(clauses, key=lambda clause: (clause.cost(atoms), clause))
         self.names = dict(zip(names, ordered, strict=False))
+        integers = ANY_INT if self.unbounded else types.show(find_int_range(self.instance))
         self.result.lemmas = [
-            f"lemma {name}: {write_clause(clause, atoms, self.model)}"
+            f"lemma {name}: {write_clause(clause, atoms, self.model, integers)}"
             for name, clause in self.names.items()
         ]
 
@@ -351,8 +400,12 @@ class Finder:
         """The model with the found lemmas, as they are read from their text.
 
         Nothing else is read again: the text lacks the faults and capacities of this request."""
-        loaded = load_with_lines(self.model, self.result.lemmas)
-        lemmas = [prop for prop in loaded.properties if prop.name in self.names]
+        loaded = load_with_lines(self.model, list(map(with_stand_in, self.result.lemmas)))
+        lemmas = [
+            replace(prop, expr=without_stand_in(prop.expr))
+            for prop in loaded.properties
+            if prop.name in self.names
+        ]
         return replace(
             self.model, source=loaded.source, properties=(*self.model.properties, *lemmas)
         )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import product
 from math import prod
@@ -18,7 +18,7 @@ from spectrace.core.instantiate.binder import Binder
 from spectrace.core.lower.lowering import Lowering
 from spectrace.core.semantics.interpreter import EvaluationError, evaluate
 from spectrace.core.typed import ir, types
-from spectrace.core.typed.capacities import CapacityExceeded
+from spectrace.core.typed.capacities import CapacityExceeded, has_capacities
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.subtyping import TypeMismatch
 from spectrace.core.typed.traversal import free_names
@@ -30,8 +30,9 @@ from spectrace.engines.smt.induction import Induction
 from spectrace.engines.smt.plan import Query
 from spectrace.engines.smt.terms import Sym, TooLarge, constant_value
 from spectrace.proving.lemmas.atoms import Atom, Expression, Family, Literal, Quantified
-from spectrace.proving.lemmas.circuit import Circuit, Flags, Sliced, slice_states
+from spectrace.proving.lemmas.circuit import Circuit, Flags, Sliced, slice_states, unslice_states
 from spectrace.proving.lemmas.clauses import Clause
+from spectrace.proving.lemmas.vocabulary import ANY_INT, walk_type
 from spectrace.proving.lemmas.walks import Numbers, Walker
 
 MAX_ASSIGNMENTS = 4096  # of the slots of an atom, or the variables of a clause
@@ -85,7 +86,10 @@ class SmallInstance:
         self.template = induction.template
         self.end = end
         binder = Binder(self.instance.model, self.instance.sizes)
-        self._types = {text: binder.type(t) for text, t in slot_types.items()}
+        self._types = {
+            text: find_int_range(self.instance) if text == ANY_INT else binder.type(t)
+            for text, t in slot_types.items()
+        }
         self.domains = {text: _list_values(t) for text, t in self._types.items()}
         self.walker = Walker(self.template)
         self._lowering = Lowering(self.instance)
@@ -105,8 +109,12 @@ class SmallInstance:
         """Is the atom always defined, and has it neither too many assignments nor none?"""
         if not 0 < self.count_assignments(atom.types) <= MAX_ASSIGNMENTS:
             return False
+        assert isinstance(atom.meaning, Expression)
         try:
-            return not self._lowering.checks(self._bind(atom))
+            expr = self._bind(atom)
+            if atom.is_phrase:
+                return not self._lowering.checks(expr)
+            return bool(atom.meaning.pattern.guard) or not self._lowering.uncertain(expr)
         except UNBINDABLE:
             return False
 
@@ -142,7 +150,7 @@ class SmallInstance:
         env = {name: self._types[kind] for (name, _), kind in slots}
         return bind_expression(self.instance, atom.meaning.expr, env)
 
-    def _encode_expression(self, atom: Atom, meaning: Expression) -> dict[tuple[int, ...], Bit]:
+    def _encode_expression(self, atom: Atom, meaning: Expression) -> dict[tuple[int, ...], Sym]:
         expr = self._lowering.total(self._bind(atom))
         names = [name for name, _ in meaning.slots]
         constants = [
@@ -215,6 +223,19 @@ class SmallInstance:
         sizes = np.array([len(domain) for domain in self.domains.values()], np.int64)
         return Table(self._circuit.evaluate(slice_states(states)), counts.cumsum(), sizes)
 
+    def measure(self, atom: Atom, states: Flags) -> Numbers:
+        """The left operand of a comparison, for each assignment of the slots and each state."""
+        assert isinstance(atom.meaning, Expression) and isinstance(atom.meaning.expr, ir.Apply)
+        operand = replace(atom.meaning, expr=atom.meaning.expr.args[0])
+        values = np.zeros((self.count_assignments(atom.types), len(states)), np.int64)
+        sliced = slice_states(states)
+        with suppress(TooLarge, *UNBINDABLE):  # a wrong value can only make the search fail
+            terms = self._encode_expression(replace(atom, meaning=operand), operand)
+            for row, term in zip(values, terms.values(), strict=True):
+                truth = Circuit(self.template.pre.bits, list(term.cases.values())).evaluate(sliced)
+                row[:] = unslice_states(truth)[: len(states)] @ np.array(list(term.cases))
+        return values
+
     def has_violation(self, states: Flags) -> bool:
         """Does one of the states violate an invariant, or have an evaluation error or deadlock?"""
         return bool(self._violations.evaluate(slice_states(states)).any())
@@ -229,6 +250,19 @@ class SmallInstance:
         if plan.deadlock:
             conditions.append(self.template.stuck)
         return Circuit(self.template.pre.bits, [any_of(conditions)])
+
+
+def find_int_range(instance: Instance) -> types.Int:
+    """The values of a slot of type `int`: positions, and unbounded numbers inside other values."""
+    ends = [0]
+    for part in (part for var in instance.vars.values() for part in walk_type(var.type)):
+        if isinstance(part, types.Seq) and isinstance(part.cap, int):
+            ends.append(part.cap)
+        if isinstance(part, types.Set | types.Seq | types.BagOf | types.Option):
+            for inner in walk_type(part.elem):
+                if isinstance(inner, types.Int) and has_capacities(inner):
+                    ends += [end for end in (inner.lo, inner.hi) if isinstance(end, int)]
+    return types.Int(int(min(ends)), int(max(ends)))
 
 
 def _list_values(t: types.Type) -> list[Value]:

@@ -24,7 +24,7 @@ NAME = re.compile(r"(?<![.\w])[^\W\d]\w*")
 
 def find_phrases(model: Model) -> list[Pattern]:
     """The conditions of a spec as patterns, the shortest first. Some will not type check."""
-    patterns = (_pattern(model, *found) for found in find_conditions(model))
+    patterns = (to_pattern(model, *found) for found in find_conditions(model))
     distinct = dict.fromkeys(pattern for pattern in patterns if pattern is not None)
     return sorted(distinct, key=lambda pattern: len(pattern.text))[:MAX_PHRASES]
 
@@ -40,6 +40,13 @@ def find_conditions(model: Model) -> Iterator[tuple[ir.Expr, str | None]]:
     """Yields the tests and quantifiers of a spec, each with the process that it is in."""
     for expr, process in _expressions(model):
         yield from ((condition, process) for condition in _conditions(expr))
+
+
+def find_operands(model: Model) -> Iterator[tuple[ir.Expr, str | None]]:
+    """Yields the numbers that a spec tests or defines, each with the process that it is in."""
+    for expr, process in _expressions(model):
+        tested = (part for condition in _conditions(expr) for part in _children(condition))
+        yield from ((x, process) for x in (expr, *tested) if isinstance(x.type, types.Int))
 
 
 def _expressions(model: Model) -> Iterator[tuple[ir.Expr, str | None]]:
@@ -72,7 +79,7 @@ def _conditions(expr: ir.Expr) -> Iterator[ir.Expr]:
         yield from _conditions(part)
 
 
-def _pattern(model: Model, condition: ir.Expr, process: str | None) -> Pattern | None:
+def to_pattern(model: Model, condition: ir.Expr, process: str | None) -> Pattern | None:
     """A condition with slots for its free names; None if a lemma cannot quantify over them."""
     free = {
         ir.base_name(local.name): type_text(local.type) for local in _free(condition, frozenset())
@@ -87,8 +94,9 @@ def _pattern(model: Model, condition: ir.Expr, process: str | None) -> Pattern |
 
     replacements = {name: f"${i}" for i, name in enumerate(free)}
     for var in model.vars.values():
-        if process is not None and var.process == process and "self" in free:
-            replacements[var.name.rsplit(".", 1)[-1]] = f"{var.name}[{replacements['self']}]"
+        if process is not None and var.process == process:
+            cell = f"[{replacements['self']}]" if "self" in free else ""
+            replacements[var.name.rsplit(".", 1)[-1]] = var.name + cell
     text = NAME.sub(lambda name: replacements.get(name[0], name[0]), text)
     if any(f"${i}" not in text for i in range(len(free))):
         return None

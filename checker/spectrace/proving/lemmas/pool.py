@@ -9,7 +9,7 @@ Such a clause is then made as general as the samples allow.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import chain, combinations, combinations_with_replacement, product
 
@@ -84,12 +84,12 @@ class ClausePool:
         atoms: Sequence[Atom],
         instances: Sequence[SmallInstance],
         language: Language,
-        banned: Container[Clause],
+        is_allowed: Callable[[Clause], bool],
     ) -> None:
         self.atoms = atoms
         self.instances = list(instances)
         self.language = language
-        self.banned = banned
+        self.is_allowed = is_allowed
         self.samples = StateSets()
         self._type_numbers = {kind: i for i, kind in enumerate(instances[0].domains)}
         self._scratch = np.zeros(k.SCRATCH_WORDS, np.int64)
@@ -194,7 +194,7 @@ class ClausePool:
                 signed = ((grid.columns[n >> 1], bool(n & 1)) for n in numbers)
                 literals = tuple((atom, arguments, sign) for (atom, arguments), sign in signed)
                 clause = Clause(kinds, literals).normalise()
-                if clause not in self.banned:
+                if self.is_allowed(clause):
                     yield clause
 
     def _generalise(self, clause: Clause) -> Clause:
@@ -205,7 +205,7 @@ class ClausePool:
                 for split in clause.splits()
                 if self._most_assignments(split.types) <= MAX_GENERAL_ASSIGNMENTS
                 and self.holds(split, self.samples)
-                and split.normalise() not in self.banned
+                and self.is_allowed(split.normalise())
             )
             split = next(stronger, None)
             if split is None:
@@ -266,6 +266,8 @@ def _apply(atom: Atom, kinds: tuple[str, ...]) -> Iterator[tuple[int, ...]]:
 def _is_symmetric(atom: Atom) -> bool:
     """Is it an equation whose two slots can be exchanged?"""
     if not isinstance(atom.meaning, Expression) or len(atom.types) != 2:
+        return False
+    if atom.types[0] != atom.types[1]:
         return False
     pattern = atom.meaning.pattern
     left, _, right = pattern.text.partition(" == ")

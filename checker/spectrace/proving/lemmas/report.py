@@ -13,9 +13,12 @@ if TYPE_CHECKING:  # importing it creates Z3 terms, and a report is written with
     from spectrace.proving.lemmas.find import FoundLemmas
 
 MAX_OPEN = 5  # obligations that are named
-NEXT_STEP = (
-    "add a lemma or a `def` that excludes the first state above, and search again; "
-    "--html FILE draws the counterexample"
+MAX_GAPS = 4
+NEXT_STEP = "add a lemma or a `def` that excludes the first state above, and search again"
+MORE_TIME = "the search may succeed with more time, or with some of the lemmas written by hand"
+NOT_WRITTEN = (
+    "they cannot be added to the spec, which cannot quantify over `int`; "
+    "to keep them, give the numbers in messages and collections a range such as `0..n`"
 )
 
 
@@ -37,7 +40,15 @@ def format_report(search: FoundLemmas) -> Lines:
     lines += [Text(f"  open: {obligation}") for obligation in search.open[:MAX_OPEN]]
     if len(search.open) > MAX_OPEN:
         lines.append(Text(f"  open: {len(search.open) - MAX_OPEN} more, marked in the table above"))
-    if search.open:
+    lines += [Text(f"  cannot express: {gap}") for gap in search.gaps[:MAX_GAPS]]
+    if search.suspects:
+        names = ", ".join(f"`{name}`" for name in search.suspects)
+        lines.append(
+            Text(f"  look at {names}: there the first state above differs from every sampled one")
+        )
+    if search.is_out_of_time:
+        lines.append(Text(f"  {MORE_TIME}"))
+    elif search.open:
         lines.append(Text(f"  {NEXT_STEP}"))
     if search.lemmas:
         heading = f"{count} found so far, which the result above assumes"
@@ -47,6 +58,8 @@ def format_report(search: FoundLemmas) -> Lines:
 
 def _format_lemmas(search: FoundLemmas, heading: str) -> Lines:
     advice = f"added to {search.written_to}" if search.written_to else "add to the spec"
+    if not search.can_be_written:
+        advice = NOT_WRITTEN
     return [
         Text.assemble((f"{heading}; {advice}", BOLD), ":"),
         Text(""),
@@ -76,6 +89,8 @@ def to_json(search: FoundLemmas) -> dict[str, Any]:
         "found_lemmas": search.lemmas if search.proof else [],
         "partial_lemmas": [] if search.proof else search.lemmas,
         "open": search.open,
+        "suspects": search.suspects,
+        "cannot_express": search.gaps,
         "written_to": search.written_to,
         "not_found": search.failure,
         "tried": {

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import suppress
+from dataclasses import replace
 
 import numpy as np
 
@@ -13,13 +14,17 @@ from spectrace.core.typed.types import Sort, Type
 from spectrace.engines.smt.induction import Induction
 from spectrace.engines.smt.terms import TooLarge
 from spectrace.proving.lemmas import derived
-from spectrace.proving.lemmas.atoms import Atom, Expression, Family
+from spectrace.proving.lemmas.atoms import Atom, Expression, Family, read_atoms, type_check
 from spectrace.proving.lemmas.backward import Backward, Statistics
 from spectrace.proving.lemmas.clauses import Clause
 from spectrace.proving.lemmas.families import find_thresholds, list_declared
 from spectrace.proving.lemmas.instances import SmallInstance
+from spectrace.proving.lemmas.integers import can_be_written
 from spectrace.proving.lemmas.pool import ClausePool, Language, StateSets
+from spectrace.proving.lemmas.quantities import list_literals, list_quantities
 from spectrace.proving.lemmas.queries import InstanceQueries, TooHard
+from spectrace.proving.lemmas.relations import AGGREGATE_COST, EQUATION_COST, find_relations
+from spectrace.proving.lemmas.vocabulary import Pattern, Vocabulary
 from spectrace.proving.lemmas.walks import Sample
 
 MAX_STATES = 30_000  # sampled from each instance
@@ -50,27 +55,33 @@ class Violated(Exception):
 class ClauseSearch:
     """Finds clauses that complete the proofs of a growing list of instances.
 
+    keep_usable: selects the atoms that the proof can use.
     encode: builds the queries of an instance.
     """
 
     def __init__(
         self,
-        atoms: list[Atom],
+        vocabulary: Vocabulary,
+        keep_usable: Callable[[list[Atom]], list[Atom]],
         encode: Callable[[Instance], Induction],
         statistics: Statistics,
         end: float,
     ) -> None:
-        self.atoms = atoms
+        self.vocabulary = vocabulary
+        self.keep_usable = keep_usable
+        self.atoms = keep_usable(read_atoms(vocabulary))
         self.encode = encode
         self.statistics = statistics
         self.end = end
         self.instances: list[InstanceQueries] = []
         self.level = 0  # an index into LANGUAGES
         self._plain_atoms: list[Atom] = []  # the first ones, without quorums
+        self._postponed: list[Pattern] = []  # relations with sizes of sets and sums
+        self._equations: list[Pattern] = []  # those of them that are equations
         self._samples: list[Sample] = []
         self._slot_types: dict[str, Type] = {
             kind: slot_type
-            for atom in atoms
+            for atom in self.atoms
             if isinstance(atom.meaning, Expression)
             for kind, (_, slot_type) in zip(atom.types, atom.meaning.slots, strict=True)
         }
@@ -86,7 +97,8 @@ class ClauseSearch:
         """
         before = len(self.instances)
         for instance in instances:
-            if all(instance.sizes != known.small.instance.sizes for known in self.instances):
+            known = (queries.small.instance for queries in self.instances)
+            if _extent(instance) not in map(_extent, known):
                 with suppress(TooLarge):
                     self._add_instance(instance)
             if len(self.instances) - before == count:
@@ -155,9 +167,43 @@ class ClauseSearch:
             self.atoms += derived.QuorumAtoms(self._plain_atoms, small, sample).build(families)
             self.atoms += derived.project_quorums(self.atoms, first)
 
+    def _add_relations(self) -> None:
+        """Adds the linear relations that hold in the samples of all instances so far."""
+        model = self.vocabulary.model
+        quantities = {
+            replace(x.pattern, text=f"{x.pattern.text} < 0"): x
+            for x in list_quantities(self.vocabulary)
+        }
+        measurable = {
+            quantities[atom.meaning.pattern]: atom
+            for atom in self._read(list(quantities))
+            if isinstance(atom.meaning, Expression)
+        }
+        samples = [
+            (queries.small, sample.states)
+            for queries, sample in zip(self.instances, self._samples, strict=True)
+        ]
+        patterns = find_relations(measurable, self.atoms, samples, list_literals(model))
+        self.atoms += self._read([x for x in patterns if x.cost < AGGREGATE_COST])
+        self._postponed = [x for x in patterns if x.cost >= AGGREGATE_COST]
+        self._equations = [x for x in self._postponed if x.cost == AGGREGATE_COST + EQUATION_COST]
+
+    def _read(self, patterns: list[Pattern]) -> list[Atom]:
+        small = self.instances[0].small
+        known = [pattern for pattern in patterns if small.domains.keys() >= set(pattern.slots)]
+        atoms = self.keep_usable(type_check(self.vocabulary.model, known))
+        return list(filter(small.can_evaluate, atoms))
+
+    def _is_allowed(self, clause: Clause) -> bool:
+        if clause in self._banned:
+            return False
+        return self.vocabulary.needs_any_int or can_be_written(clause, self.atoms)
+
     def find(self) -> list[Clause]:
         """Clauses of the current language that complete the proofs. Raises Inexpressible."""
         if self._backward is None:
+            if self.vocabulary.counts:
+                self._add_relations()
             self._backward = Backward(self._make_pool(), self.statistics)
         while True:
             for queries in self.instances[1:]:
@@ -180,23 +226,30 @@ class ClauseSearch:
 
     def enlarge_language(self) -> bool:
         """Moves on to the next language; False if there is none."""
-        if self.level + 1 == len(LANGUAGES):
+        if self._postponed:
+            self.atoms += self._read(self._postponed)
+            self._postponed = []
+        elif self.level + 1 < len(LANGUAGES):
+            self._raise_level()
+        else:
             return False
+        assert self._backward is not None
+        self._backward.pool = self._make_pool()
+        return True
+
+    def _raise_level(self) -> None:
         self.level += 1
         if self.level == THRESHOLD_LEVEL:
             small = self.instances[0].small
             self._add_quorum_atoms(find_thresholds(small.instance.model), small, self._samples[0])
         if LANGUAGES[self.level].joins and not LANGUAGES[self.level - 1].joins:
             self.atoms += derived.join(self.atoms)
-        assert self._backward is not None
-        self._backward.pool = self._make_pool()
-        return True
 
     def _make_pool(self) -> ClausePool:
         """A pool with only the reachable samples: a larger language may exclude the others."""
         language = LANGUAGES[self.level]
         smalls = [queries.small for queries in self.instances]
-        pool = ClausePool(self.atoms, smalls, language, self._banned)
+        pool = ClausePool(self.atoms, smalls, language, self._is_allowed)
         for small, sample in zip(smalls, self._samples, strict=True):
             small.encode_atoms(self.atoms)
             # in random order, so that a false clause is refuted in the first words
@@ -205,6 +258,26 @@ class ClauseSearch:
         self.statistics.variables = language.variables
         self.statistics.literals = language.literals
         return pool
+
+    def want_equations(self) -> bool:
+        """Adds the equations for counters to the clauses, once. False if there is none to add.
+
+        Small instances can do without some, as the solver counts exactly there.
+        """
+        equations = self._equations
+        if not equations:
+            return False
+        self._equations = []
+        if self._postponed:
+            self.enlarge_language()
+        assert self._backward is not None
+        clauses = [
+            Clause(atom.types, ((i, tuple(range(len(atom.types))), True),)).normalise()
+            for i, atom in enumerate(self.atoms)
+            if isinstance(atom.meaning, Expression) and atom.meaning.pattern in equations
+        ]
+        self._backward.want(list(filter(self._is_allowed, clauses)))
+        return True
 
     def ban(self, clauses: Collection[Clause]) -> None:
         """Keeps clauses out of all further proofs."""
@@ -226,3 +299,8 @@ class ClauseSearch:
                 return
             except TooHard as error:
                 self._too_hard.append(error.queries)
+
+
+def _extent(instance: Instance) -> tuple[object, ...]:
+    """What tells the instances of one search apart."""
+    return instance.sizes, [var.type for var in instance.vars.values()]

@@ -16,6 +16,8 @@ from spectrace.core.typed.model import Model
 from spectrace.core.typed.subtyping import TypeMismatch
 from spectrace.core.typed.traversal import parts
 from spectrace.proving.lemmas.families import find_thresholds, list_declared
+from spectrace.proving.lemmas.quantities import list_literals
+from spectrace.proving.lemmas.vocabulary import ANY_INT, Vocabulary
 from spectrace.proving.sizes import Sizes, open_sizes
 
 LEAST_SIZE = 2  # of a sort or the bound of a range, in the main instance
@@ -25,7 +27,11 @@ MAX_ADJUSTED = 3  # how many sizes may be changed together so that the assumptio
 MAX_TRIES = 80  # for one instance
 
 # For what the spec leaves unbounded. A step that exceeds these is not taken.
-MAGNITUDE = 8  # of numbers
+LEAST_NUMBER = -2
+MAGNITUDE = 7  # of numbers
+STEPS = 3  # or the largest number in the spec and so many steps of that size
+MAX_STEP = 10
+MAX_MAGNITUDE = 128
 ELEMENTS = 3  # of sequences, bags and sets of large values
 MAX_MASK_BITS = 2048
 
@@ -33,9 +39,15 @@ MAX_MASK_BITS = 2048
 class SizeChooser:
     """Binds instances with the switches and faults of a given one."""
 
-    def __init__(self, given: Instance) -> None:
+    def __init__(self, given: Instance, unbounded: bool) -> None:
         self.given = given
+        self.unbounded = unbounded
         self.model = given.model
+        self._most = _magnitude(list_literals(self.model))
+        # Those in messages and collections are listed for each variable of a lemma.
+        self._most_listed = _magnitude(list_literals(self.model, stored=True))
+        # A few comparisons tell a few positions apart, so lemmas about them need more.
+        self._has_offsets = Vocabulary(self.model).has_positions
         self._extents = {*self.model.sorts, *_bounds_of_ranges(self.model)}
         families = [*list_declared(self.model), *find_thresholds(self.model)]
         self._quorum_sorts = dict.fromkeys(family.sort for family in families)
@@ -49,6 +61,9 @@ class SizeChooser:
         for sort in self.model.sorts:
             if len(self.model.sorts) == 1 or sort in self._quorum_sorts:
                 sizes[sort] = MOST_SIZE
+        if self._has_offsets:
+            ranges = self._extents.difference(self.model.sorts)
+            sizes |= {name: MOST_SIZE for name in sizes if name in ranges}
         for most in range(MOST_SIZE, 0, -1):
             yield from self._nearest({name: min(size, most) for name, size in sizes.items()})
         yield self.given
@@ -63,6 +78,8 @@ class SizeChooser:
         for sort in self._quorum_sorts:
             small = {name: min(size, LEAST_SIZE) for name, size in sizes.items()}
             yield from self._nearest(small | {sort: QUORUM_SIZE}, sort)
+        if self._has_offsets:
+            yield from islice(self.larger(main, 1), 1)
         for most in (2, 1):
             yield from self._nearest({name: min(size, most) for name, size in sizes.items()})
 
@@ -70,29 +87,39 @@ class SizeChooser:
         """Yields instances in which all sorts and ranges have grown, and then each alone."""
         sizes = open_sizes(main)
         extents = [name for name in sizes if name in self._extents]
-        yield from self._nearest(sizes | {name: sizes[name] + step for name in extents})
+        grown = sizes | {name: sizes[name] + step for name in extents}
+        yield from self._nearest(grown, None, ELEMENTS + step * self._has_offsets)
         for name in extents:
             yield from self._nearest(sizes | {name: sizes[name] + step + 1}, name)
 
-    def _nearest(self, sizes: Sizes, fixed: str | None = None) -> Iterator[Instance]:
+    def _nearest(
+        self, sizes: Sizes, fixed: str | None = None, elements: int = ELEMENTS
+    ) -> Iterator[Instance]:
         """Yields the nearest instance in which the assumptions hold, if there is one."""
         for changed in islice(self._adjustments(sizes, fixed), MAX_TRIES):
             with suppress(BindError, TypeMismatch, types.Infinite):
-                instance = self._bind(self.given.sizes | changed)
+                instance = bind(self.model, self.given.name, self.given.sizes | changed)
+                instance = self.narrow(instance, elements)
                 break
         else:
             return
-        yield instance
+        # A proof for any size ignores the bound, so a lemma must not depend on it.
+        yield replace(instance, bound=None) if self.unbounded else instance
 
-    def _bind(self, sizes: Sizes) -> Instance:
-        """The instance, with inferred capacities that suit the solver."""
-        instance = bind(self.model, self.given.name, sizes)
+    def narrow(self, instance: Instance, elements: int = ELEMENTS) -> Instance:
+        """The instance with inferred capacities that suit the solver."""
         capacities = dict(
-            entry for var in instance.vars.values() for entry in _solver_capacities(var.type)
+            entry
+            for var in instance.vars.values()
+            for entry in self._capacities(var.type, self._most, elements)
         )
         if not capacities:
             return instance
-        return bind(replace(self.model, capacities=capacities), self.given.name, sizes)
+        capacities |= {
+            LOWER_PREFIX + ANY_INT: LEAST_NUMBER,
+            UPPER_PREFIX + ANY_INT: self._most_listed,
+        }
+        return bind(replace(self.model, capacities=capacities), self.given.name, instance.sizes)
 
     def _adjustments(self, sizes: Sizes, fixed: str | None) -> Iterator[Sizes]:
         """Yields the sizes with more and more changes. Sorts and ranges only grow."""
@@ -111,22 +138,29 @@ class SizeChooser:
                     seen.append(changed)
                     yield changed
 
+    def _capacities(self, t: types.Type, most: int, elements: int) -> Iterator[tuple[str, int]]:
+        """Yields small capacities for a type, but none for a set that can be a bit mask."""
+        for capacity in (getattr(t, name, None) for name in ("cap", "lo", "hi")):
+            if not isinstance(capacity, Capacity):
+                continue
+            if capacity.name.startswith(LOWER_PREFIX):
+                yield capacity.name, LEAST_NUMBER
+            elif capacity.name.startswith(UPPER_PREFIX):
+                yield capacity.name, most
+            elif isinstance(t, types.Set) and types.card(t.elem) <= MAX_MASK_BITS:
+                yield capacity.name, MAX_MASK_BITS
+            else:
+                yield capacity.name, elements
+        if isinstance(t, types.Set | types.Seq | types.BagOf | types.Option):
+            most = self._most_listed
+        for part in types.children(t):
+            yield from self._capacities(part, most, elements)
 
-def _solver_capacities(t: types.Type) -> Iterator[tuple[str, int]]:
-    """Yields the capacities in a type: small ones, but none for a set that can be a bit mask."""
-    for capacity in (getattr(t, name, None) for name in ("cap", "lo", "hi")):
-        if not isinstance(capacity, Capacity):
-            continue
-        if capacity.name.startswith(LOWER_PREFIX):
-            yield capacity.name, -MAGNITUDE
-        elif capacity.name.startswith(UPPER_PREFIX):
-            yield capacity.name, MAGNITUDE - 1
-        elif isinstance(t, types.Set) and types.card(t.elem) <= MAX_MASK_BITS:
-            yield capacity.name, MAX_MASK_BITS
-        else:
-            yield capacity.name, ELEMENTS
-    for part in types.children(t):
-        yield from _solver_capacities(part)
+
+def _magnitude(literals: set[int]) -> int:
+    """The largest number in an instance of a spec with these literals."""
+    largest = max(literals, default=1)
+    return min(max(MAGNITUDE, largest + STEPS * min(largest, MAX_STEP)), MAX_MAGNITUDE)
 
 
 def _bounds_of_ranges(model: Model) -> set[str]:

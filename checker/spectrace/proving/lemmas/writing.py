@@ -8,17 +8,20 @@ from collections.abc import Sequence
 from spectrace.core.typed.model import Model
 from spectrace.proving.lemmas.atoms import Atom, Expression, Literal, Quantified
 from spectrace.proving.lemmas.clauses import Clause
+from spectrace.proving.lemmas.integers import find_domains
 from spectrace.proving.lemmas.phrases import NAME
-from spectrace.proving.lemmas.vocabulary import declared_names, fresh_name
+from spectrace.proving.lemmas.vocabulary import ANY_INT, Pattern, declared_names, fresh_name
 
 OPPOSITES = {"==": "!=", "!=": "==", "<": ">=", ">=": "<", ">": "<=", "<=": ">"}
 OPPOSITES |= {"in": "not in", "not in": "in"}
 RELATION = re.compile(rf" ({'|'.join(sorted(OPPOSITES, key=len, reverse=True))}) ")
 
 
-def write_clause(clause: Clause, atoms: Sequence[Atom], model: Model) -> str:
-    """A clause as a formula."""
-    return _Writer(atoms, declared_names(model)).clause(clause)
+def write_clause(
+    clause: Clause, atoms: Sequence[Atom], model: Model, integers: str = ANY_INT
+) -> str:
+    """A clause as a formula. `integers`: the type for integer variables that have no set."""
+    return _Writer(atoms, declared_names(model)).clause(clause, integers)
 
 
 class _Writer:
@@ -28,7 +31,7 @@ class _Writer:
         self.atoms = atoms
         self.taken = taken
 
-    def clause(self, clause: Clause) -> str:
+    def clause(self, clause: Clause, integers: str) -> str:
         self._reserve_names(clause.literals)
         clause = self._without_negated_exists(clause)
         literals = sorted(
@@ -36,10 +39,21 @@ class _Writer:
         )
         order = dict.fromkeys(v for _, variables, _ in literals for v in variables)
         names = {v: self._new_name(clause.types[v]) for v in order}
-        body = self._disjunction(literals, [names[v] for v in range(len(clause.types))])
+        by_number = [names[v] for v in range(len(clause.types))]
+        domains = find_domains(clause, self.atoms)
+        replaced = [literal for _, literal in domains.values()]
+        body = self._disjunction([x for x in literals if x not in replaced] or literals, by_number)
         if not names:
             return body
-        return f"forall {_declare(list(names.values()), [clause.types[v] for v in order])}. {body}"
+
+        typed = [v for v in order if v not in domains]
+        kinds = [integers if clause.types[v] == ANY_INT else clause.types[v] for v in typed]
+        heads = [_declare([names[v] for v in typed], kinds)] if typed else []
+        for variable, (text, _) in domains.items():
+            domain = Pattern(text).fill(by_number)
+            heads.append(f"{names[variable]} in {domain}")
+            body = body.replace(f"({heads[-1]} and ", "(")
+        return f"forall {', '.join(heads)}. {body}"
 
     def _reserve_names(self, literals: Sequence[Literal]) -> None:
         """Keeps variables from being captured by the quantifiers inside atoms."""
@@ -123,9 +137,12 @@ def _declare(names: Sequence[str], types: Sequence[str]) -> str:
 
 def _negate(text: str) -> str:
     """The negation of an atom, with the opposite operator if it is a single comparison."""
-    relations = list(RELATION.finditer(text))
+    relations = [x for x in RELATION.finditer(text) if _is_balanced(text[: x.start()])]
     if len(relations) == 1:
-        left = text[: relations[0].start()]
-        if sum(map(left.count, "([{")) == sum(map(left.count, ")]}")):
-            return f"{left} {OPPOSITES[relations[0][1]]} {text[relations[0].end() :]}"
+        (relation,) = relations
+        return f"{text[: relation.start()]} {OPPOSITES[relation[1]]} {text[relation.end() :]}"
     return f"not {text}"
+
+
+def _is_balanced(text: str) -> bool:
+    return sum(map(text.count, "([{")) == sum(map(text.count, ")]}"))

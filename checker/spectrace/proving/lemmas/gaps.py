@@ -1,0 +1,107 @@
+"""What a failed search could not express, and which variables the missing lemma is about."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from itertools import combinations
+
+import numpy as np
+
+from spectrace.core.typed import ir, types
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.model import Model
+from spectrace.core.typed.traversal import statements
+from spectrace.core.typed.uses import walk_with_definitions
+from spectrace.engines.results import State
+from spectrace.engines.smt.expr import FiniteExpressions
+from spectrace.engines.smt.induction import Induction
+from spectrace.proving.lemmas.instances import SmallInstance
+from spectrace.proving.lemmas.queries import InstanceQueries
+from spectrace.proving.lemmas.search import LANGUAGES, MAX_STATES
+from spectrace.proving.lemmas.vocabulary import Vocabulary, walk_type
+
+MAX_SUSPECTS = 3
+GENERAL_GAP = (
+    f"a lemma with more than {LANGUAGES[-1].literals} conditions, with nested quantifiers, "
+    "or about earlier states"
+)
+
+
+def find_suspects(instance: Instance, state: State, end: float) -> list[str]:
+    """The fewest variables or messages whose values in a state no sampled state has together."""
+    small = SmallInstance(Induction(instance, 1, False, False), {}, end)
+    initial = InstanceQueries(small).sample_initial_states()
+    if not len(initial):
+        return []
+    samples = small.walker.sample(initial, MAX_STATES).states
+    row = small.template.pre
+    agrees = {}
+    for name, t in small.template.program.vars.items():
+        bits = row.write(name, t, FiniteExpressions({}).constant(t, state[name]))
+        agrees[name] = (samples[:, row.spans[name]] == np.array(bits, np.uint8)).all(axis=1)
+
+    names = {name: [name] for name in instance.model.vars if name in agrees}
+    for message, declaration in instance.messages.items():
+        names.setdefault(declaration.var, []).append(message)
+    for count in range(1, MAX_SUSPECTS + 1):
+        for chosen in combinations(names, count):
+            if not np.all([agrees[name] for name in chosen], axis=0).any():
+                return [name for var in chosen for name in names[var]]
+    return []
+
+
+def describe_gaps(model: Model, suspects: Collection[str], unbounded: bool) -> list[str]:
+    """What no atom can say about the suspects, or about the spec if there are none."""
+    gaps = [*_of_types(model), *_of_arithmetic(model)]
+    texts = [text for name, text in gaps if name in suspects] or [text for _, text in gaps]
+    if model.messages and model.network.kind != "set":
+        order = " and their order" if model.network.kind == "fifo" else ""
+        prover = ", of which a proof for any size keeps no count" if unbounded else ""
+        texts.append(f"the copies of a message in the {model.network.kind} network{order}{prover}")
+    return list(dict.fromkeys(texts))
+
+
+def _of_types(model: Model) -> Iterator[tuple[str, str]]:
+    """Yields the variables and messages whose contents no atom can name, each with a text."""
+    vocabulary = Vocabulary(model)
+    for name, var in model.vars.items():
+        for t in walk_type(var.type):
+            inner = t.key if isinstance(t, types.MapOf) else t
+            if isinstance(t, types.Set | types.BagOf | types.Option):
+                inner = t.elem
+            if (inner is not t or isinstance(t, types.Union)) and not vocabulary.has_values(inner):
+                yield name, f"the values of type {types.show(inner)} in `{name}`"
+            if isinstance(t, types.BagOf):
+                yield name, f"the number of copies of an element in `{name}`"
+            if isinstance(t, types.Seq):
+                yield name, f"how many items of `{name}` have some property"
+    for name, message in model.messages.items():
+        for field, t in message.payload.fields:
+            if not vocabulary.has_values(t):
+                yield name, f"the field `{field}` of `{name}`, of type {types.show(t)}"
+
+
+def _of_arithmetic(model: Model) -> Iterator[tuple[str, str]]:
+    """Yields the variables that are computed by more than linear arithmetic, each with a text."""
+    for action in model.actions:
+        for step in statements(action.body):
+            if isinstance(step, ir.Assign):
+                for node in walk_with_definitions(model, step.value):
+                    if what := _name_operation(node):
+                        place = f" (line {step.span.line})" if step.span else ""
+                        yield step.var, f"{what} in the value of `{step.var}`{place}"
+
+
+def _name_operation(node: ir.Node) -> str | None:
+    match node:
+        case ir.Apply(op="mod"):
+            return "remainders"
+        case ir.Apply(op="div"):
+            return "quotients"
+        case ir.Apply(op="mul"):
+            return "products"
+        case ir.Apply(op="add" | "sub", args=(_, ir.Const(value=int(step)))) if step > 1:
+            return f"multiples of {step}"
+        case ir.Fold(kind="sum"):
+            return "sums of selected or computed numbers"
+    return None

@@ -1,0 +1,180 @@
+"""The numbers that a lemma may relate: variables, lengths, counts, sums and parameters."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from enum import Enum, auto
+
+from spectrace.core.typed import ir, types
+from spectrace.core.typed.model import Model
+from spectrace.core.typed.traversal import free_names, statements
+from spectrace.core.typed.uses import walk_with_definitions
+from spectrace.proving.lemmas.phrases import find_operands, to_pattern
+from spectrace.proving.lemmas.vocabulary import (
+    ANY_INT,
+    Pattern,
+    TermTemplate,
+    Vocabulary,
+    declared_names,
+    fresh_name,
+    type_text,
+)
+
+MAX_SLOTS = 2
+ENUM_COUNT = re.compile(r"(.*len\(\{\w+ for [^{]* if [^ ]+) == (\w+)\}\)")
+LINEAR = ("add", "sub", "mul")
+
+
+class Role(Enum):
+    """Where a number comes from. An equation uses the earlier ones if there is a choice."""
+
+    STORED = auto()
+    """A variable, or the length of a sequence."""
+    PARAMETER = auto()
+    SORT = auto()
+    """The size of a sort."""
+    SIZE = auto()
+    """The size of a stored set."""
+    AGGREGATE = auto()
+    """How many values have some property, or the sum of a map or sequence."""
+    SLOT = auto()
+    COMPOUND = auto()
+    """Arithmetic that the spec compares with something, such as `base + window`."""
+
+
+@dataclass(frozen=True)
+class Quantity:
+    """A number. Its slots have different types."""
+
+    pattern: Pattern
+    role: Role
+
+
+def list_quantities(vocabulary: Vocabulary) -> list[Quantity]:
+    """The quantities of a spec, ordered by role. Some will not type check."""
+    model = vocabulary.model
+    found = list(_of_parameters(model))
+    for term in vocabulary.terms:
+        found += _of_item(term, model) if term.guard else _of_term(term, model)
+    for message in vocabulary.list_messages():
+        if message.cost == 1 and len(message.slots) == 1:
+            found += _count(message, model)
+    found += _of_conditions(model)
+    found += [Quantity(Pattern("$0", (kind,)), Role.SLOT) for kind in vocabulary.number_types]
+
+    distinct: dict[tuple[str, tuple[str, ...]], Quantity] = {}
+    for quantity in sorted(found, key=lambda x: x.role.value):
+        slots = quantity.pattern.slots
+        if len(set(slots)) == len(slots) <= MAX_SLOTS:
+            distinct.setdefault((quantity.pattern.text, slots), quantity)
+    return list(distinct.values())
+
+
+def list_literals(model: Model, stored: bool = False) -> set[int]:
+    """The magnitudes of the numbers in a spec, or only of those that it stores or sends."""
+    roots: list[ir.Node] = [var.init for var in model.vars.values()]
+    if stored:
+        steps = (s for action in model.actions for s in statements(action.body))
+        roots += [s for s in steps if isinstance(s, ir.Assign | ir.LetStmt | ir.Send)]
+    else:
+        roots += [*model.actions, *model.properties]
+    nodes = walk_with_definitions(model, *roots)
+    return {abs(x.value) for x in nodes if isinstance(x, ir.Const) and type(x.value) is int}
+
+
+def merge_counts(summands: list[str]) -> Iterator[str]:
+    """Yields the summands, with one count for the members of an enum. That is easier to prove."""
+    members: dict[str, list[str]] = {}
+    for text in summands:
+        match = ENUM_COUNT.fullmatch(text)
+        members.setdefault(match[1] if match else text, []).extend([match[2]] if match else [])
+    for text, listed in members.items():
+        if len(listed) > 1:
+            yield f"{text} in {{{', '.join(listed)}}}}})"
+        else:
+            yield f"{text} == {listed[0]}}})" if listed else text
+
+
+def _of_parameters(model: Model) -> Iterator[Quantity]:
+    for name, param in model.params.items():
+        if isinstance(param.type, types.Int):
+            yield Quantity(Pattern(name), Role.PARAMETER)
+    for sort in model.sorts:
+        yield Quantity(Pattern(f"len({sort})"), Role.SORT)
+
+
+def _of_conditions(model: Model) -> Iterator[Quantity]:
+    """The computed numbers that the spec compares."""
+    for operand, process in find_operands(model):
+        if role := _role(operand):
+            pattern = to_pattern(model, operand, process)
+            if pattern and ANY_INT not in pattern.slots:
+                yield Quantity(pattern, role)
+
+
+def _role(operand: ir.Expr) -> Role | None:
+    """None for what other quantities express, with an offset if need be."""
+    match operand:
+        case ir.Apply(op="add" | "sub", args=(_, ir.Const())):
+            return None
+        case ir.Apply(op=op) if op in LINEAR:
+            return Role.COMPOUND
+        case ir.Apply(op="len", args=(ir.SetOf(),)) | ir.Fold() | ir.Call():
+            return Role.AGGREGATE if "" in free_names(operand) else Role.COMPOUND
+        case ir.Apply(op="mod" | "div" | "min" | "max"):
+            return Role.COMPOUND
+    return None
+
+
+def _of_term(term: TermTemplate, model: Model) -> Iterator[Quantity]:
+    def about(text: str, *more: str) -> Pattern:
+        return Pattern(text, (*term.slots, *more))
+
+    new_slot = f"${len(term.slots)}"
+    match term.type:
+        case types.Int():
+            yield Quantity(about(term.text), Role.STORED)
+            yield from _aggregate(about(term.text), model, "sum({body} for {name} in {kind})")
+        case types.Bool():
+            yield from _count(about(term.text), model)
+            yield from _count(about(f"not {term.text}"), model)
+        case types.Enum(_, members):
+            for member in members:
+                yield from _count(about(f"{term.text} == {member}"), model)
+        case types.Option(elem):
+            yield from _count(about(f"{term.text} != none"), model)
+            if term.slots and isinstance(elem, types.Sort):
+                yield from _count(about(f"{term.text} == {new_slot}", elem.name), model, 1)
+        case types.Set(elem) | types.BagOf(elem):
+            size = about(f"len({term.text})")
+            yield Quantity(size, Role.SIZE)
+            if term.slots and (kind := type_text(elem)):
+                yield from _count(about(f"{new_slot} in {term.text}", kind), model, 1)
+
+
+def _of_item(item: TermTemplate, model: Model) -> Iterator[Quantity]:
+    """The sum of the items of a sequence, or of a field of them."""
+    sequence, is_last, field = item.text.partition(f"[${len(item.slots) - 1}]")
+    if isinstance(item.type, types.Int) and is_last and item.guard.count(" and ") == 1:
+        name = fresh_name("x", declared_names(model))
+        text = f"sum({name}{field} for {name} in {sequence})"
+        yield Quantity(Pattern(text, item.slots[:-1]), Role.AGGREGATE)
+
+
+def _count(condition: Pattern, model: Model, kept: int = 0) -> Iterator[Quantity]:
+    return _aggregate(condition, model, "len({{{name} for {name} in {kind} if {body}}})", kept)
+
+
+def _aggregate(body: Pattern, model: Model, form: str, kept: int = 0) -> Iterator[Quantity]:
+    """Yields the form over each slot of the body, except the last `kept`."""
+    for bound, kind in enumerate(body.slots[: len(body.slots) - kept]):
+        if kind == ANY_INT:
+            continue
+        name = fresh_name(kind, declared_names(model))
+        others = (*body.slots[:bound], *body.slots[bound + 1 :])
+        names = [f"${i}" for i in range(len(others))]
+        names.insert(bound, name)
+        text = form.format(body=body.fill(names), name=name, kind=kind)
+        yield Quantity(Pattern(text, others), Role.AGGREGATE)
