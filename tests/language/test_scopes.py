@@ -207,6 +207,14 @@ def test_a_scenario_names_imported_variables_and_choices(tmp_path: Path) -> None
     assert spectrace.scenario(spec, "A, choosing v = 2\nexpect m.x == 3").verdict == "impossible"
 
 
+def test_a_scenario_names_an_imported_variable_that_a_restart_chooses(tmp_path: Path) -> None:
+    main = "single process P;     import m; instance i: fault crash(P) <= 1"
+    spec = write(tmp_path, m="var x: bool in bool", main=main)
+    steps = "P crashes and restarts, choosing m.x = true\nexpect "
+    assert spectrace.scenario(spec, steps + "m.x").verdict == "possible"
+    assert spectrace.scenario(spec, steps + "not m.x").verdict == "impossible"
+
+
 def test_a_lemma_file_cannot_redirect_steps(tmp_path: Path) -> None:
     spec = write(tmp_path, main="steps at;     action A;         pass;     action B;         pass")
     spec.with_suffix(".lemmas").write_text("action A\n    let B = A\n")

@@ -177,7 +177,8 @@ class ExpressionRules(Children):
         )
 
     def keyword(self, c: list[Any]) -> s.Expr:
-        return s.Keyword(span_over(c), self.ident(c[0]), c[2])
+        name = self.ident(c[0]) if len(c) == 3 else s.Ident(span_of(c[-3]), "".join(c[:-2]))
+        return s.Keyword(span_over(c), name, c[-1])
 
     def paren(self, c: list[Any]) -> s.Expr:
         if len(c) > 3:
