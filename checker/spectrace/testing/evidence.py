@@ -17,6 +17,7 @@ from spectrace.testing.values import SCALARS
 
 # The usual names of functions that fail a test, as `assertEqual`, `pytest.raises` or `check_order`.
 CHECKING_NAME = re.compile(r"_*(assert|(check|verify|expect|validate)(_|$))|raises$")
+KNOWN_SCALARS = SCALARS - {type(...)}
 
 Code = tuple[CodeType, FunctionType]  # with the function that it is, or is nested in
 
@@ -41,6 +42,11 @@ class Evidence:
 
     def add_observation(self, observation: Mapping[str, Any], key: Key, start: Key) -> bool:
         """Takes an observation that fits the state `key`, and says whether it has a value."""
+        if observation.keys() <= self.changed:  # the usual case: nothing is left to learn
+            for given in observation.values():
+                if type(given) in KNOWN_SCALARS or not is_blank(given):
+                    return True
+            return False
         has_value = False
         for name, given in observation.items():
             if name not in self.changed and self._shows_change(name, given, key, start):
@@ -74,7 +80,7 @@ def is_blank(given: Any) -> bool:
         names = getattr(given, "__slots__", None) or getattr(given, "__dict__", ())
         return bool(names) and all(getattr(given, name, None) is ... for name in names)
     for part in parts:
-        if type(part) is int or not is_blank(part):
+        if type(part) in KNOWN_SCALARS or not is_blank(part):
             return False
     return bool(parts)  # to be empty is a value
 

@@ -24,7 +24,7 @@ class Observer:
         """For each variable that was observed, a fingerprint of each value that was right."""
 
     def check_form(self, observation: object) -> Mapping[str, Any]:
-        if type(observation) is not dict and not isinstance(observation, Mapping):
+        if not isinstance(observation, Mapping):
             raise DriverError(
                 f"`observe` returns {show_plain(observation)}",
                 "it must return a dict from variables of the spec to their values",

@@ -350,7 +350,8 @@ class _Run:
         if session.uses_network:
             self._compare_messages()
         if self.observes:
-            observation = self.player.observer.check_form(observation)
+            if type(observation) is not dict:
+                observation = self.player.observer.check_form(observation)
             self._compare_variables(observation)
             if self.stimuli:
                 key = self.links[0].node.key

@@ -160,7 +160,8 @@ class Runtime:
             _refuse_generator(result)
         if self._driver.settle and self._loop.has_ready:
             self._settle()
-        self._raise_background_error()
+        if self._loop.tasks or self.scope.errors:
+            self._raise_background_error()
         return result
 
     def _await_result(self, coroutine: CoroutineType[Any, Any, Any]) -> Any:
