@@ -312,6 +312,27 @@ def test_the_audit_notices_a_missed_violation(
     assert outcome.code == 71 and "Exclusive is violated" in outcome.err
 
 
+@pytest.mark.parametrize("merging", ["VIEW Seen", "SYMMETRY Both"])
+def test_the_audit_warns_of_a_violation_that_merging_hides(merging: str) -> None:
+    Path("Pick.tla").write_text(
+        r"""---- MODULE Pick ----
+EXTENDS TLC
+CONSTANT P
+VARIABLE picked
+Init == picked = {}
+Next == \E p \in P : picked' = {p}
+First == picked \subseteq {CHOOSE p \in P : TRUE}
+Seen == picked = {}
+Both == Permutations(P)
+===="""
+    )
+    config = f"CONSTANT P = {{a, b}} INIT Init NEXT Next INVARIANT First {merging}"
+    Path("Pick.cfg").write_text(config)
+    result = spectrace.check("Pick.tla", engine="compiled")
+    warning = f"the {merging.split()[0]} hides a violation: without it, First is violated"
+    assert result.verdict == "holds" and warning in result.warnings
+
+
 def test_a_false_counterexample_is_not_shown(cli: Command, monkeypatch: pytest.MonkeyPatch) -> None:
     describe = IdExploration._describe
 

@@ -12,10 +12,13 @@ import pytest
 import spectrace
 from spectrace.auditing import spec_engine
 from spectrace.auditing.budget import Budget, parse_budget
+from spectrace.auditing.search import SearchAudit
 from spectrace.cli import run as run_command
 from spectrace.engines.native import run
+from spectrace.engines.native.codegen import compile as compiler
 from spectrace.engines.native.liveness import abstract_fairness, properties
 from spectrace.engines.native.searching.sampling import sample_rows
+from spectrace.engines.native.searching.states import StateStore
 from spectrace.engines.reduction import effects, graph
 
 
@@ -72,10 +75,12 @@ def test_a_small_instance_is_audited_completely():
     ]
 
 
-def test_a_large_instance_is_audited_in_three_ways():
-    audit = spectrace.check("two_phase_commit", sizes={"RM": 6}).audit
+def test_a_large_instance_is_audited_in_every_way():
+    result = spectrace.check("two_phase_commit", sizes={"RM": 6})
+    audit = result.audit
     assert not audit.complete
-    assert audit.walks > 0 and audit.sampled > 0 and audit.depth > 5
+    assert audit.walks > 0 and audit.sampled > 0 and audit.depth > 5 and audit.spliced > 0
+    assert audit.rechecked == result.distinct_states
 
 
 def test_the_audit_is_the_same_for_threads_and_disk(monkeypatch, tmp_path):
@@ -226,6 +231,61 @@ def test_a_lost_action_deep_in_a_large_instance(write, miscompile):
         """)
     miscompile(without_action("Lost"))
     assert "from this stored state" in assert_stopped(spec, "the search has not explored").text
+
+
+LINE = """
+    protocol line
+    var x: 0..60000 = 0
+    var y: 0..1 = 0
+    action Up
+        require x < 50000
+        x += 1
+    {more}
+    terminal: true
+    instance i:
+    """
+
+
+@pytest.mark.parametrize(
+    ("right", "wrong", "finding"),
+    [
+        # Neither changes the states, so only whole sets of successors show them.
+        ("action Back\n        x := 0", "action Back\n        x := x", "does not take"),
+        ("action Back\n        x := x", "action Back\n        x := 0", "does not exist"),
+        # Only one stored state shows it, but many spliced ones.
+        (
+            "action Flip\n        require x > 25000 and y == 0\n        y := 1\n"
+            "    invariant Late: x != 40000 and (x > 25000 or y == 0)",
+            "action Flip\n        require x > 25000 and y == 0\n        y := 1\n"
+            "    invariant Late: x <= 50000",
+            "Late has another value",
+        ),
+    ],
+)
+def test_code_that_differs_from_the_spec(write, miscompile, right, wrong, finding):
+    changed = spectrace.bind(write(LINE.format(more=wrong).replace("line", "other")))
+    miscompile(lambda instance: replace(changed, model=instance.model))
+    assert_stopped(write(LINE.format(more=right)), finding)
+
+
+def test_a_property_that_the_search_skips_in_one_state(write, monkeypatch):
+    monkeypatch.setattr(compiler, "emit_touched", lambda fn, *_: fn.ret_default())
+    monkeypatch.setattr(run.program_cache, "read", lambda *_: None)
+    monkeypatch.setattr(run.program_cache, "write", lambda *_: None)
+    assert_stopped(write(LINE.format(more="invariant Lucky: x != 31313")), "Lucky is false")
+
+
+def test_states_that_the_search_has_lost(write, monkeypatch):
+    """One in 50 states is a dead end, which the interpreter is too slow to meet."""
+    more = "action Park\n        require x % 50 == 49 and x > 1000\n        y := 1"
+    spec = write(LINE.format(more=more).replace("x < 50000", "x < 50000 and y == 0"))
+    contains = StateStore.contains
+    monkeypatch.setattr(
+        StateStore, "contains", lambda self, rows: contains(self, rows) & (rows[:, 0] >> 16 == 0)
+    )
+    for check in ("_expand_sample", "_walk_until"):
+        monkeypatch.setattr(SearchAudit, check, lambda *_: None)
+    assert_stopped(spec, "the search has not explored")
 
 
 def test_a_lost_overflow(write, miscompile):

@@ -1,5 +1,6 @@
 """The search for temporal formulas, compared with evaluating them on every short lasso."""
 
+import math
 import os
 from itertools import accumulate, pairwise
 from random import Random
@@ -7,6 +8,8 @@ from random import Random
 import numpy as np
 import pytest
 
+from spectrace.auditing.temporal import BehaviourSearch
+from spectrace.core.semantics.meter import Meter
 from spectrace.core.temporal.evaluation import holds_on_lasso
 from spectrace.core.temporal.formulas import (
     FALSE,
@@ -46,6 +49,17 @@ class Graph:
     def step_truth(self, atom, sources, edges):
         steps = zip(sources.tolist(), self.targets[edges].tolist(), strict=True)
         return np.array([step in self.action_atoms[atom] for step in steps])
+
+    def search_plainly(self):
+        """The search with which the audit confirms `holds`."""
+
+        def truth(atom, edge):
+            if atom.is_action:
+                return edge in self.action_atoms[atom.number]
+            return edge[0] in self.state_atoms[atom.number]
+
+        targets = [[target for target in row if target >= 0] for row in self.successors]
+        return BehaviourSearch(self.initial.tolist(), targets, truth, Meter(math.inf))
 
     def satisfies(self, formula, path, loop):
         following = [*path[1:], path[loop]]
@@ -122,6 +136,7 @@ def compare(seed):
     formula = draw_formula(random, random.randint(1, 4))
     claim = implies(assumption, formula)
     lasso = FormulaSearch(graph, assumption).find_counterexample(formula)
+    assert graph.search_plainly().is_violated(formula, assumption) == (lasso is not None), seed
     positions = MAX_POSITIONS + 1
     if lasso is not None:
         walk = lasso.stem + [state for state, _ in lasso.cycle]

@@ -6,10 +6,13 @@ import os
 import random
 from pathlib import Path
 
+import numpy as np
 import pytest
 from random_tla import RandomTla
 
 import spectrace
+from spectrace.engines.native.ids.graph import IdGraph
+from spectrace.engines.native.liveness.formula_search import FormulaSearch
 
 ENGINES = ["python", pytest.param("compiled", marks=pytest.mark.slow)]
 
@@ -197,6 +200,23 @@ def test_a_trace_spec_that_reads_the_queue(tmp_path, engine, last, exit_code):
         deadlock=False,
     )
     assert result.exit == exit_code
+
+
+@pytest.mark.parametrize("engine", ["python", "compiled"])
+@pytest.mark.parametrize("symmetry", ["", "SYMMETRY Clients"])
+def test_the_audit_notices_a_missed_cycle(tmp_path, monkeypatch, engine, symmetry):
+    config = f"{LOCK_CONSTANTS} {symmetry}"
+    fair = check(tmp_path, LOCK, "Strong /\\ WF_vars(Free)", "Served", config, engine=engine)
+    assert fair.verdict == "holds" and fair.audit.liveness
+    monkeypatch.setattr(FormulaSearch, "find_counterexample", lambda *_: None)
+    with pytest.raises(spectrace.AuditError, match="Claim is violated"):
+        check(tmp_path, LOCK, "Weak /\\ WF_vars(Free)", "Served", config, engine=engine)
+
+
+def test_the_audit_notices_a_wrong_atom(tmp_path, monkeypatch):
+    monkeypatch.setattr(IdGraph, "state_truth", lambda _, __, states: np.ones(len(states), bool))
+    with pytest.raises(spectrace.AuditError, match="Claim is violated"):
+        check(tmp_path, counter(), "WF_vars(Next)", "[]<>(x = 7)", engine="compiled")
 
 
 def draw_temporal_spec(rng: random.Random) -> tuple[str, str]:

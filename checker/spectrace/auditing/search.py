@@ -19,7 +19,7 @@ from collections.abc import Callable, Hashable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property
-from itertools import compress, pairwise
+from itertools import compress, islice, pairwise
 from random import Random
 from typing import NoReturn, TypeVar
 
@@ -38,7 +38,7 @@ from spectrace.core.semantics.meter import Meter, WorkLimitExceeded
 from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.results import AuditSummary, Result, Verdict
 
-BREADTH_FIRST_SHARE = 0.25  # of the budget; the weights in `_check_parts` divide the rest
+BREADTH_FIRST_SHARE = 0.2  # of the budget; the weights in `_check_parts` divide the rest
 FINISHING_SHARE = 1.25  # it continues if it is expected to finish within this
 REPRESENTATIVES_SHARE = 0.05  # in addition, after it has finished
 
@@ -49,6 +49,8 @@ UNITS_PER_ROW = 6  # handling a successor that the machine code has written
 NATIVE_SPEED = 500  # machine code evaluates a property about this many times as fast
 MIN_UNITS_PER_FLAGS = 0.02  # but no faster than this
 
+# The machine code expands at most one in this many states again: that may be the slow part.
+STATES_PER_EXPANSION = 16
 MAX_SAMPLE = 1 << 20
 FIRST_CHUNK = 16  # states that are rechecked at once; the number doubles
 MAX_CHUNK = 1 << 16
@@ -70,8 +72,8 @@ class SearchAudit(ReferenceSearch):
         self.warnings: list[str] = []
         self._random = Random(SEED)
         self._unreached = [name for name in engine.goals if name not in result.witnesses]
-        self._rows: dict[Hashable, Rows] = {}  # of the states that were reached
-        self._reached: dict[bytes, tuple[Rows, Path]] = {}  # the first of them for each row
+        self._recorded: dict[Hashable, tuple[Rows, Path]] = {}  # by the state that was reached
+        self._reached: dict[bytes, tuple[Rows, Path]] = {}  # the first of those for each stored row
         self._wrong_step: Refuted | None = None  # it is raised last, as any other finding says more
         self._walks = self._sampled = self._spliced = self._rechecked = 0
         self._liveness = False
@@ -135,17 +137,18 @@ class SearchAudit(ReferenceSearch):
         else:
             parts = [
                 (self._check_witnesses, 0),
+                (self._check_canonical, 0),
                 (self._check_closure, 2),
                 (self._recheck_flags, 3),
                 (self._compare_spliced, 3),
-                (self._expand_sample, 4),
-                (self._check_representatives, 1),
+                (self._expand_sample, 6),
+                (self._check_representatives, 2),
             ]
             meter.limit = max(units, meter.spent + units / 2)
         if self.engine.hider:
             parts.append((self._look_for_hidden, 3))
         elif not (self.complete or self.engine.keeps_first):
-            parts.append((self._walk_until, 3))
+            parts.append((self._walk_until, 2))
         with suppress(WorkLimitExceeded):
             for i, (check, weight) in enumerate(parts):
                 share = weight / sum(weight for _, weight in parts[i:])
@@ -195,10 +198,11 @@ class SearchAudit(ReferenceSearch):
     def _record(self, path: Path) -> Rows:
         """The row of the last state, which must turn out to be stored."""
         key = self.reference.key(path.state), path.depth if self.engine.keeps_first else 0
-        if key not in self._rows:
-            row = self._rows[key] = self._encode(path)
+        if key not in self._recorded:
+            row = self._encode(path)
+            self._recorded[key] = row, path
             self._reached.setdefault(self._identify(row), (row, path))
-        return self._rows[key]
+        return self._recorded[key][0]
 
     # The checks of a large search. Each ends when the meter reads `until`.
 
@@ -207,10 +211,21 @@ class SearchAudit(ReferenceSearch):
             self.check_state(self._decode(row))
         self._require_witnesses("in the state that the search gives as its witness")
 
+    def _check_canonical(self, _until: float) -> None:
+        """A stored state must be its own representative."""
+        if not self.store.kernel.merges:
+            return
+        self.meter.spend(UNITS_PER_ROW * len(self._sample) // 2)
+        is_changed = (self.store.canonical(self._sample) != self._sample).any(axis=1)
+        self.store.check_halt(True)
+        for row in self._sample[is_changed]:
+            self._refute_stored(row, "this stored state is not in its canonical form")
+
     def _check_closure(self, until: float) -> None:
         """The successors of stored states, by the machine code, must be stored too."""
         edges = {}
-        for row in self._iterate_sample(until):
+        count = 1 + self.result.distinct_states // STATES_PER_EXPANSION
+        for row in islice(self._iterate_sample(until), count):
             successors = self._expand_natively(row)
             if successors is None:
                 self._refute_stored(row, "the machine code now reports a failure in this state")
@@ -223,7 +238,7 @@ class SearchAudit(ReferenceSearch):
         wanted = self.store.kernel.stop
         for bit, name in enumerate(self.engine.flag_names):
             wanted |= (name in self._unreached) << bit
-        if not wanted:
+        if not (wanted and len(self._sample)):
             return
         meter = self.meter
         path = self._decode(self._sample[0])
@@ -254,7 +269,11 @@ class SearchAudit(ReferenceSearch):
         if not wanted:
             return
         for first, second in pairwise(map(self._decode, self._iterate_sample(until))):
-            row = self._encode(replace(first, state=self._splice(first, second)))
+            self._charge(first)
+            state = engine.splice(first.state, second.state, self._random)
+            row = self._try_encode(replace(first, state=state))
+            if row is None:
+                continue
             path = replace(self._decode(row), depth=first.depth)
             expected = engine.predict(path)
             if expected is None:
@@ -266,10 +285,6 @@ class SearchAudit(ReferenceSearch):
                 raise path.refute(f"{name} has another value in this state, which is made up")
             self._spliced += 1
 
-    def _splice(self, first: Path, second: Path) -> object:
-        self._charge(first)
-        return self.engine.splice(first.state, second.state, self._random)
-
     def _expand_sample(self, until: float) -> None:
         for row in self._iterate_sample(until):
             self._expand_stored(row)
@@ -277,7 +292,7 @@ class SearchAudit(ReferenceSearch):
 
     def _check_representatives(self, until: float) -> None:
         """The search must merge the states that are equivalent, and no others."""
-        for row, path in reversed(list(self._reached.values())):  # the latest are the richest
+        for row, path in reversed(self._recorded.values()):  # the latest are the richest
             stored = self._find_stored(row)
             if stored is None:  # `_compare_totals` reports it
                 return
@@ -308,7 +323,8 @@ class SearchAudit(ReferenceSearch):
                 raise
             self.meter.limit = math.inf
             for end in filter(None, (path.previous, path)):
-                if self._was_explored(end):  # then nothing has hidden a failure there
+                row = self._try_encode(end)
+                if row is not None and self._is_stored_itself(row):  # then nothing hides a failure
                     plain.check_state(end)
                     plain.list_successors(end)
             hider = self.engine.hider
@@ -332,8 +348,9 @@ class SearchAudit(ReferenceSearch):
             raise path.refute("a state is reachable that the search has not explored")
 
     def _require_witnesses(self, where: str) -> None:
-        for name in self.result.witnesses.keys() - self.reference.witnessed:
-            raise Refuted(f"{name} is false {where}")
+        for name in self.result.witnesses:
+            if name not in self.reference.witnessed:
+                raise Refuted(f"{name} is false {where}")
 
     def _compare_counts(self) -> None:
         result = self.result
@@ -389,12 +406,6 @@ class SearchAudit(ReferenceSearch):
         stored = self._find_stored(row)
         return stored is not None and np.array_equal(row, stored)
 
-    def _was_explored(self, path: Path) -> bool:
-        try:
-            return self._is_stored_itself(self._encode(path))
-        except Refuted:  # it does not even fit into a row
-            return False
-
     def _identify(self, row: Rows) -> bytes:
         """The part of a row that tells it from others."""
         return row[: self.store.kernel.compared or None].tobytes()
@@ -414,6 +425,12 @@ class SearchAudit(ReferenceSearch):
         row = self.engine.encode(path)
         self.store.check_halt(True)
         return row
+
+    def _try_encode(self, path: Path) -> Rows | None:
+        """For a state that the search need not have met, and that may not fit into a row."""
+        with suppress(Refuted):
+            return self._encode(path)
+        return None
 
     def _decode(self, row: Rows) -> Path:
         path = self.engine.decode(row)

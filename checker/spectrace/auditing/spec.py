@@ -99,7 +99,7 @@ class SpecReference:
                 self.witnessed.add(prop.name)
 
     def check_temporal(self) -> bool:
-        if self.instance.view or not (self.instance.temporal or self.instance.refines_fairly):
+        if not (self.instance.temporal or self.instance.refines_fairly):
             return False
         from spectrace.engines.python.graph_checks import check_graph
 

@@ -158,11 +158,17 @@ class SpecEngine:
         def mix(one: Value, other: Value) -> Value:
             if type(one) is Map and random.random() < 0.5:
                 return Map({key: mix(value, other[key]) for key, value in one.items()})
+            if type(one) is frozenset and random.random() < 0.5:
+                return one | other
             return random.choice((one, other))
 
         # In canonical forms the same role tends to have the same identity.
         second = self._shuffle(second, random)
-        return {name: mix(value, second[name]) for name, value in first.items()}
+        spliced = dict(first)
+        for name, t in self._layout.types.items():
+            if is_member(value := mix(first[name], second[name]), t):  # a union may be too large
+                spliced[name] = value
+        return spliced
 
     def _reduce(self, state: State) -> State:
         return self._reduction.light(state) if self._reduction else state

@@ -137,6 +137,8 @@ class TlaEngine:
                     return Function({key: mix(value, other[key]) for key, value in one.items()})
                 if type(one) is tuple and len(one) == len(other):
                     return tuple(map(mix, one, other))
+                if type(one) is frozenset:
+                    return one | other
             return random.choice((one, other))
 
         return tuple(map(mix, first, self.rename(second, random)))

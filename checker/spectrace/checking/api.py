@@ -342,7 +342,7 @@ def _explore(instance: Instance, options: SearchOptions) -> Result:
             result = result.with_(verdict=Verdict.UNKNOWN, stopped_by=limit.kind)
     namer = TraceNamer(instance)
     witnessed = {name: namer.trace(t) for name, t in result.witness_traces.items()}
-    audit = result.audit if result.verdict == "holds" else None
+    audit = None if result.stopped_by else result.audit  # it says nothing about a failed scenario
     return result.with_(
         trace=namer.trace(result.trace), witness_traces=witnessed, reporter=reporter, audit=audit
     )

@@ -36,7 +36,7 @@ from spectrace.core.semantics.lasso import Lasso
 from spectrace.core.semantics.meter import active_meter
 from spectrace.core.temporal.evaluation import holds_on_lasso
 from spectrace.core.temporal.formulas import And, Atom, Fair, Formula, operands_of
-from spectrace.core.temporal.tableau import name_formula
+from spectrace.core.temporal.tableau import FormulaTooLarge, name_formula
 from spectrace.core.untyped import model as untyped
 from spectrace.core.untyped.errors import EvaluationError
 from spectrace.core.untyped.evaluator import Evaluator, Step
@@ -120,7 +120,7 @@ def confirm_temporal(evaluator: Evaluator, searched: UntypedSearchResult | None)
     """
     check = _TemporalCheck(evaluator, Limits(), threads=1)
     # The first check may not have needed an atom in a state in which it has no value.
-    with suppress(EvaluationError), check.evaluator.session():
+    with suppress(EvaluationError, FormulaTooLarge), check.evaluator.session():
         return check.confirm(searched)
     return False
 

@@ -1,0 +1,184 @@
+"""Plants each bug of bugs.py, checks large models with the default audit, and prints the outcomes.
+
+    python tests/engines/planted/campaign.py          the pairs in wrong.json
+    python tests/engines/planted/campaign.py --all    all pairs; writes wrong.json
+
+wrong.json has the pairs of a bug and a model whose result the bug changes, whether or not that is
+stopped. To save time, it has only the first false trace of each bug. Each check runs in a process of
+its own, and nothing in it depends on the clock.
+"""
+
+import gc
+import importlib
+import json
+import os
+import resource
+import sys
+from functools import cache
+from pathlib import Path
+from types import CodeType, FunctionType
+
+from bugs import AREAS, TLA
+
+import spectrace
+from spectrace.auditing import search as audit
+from spectrace.base import cache as disk_cache
+from spectrace.base.errors import Disagreement
+from spectrace.base.thread_stack import with_deep_stack
+from spectrace.engines.native import run
+from spectrace.engines.native.ids import heap, machine
+
+HERE = Path(__file__).parent
+WRONG = HERE / "wrong.json"
+MAX_STATES = 200_000  # a bug may make the search endless
+MAX_CPU_SECONDS = 60
+
+SPECS = {
+    "raft": {"spec": "raft", "instance": "small"},
+    "raft, violated": {"spec": "raft", "instance": "any_log"},
+    "paxos_commit": {"spec": "paxos_commit", "instance": "small"},
+    "paxos, violated": {"spec": "paxos", "instance": "amnesia"},
+}
+MODULES = {
+    config: {
+        "spec": HERE / f"{module}.tla",
+        "config": HERE / f"{config}.cfg",
+        "library": HERE.parents[2] / "benchmarks" / "tla",
+        "engine": "compiled",
+    }
+    for module, configs in {"Mutex": ("", "Hasty"), "Ballots": ("", "Split")}.items()
+    for config in (module + suffix for suffix in configs)
+}
+
+
+def plant(bug):
+    """Replaces the code of the functions that the bug changes."""
+    path = importlib.import_module(f"spectrace.{bug.module}").__file__
+    source = Path(path).read_text()
+    assert source.count(bug.right) == 1, f"{bug.right!r} must occur once in {bug.module}"
+    changed = {}
+    todo = [compile(source.replace(bug.right, bug.wrong), path, "exec")]
+    for code in todo:
+        changed[code.co_qualname, code.co_firstlineno] = code
+        todo += [constant for constant in code.co_consts if isinstance(constant, CodeType)]
+    gc.unfreeze()
+    for function in gc.get_objects():
+        if type(function) is FunctionType and (code := function.__code__).co_filename == path:
+            function.__code__ = changed[code.co_qualname, code.co_firstlineno]
+
+
+def isolate(optimised):
+    """Compiles afresh, and keeps the clock out of the search and the audit."""
+    run.program_cache.read = lambda *_: None
+    run.Exploration._plan_upgrade = lambda _: None
+    run.Exploration.predicts_long_search = lambda _: optimised
+    run.Exploration.is_long = property(lambda _: optimised, lambda *_: None)
+    machine.Machine.optimise = lambda _: None
+    find_function = heap._find_c_function
+    heap._find_c_function = lambda name: find_function(name.replace("clock_gettime", "getpid"))
+    audit.deadline = lambda *_: None
+
+
+def summarise(result):
+    if result.verdict == "violated" and result.trace is None:
+        return ["unreached", result.property]
+    if result.verdict != "holds":
+        return [result.verdict, result.property]
+    return [result.verdict, result.distinct_states, result.transitions]
+
+
+def check(model, area, bug):
+    """The result of the search before any audit, and what has stopped it, if anything."""
+    isolate(optimised=area == "memos")  # unoptimised code for a `.spec` has no memos
+    if bug:
+        disk_cache.write = lambda *_: None
+        plant(bug)
+    audited = []
+    run_audit = audit.SearchAudit.run
+
+    def record_and_run(self, *limits):
+        audited.append(summarise(self.result))
+        return run_audit(self, *limits)
+
+    audit.SearchAudit.run = record_and_run
+    request = (SPECS | MODULES)[model] | ({"reduce": True} if area == "reduction" else {})
+    try:
+        result = spectrace.check(**request, threads=1, swarm=False, max_states=MAX_STATES)
+    except Disagreement:
+        return ["refuted"], "confirmation"
+    except spectrace.AuditError as error:
+        return audited[-1], error.text.splitlines()[2].partition("interpreter ")[2]
+    assert bug or result.verdict != "holds" or not result.audit.complete, "the model is too small"
+    return summarise(result), None
+
+
+def check_in_child(model, area, bug=None):
+    """As `check`; None if the bug ends the process or raises an exception."""
+    reader, writer = os.pipe()
+    if not (child := os.fork()):
+        try:
+            resource.setrlimit(resource.RLIMIT_CPU, (MAX_CPU_SECONDS, MAX_CPU_SECONDS))
+            resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
+            os.write(writer, json.dumps(with_deep_stack(check)(model, area, bug)).encode())
+        except Exception as error:
+            print(f"{model}: {error!r}"[:200], file=sys.stderr, flush=True)
+        finally:
+            os._exit(0)
+    os.close(writer)
+    with open(reader) as pipe:
+        text = pipe.read()
+    os.waitpid(child, 0)
+    return json.loads(text) if text else None
+
+
+@cache
+def find_right_result(model, reduce):
+    result, stopped_by = check_in_child(model, "reduction" if reduce else None)
+    assert not stopped_by, stopped_by
+    return result
+
+
+def classify(model, area, bug):
+    """What is wrong with the result, and what has stopped it."""
+    right = find_right_result(model, area == "reduction")
+    result, stopped_by = check_in_child(model, area, bug) or (None, None)
+    if result is None or result[0] == "unknown":
+        return "no result", stopped_by
+    if result == right:
+        return "right", stopped_by
+    if result[0] == "holds":
+        return "wrong count" if right[0] == "holds" else "wrong holds", stopped_by
+    if result[0] == "unreached":
+        return "unreached goal", stopped_by
+    # The reference has confirmed any other failure with a trace, so the model has that one too.
+    return "false trace" if stopped_by or right[0] == "holds" else "right", stopped_by
+
+
+def main(tries_all):
+    for module in ("spec_engine", "tla_engine"):  # imported once, and not in each child
+        importlib.import_module(f"spectrace.auditing.{module}")
+    for module in ("checking.api", "checking.tla.api", "engines.native.codegen.compile"):
+        importlib.import_module(f"spectrace.{module}")
+    listed = {} if tries_all else json.loads(WRONG.read_text())
+    wrong = {}
+    has_false_trace = set()
+    for area, bugs in AREAS.items():
+        for name, bug in bugs.items():
+            models = MODULES if bug.module.startswith(TLA) else SPECS
+            for model in models if tries_all else listed.get(name, ()):
+                kind, stopped_by = classify(model, area, bug)
+                case = {"area": area, "bug": name, "model": model}
+                print(json.dumps(case | {"result": kind, "stopped_by": stopped_by}), flush=True)
+                is_first = kind == "false trace" and name not in has_false_trace
+                if is_first:
+                    has_false_trace.add(name)
+                if is_first or kind in ("wrong holds", "wrong count", "unreached goal"):
+                    wrong.setdefault(name, []).append(model)
+    if tries_all:
+        WRONG.write_text(json.dumps(wrong, indent=1) + "\n")
+
+
+if __name__ == "__main__":
+    if os.environ.get("PYTHONHASHSEED") != "0":  # what some bugs do depends on the order in sets
+        os.execve(sys.executable, [sys.executable, *sys.argv], os.environ | {"PYTHONHASHSEED": "0"})
+    main("--all" in sys.argv)
