@@ -187,6 +187,12 @@ CASES = {
         "n < 2",
         "n < 3",
     ),
+    "the size of a set that is wider than its inferred type": Case(
+        "var rows: seq[(bag[bool, 1], set[0..1]), 1] = []\nvar size: int = 0\naction Count\n"
+        "    size := len(last(rows + [({}, range(0))])[1])\ninvariant Small: size <= 2\n",
+        "range(0)",
+        "range(len(Node) + 2)",
+    ),
     "nested loops": Case(
         "var knows: map Node -> set[Node] = {a: {} for a in Node}\nvar up: set[Node] = {}\n"
         "action Join(c: Node)\n    up += {c}\n    for a in up\n        for b in up\n"

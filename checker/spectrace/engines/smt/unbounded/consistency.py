@@ -22,7 +22,7 @@ from spectrace.engines.results import Step, Trace
 from spectrace.engines.smt.direct import assume
 from spectrace.engines.smt.timeouts import check
 from spectrace.engines.smt.unbounded.concrete import Concrete
-from spectrace.engines.smt.unbounded.expansion import Domain, Expander
+from spectrace.engines.smt.unbounded.expansion import MAX_INSTANCES, Domain, Expander
 from spectrace.engines.smt.unbounded.formula import Formula, symbols
 from spectrace.engines.smt.unbounded.induction import Unbounded
 from spectrace.engines.smt.unbounded.matching import message_axioms
@@ -31,6 +31,7 @@ from spectrace.engines.smt.unbounded.paths import ActionPath
 # The solver's work is limited instead of its time, so that every run checks the same steps.
 RESOURCES = 1_000_000  # for one question
 RESOURCES_PER_UNIT = 2  # of a meter
+FEW_INSTANCES = 16  # of each axiom and lemma, once more have proved too hard for the budget
 MAX_TERMS = 5  # at which a quantifier over collections is instantiated
 
 
@@ -89,6 +90,7 @@ class InstanceChecker:
         self.numbers = numbers
         self.meter = meter
         self.end = end
+        self.limit = MAX_INSTANCES  # of each axiom and lemma
 
     @cached_property
     def concrete(self) -> Concrete:
@@ -107,7 +109,8 @@ class InstanceChecker:
     def solver(self) -> z3.Solver:
         solver = z3.SimpleSolver()
         solver.set("rlimit", RESOURCES)
-        assume(solver, map(self.expander.expand, (*self.concrete.facts, *self.axioms.general)))
+        assume(solver, map(self.expander.expand, self.concrete.facts))
+        assume(solver, [self.expander.expand(axiom, self.limit) for axiom in self.axioms.general])
         return solver
 
     def allows(self, trace: Trace) -> bool:
@@ -115,15 +118,22 @@ class InstanceChecker:
 
         Raises Excluded, TooLarge and WorkLimitExceeded.
         """
+        spent = self.meter.spent
         before = trace.states[-2] if trace.steps else trace.initial
         # If the proof is right, its induction hypothesis is true in every reachable state.
-        with self._assuming([*self._equals(before), *self.encoding.good.values()]):
+        hypotheses = self.encoding.good.values()
+        with self._assuming(self._equals(before)), self._assuming(hypotheses, self.limit):
             answer = self._steps(before, trace.steps[-1]) if trace.steps else self._starts(before)
         if answer == z3.unsat:
             text = "this is no initial state"
             if trace.steps:
                 text = f"{trace.steps[-1].action} cannot take the last step"
             raise Excluded(self._blame(before) or text, self.instance, trace)
+        is_costly = (self.meter.spent - spent) * len(self.encoding.steps) > self.meter.limit
+        if self.limit > FEW_INSTANCES and (answer == z3.unknown or (is_costly and trace.steps)):
+            self.limit = FEW_INSTANCES
+            del self.solver
+            return bool(answer == z3.sat) or self.allows(trace)
         return bool(answer == z3.sat)
 
     def _starts(self, state: State) -> Any:
@@ -171,8 +181,8 @@ class InstanceChecker:
         return self.concrete.equals_state(self.encoding.state, self.encoding.net, state)
 
     @contextmanager
-    def _assuming(self, formulas: Iterable[Formula]) -> Iterator[None]:
-        instances = [self.expander.expand(formula.pos) for formula in formulas]
+    def _assuming(self, formulas: Iterable[Formula], limit: int = MAX_INSTANCES) -> Iterator[None]:
+        instances = [self.expander.expand(formula.pos, limit) for formula in formulas]
         with self._metered():
             self.solver.push()
             assume(self.solver, instances)

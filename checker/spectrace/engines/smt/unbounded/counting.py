@@ -106,16 +106,22 @@ class CountedSets:
         variables = [x for xs, _ in bound for x in xs]
         family = theory.definitions.family(self.name, z3.And(conditions), *variables)
         counted = family.function("set", 0, self.sort)()
+        size = self.size(counted)
+        definitions = []
+        if isinstance(self.elem, types.Int) and self.is_finite:
+            # A counted set has at most all numbers of the range, but `members` may have others.
+            excess = family.function("excess", 0)()
+            size += excess
+            definitions.append(excess == 0)
         if family.is_new:
             fitting = []
-            definitions = []
             for (xs, value), condition in zip(bound, conditions, strict=True):
                 fits = implies(same(condition), theory.fits(self.elem, value)).pos
                 definition = self.members(counted).has(value).pos == condition
                 fitting.append(z3.ForAll(xs, fits) if xs else fits)
                 definitions.append(z3.ForAll(xs, definition) if xs else definition)
             family.axiom([], fitting, *definitions, trigger=counted)
-        return Term(self.size(counted))
+        return Term(size)
 
     def _where(self, inside: list[Any], outside: list[Any]) -> Members:
         """The values that are in all of the first sets, and in none of the others."""

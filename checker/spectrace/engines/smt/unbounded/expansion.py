@@ -48,18 +48,19 @@ class Expander:
         self.meter = meter
         self._skolemise = z3.Tactic("snf")
         # By the id of a formula or symbol. Each is stored too, which keeps its id in use.
-        self._expanded: dict[int, tuple[Any, Any]] = {}
+        self._expanded: dict[tuple[int, int], tuple[Any, Any]] = {}
         self._ranges: dict[int, tuple[Any, Any]] = {}
 
-    def expand(self, formula: Any) -> Any:
-        """The instances of a formula. Raises WorkLimitExceeded."""
-        if formula.get_id() not in self._expanded:
+    def expand(self, formula: Any, limit: int = MAX_INSTANCES) -> Any:
+        """Up to `limit` instances of each part of a formula. Raises WorkLimitExceeded."""
+        key = formula.get_id(), limit
+        if key not in self._expanded:
             self.meter.spend(UNITS_PER_FORMULA)
             (goal,) = self._skolemise(formula)
             parts = list(goal)
-            instances = [*map(self._expand_part, parts), *map(self._range, symbols(parts))]
-            self._expanded[formula.get_id()] = formula, conjoin(*instances)
-        return self._expanded[formula.get_id()][1]
+            instances = [self._expand_part(part, limit) for part in parts]
+            self._expanded[key] = formula, conjoin(*instances, *map(self._range, symbols(parts)))
+        return self._expanded[key][1]
 
     def _range(self, symbol: Any) -> Any:
         """The fact that a function into a complete domain has one of its values."""
@@ -70,13 +71,13 @@ class Expander:
                 xs = [unknown(symbol.domain(i)) for i in range(symbol.arity())]
                 result = symbol(*xs)
                 in_domain = z3.Or([result == value for value in domain.values])
-                fact = self._instantiate(in_domain, xs, _width(len(xs)))
+                fact = self._instantiate(in_domain, xs, _width(len(xs), MAX_INSTANCES))
             self._ranges[symbol.get_id()] = symbol, fact
         return self._ranges[symbol.get_id()][1]
 
-    def _expand_part(self, part: Any) -> Any:
+    def _expand_part(self, part: Any, limit: int) -> Any:
         """Expands a formula in Skolem normal form."""
-        width = _width(_depth(part))
+        width = _width(_depth(part), limit)
 
         def expand(f: Any) -> Any:
             if z3.is_quantifier(f):
@@ -99,8 +100,8 @@ class Expander:
         return body
 
 
-def _width(variables: int) -> int:
-    return int(MAX_INSTANCES ** (1 / max(1, variables)))
+def _width(variables: int, limit: int) -> int:
+    return int(limit ** (1 / max(1, variables)))
 
 
 def _depth(f: Any) -> int:
