@@ -20,6 +20,7 @@ from spectrace.core.semantics.initial import initial_states
 from spectrace.core.semantics.interpreter import EvaluationScope, evaluate, successors
 from spectrace.engines.smt.plan import PRESERVED, Query
 from spectrace.engines.smt.unbounded import arranging, consistency, recursion
+from spectrace.engines.smt.unbounded.consistency import Excluded
 from spectrace.engines.smt.unbounded.formula import unknown
 from spectrace.engines.smt.unbounded.shapes import NotEncodable, Parts, Term
 from spectrace.engines.smt.unbounded.sorts import Sorts
@@ -219,7 +220,7 @@ def wrong_proof(seed: int) -> bool:
         proof, encoding = prepare(bind(model), Settings())
     except NotEncodable:
         return False
-    # `holds` needs this query. A contradiction shows at once, while a model is hard to find.
+    # `holds` needs this query. The audit also finds contradictions that the solver misses here.
     encoding.small = None
     answer = encoding.ask(Query(PRESERVED, "Deep", len(model.actions) - 1), 0.05)
     if answer.status == "proved":
@@ -245,4 +246,5 @@ def test_undefined_values_do_not_hide_a_deep_violation(seeds: range) -> None:
 def test_the_random_specs_find_fresh_undefined_values(monkeypatch: pytest.MonkeyPatch) -> None:
     """If the generator changes, search from 0 for the first seed that detects the bug."""
     plant(monkeypatch, FRESH_UNDEFINED_VALUES)
-    assert wrong_proof(0)
+    with pytest.raises(Excluded, match=CONTRADICTION):
+        wrong_proof(8)

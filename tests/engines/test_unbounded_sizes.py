@@ -193,6 +193,12 @@ CASES = {
         "range(0)",
         "range(len(Node) + 2)",
     ),
+    "a literal with an empty bag and a wider part": Case(
+        "var rows: set[(bag[Node], bool)] = {}\n"
+        "invariant Known: forall row in rows | {({}, true)}. row[1] != none\n",
+        "({}, true)",
+        "({}, none)",
+    ),
     "nested loops": Case(
         "var knows: map Node -> set[Node] = {a: {} for a in Node}\nvar up: set[Node] = {}\n"
         "action Join(c: Node)\n    up += {c}\n    for a in up\n        for b in up\n"

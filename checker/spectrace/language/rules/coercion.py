@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from functools import reduce
 from operator import is_
 
 from spectrace.base.fast_dataclass import replace
 from spectrace.core.typed import ir
+from spectrace.core.typed.subtyping import TypeMismatch, join
 from spectrace.core.typed.types import (
     BagOf,
     Bool,
@@ -19,6 +21,7 @@ from spectrace.core.typed.types import (
     Tuple,
     Type,
     Unknown,
+    rebuild,
 )
 from spectrace.core.typed.values import Bag
 from spectrace.language.wording import fits
@@ -27,8 +30,16 @@ from spectrace.language.wording import fits
 def retype_empty(e: ir.Expr, t: Type) -> ir.Expr:
     """Adapts the literals in `e` to the expected type `t`.
 
-    `{}` may become the empty bag, and enum members are converted by `as_member`.
+    `{}` may become the empty bag, and enum members are converted by `as_member`. The other parts
+    keep their types, which may be wider than t.
     """
+    try:
+        return _retype_parts(e, t)
+    except TypeMismatch:  # the parts no longer have a common type, so `e` is not of type t
+        return e
+
+
+def _retype_parts(e: ir.Expr, t: Type) -> ir.Expr:
     if isinstance(t, Option) and not isinstance(e.type, Option):
         t = t.elem
     if isinstance(t, (Bool, Int, Sort)):  # most expressions; no literal is adapted to these
@@ -42,7 +53,7 @@ def retype_empty(e: ir.Expr, t: Type) -> ir.Expr:
             then = retype_empty(e.then, t)
             orelse = retype_empty(e.orelse, t)
             if then is not e.then or orelse is not e.orelse:
-                return replace(e, type=t, then=then, orelse=orelse)
+                return replace(e, type=join(then.type, orelse.type), then=then, orelse=orelse)
         case ir.Mapping(type=MapOf(key, _)), MapOf(_, val):
             body = retype_empty(e.body, val)
             return e if body is e.body else replace(e, type=MapOf(key, body.type), body=body)
@@ -55,7 +66,9 @@ def retype_empty(e: ir.Expr, t: Type) -> ir.Expr:
                 return replace(e, type=Tuple(tuple(a.type for a in args)), args=args)
         case ir.Apply(op="set" | "seq"), Set(inner, _) | Seq(inner, _):
             args = tuple(retype_empty(a, inner) for a in e.args)
-            return e if all(map(is_, args, e.args)) else replace(e, type=t, args=args)
+            if not all(map(is_, args, e.args)):
+                elem = reduce(join, (a.type for a in args))
+                return replace(e, type=rebuild(e.type, lambda _: elem), args=args)
     return e
 
 
