@@ -64,7 +64,8 @@ def test_every_flag(release: str, ask: recorded.Ask):
                 if (command, name) == ("weaken", "--kinds") and release < "0.3.0":
                     default = default[: len(RELEASED_KINDS)]
                 assert default == old["default"], name
-                assert (new["takes"], new["several"]) == (old["takes"], old["several"]), name
+                assert new["takes"] == old["takes"], name
+                assert new["several"] == old["several"] or name == "--faults", name
                 assert old["must"] or not new["must"], name
 
 

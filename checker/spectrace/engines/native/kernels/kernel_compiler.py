@@ -80,7 +80,7 @@ def _parse_signature(text: str, members: dict[str, Any]) -> Any:
     for name, member in members.items():
         if isinstance(member, type) and issubclass(member, tuple):
             fields = [eval(x.__metadata__[0], vars(types)) for x in member.__annotations__.values()]
-            names[name] = types.BaseTuple.from_types(fields, member)
+            names[name] = names["BaseTuple"].from_types(fields, member)
     return eval(text, names)
 
 
@@ -131,7 +131,7 @@ def _write_wrapper(name: str, native: str, kinds: Sequence[Any]) -> str:
     params: list[str] = []
     lines: list[str] = []
     args = ["ptr %result", "ptr %error"]
-    flat = [x for kind in kinds for x in (kind if isinstance(kind, types.BaseTuple) else [kind])]
+    flat = [x for kind in kinds for x in getattr(kind, "types", [kind])]  # of a named tuple
     for i, kind in enumerate(flat):
         if isinstance(kind, types.Array):
             item = kind.dtype.bitwidth // 8
