@@ -231,7 +231,15 @@ def _top() -> Any:
     return _with_fast_conversion(typer.main.get_command(app), top)
 
 
+def _refuse_repeated_faults(argv: list[str]) -> None:
+    """Only the last value of a flag counts, and a lost fault would give a wrong `holds`."""
+    own = argv[: argv.index("--")] if "--" in argv else argv
+    if sum(word.partition("=")[0] == "--faults" for word in own) > 1:
+        raise UsageError("--faults is given twice", "list all faults in one, with commas")
+
+
 def _dispatch(argv: list[str]) -> int:
+    _refuse_repeated_faults(argv)
     try:
         command = _top()
         # `app()` would end at Ctrl-C without a message

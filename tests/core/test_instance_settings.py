@@ -144,12 +144,18 @@ def test_a_named_property_cannot_be_hidden(tmp_path: Path, item: str) -> None:
         spectrace.bind(file)
 
 
-def test_repeated_faults_flags_add_up(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+@pytest.mark.parametrize(
+    "flags",
+    [
+        ["--faults", "crash(Voter) <= 2, crash(Voter)"],
+        ["--faults=stop(Clerk)", "--faults", "crash(Voter)"],
+    ],
+)
+def test_no_fault_flag_overrides_another(
+    tmp_path: Path, flags: list[str], capsys: pytest.CaptureFixture[str]
+) -> None:
     file = write(tmp_path, f"{VOTES}instance i: Voter = 1\n")
-    command = ["check", str(file), "--engine", "python", "--faults", "crash(Voter) <= 2"]
-    assert cli.run([*command, "--faults", "stop(Clerk)"]) == 0
-    assert "crash(Voter)" in capsys.readouterr().out
-    assert cli.run([*command, "--faults", "crash(Voter) <= 1"]) == 1
+    assert cli.run(["check", str(file), *flags]) == 1
     assert "given twice" in capsys.readouterr().err
 
 

@@ -153,7 +153,7 @@ def command(
             profile=profile,
             swarm=not no_swarm,
             seed=seed,
-            faults=", ".join(faults or ()),
+            faults=faults or "",
             every=every,
             watch=watch or (),
             save=save,

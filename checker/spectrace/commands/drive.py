@@ -83,7 +83,7 @@ def command(
             instance,
             parse_definitions(define or ()),
             command=command or None,
-            faults=", ".join(faults or ()),
+            faults=faults or "",
             seed=seed,
             steps=steps,
             depth=depth,

@@ -131,7 +131,7 @@ def command(
         step = int(parts[2])
     sizes = parse_definitions(define or ())
     selection: dict[str, Any] = {
-        "faults": ", ".join(faults or ()),
+        "faults": faults or "",
         "config": config,
         "library": library or (),
     }

@@ -54,7 +54,7 @@ Binding = Annotated[
     ),
 ]
 Faults = Annotated[
-    list[str] | None,
+    str | None,
     Option(
         "--faults",
         metavar="LIST",

@@ -122,7 +122,7 @@ def command(
             time_limit=seconds,
             deadlock=not no_deadlock,
             show=show,  # type: ignore[arg-type]
-            faults=", ".join(faults or ()),
+            faults=faults or "",
             progress=progress,
             audit=True if audit is None else audit,
         ),

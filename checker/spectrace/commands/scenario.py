@@ -50,7 +50,7 @@ def command(
             step_lines,
             instance,
             parse_definitions(define or ()),
-            faults=", ".join(faults or ()),
+            faults=faults or "",
             max_memory=memory,
             time_limit=seconds,
             config=config,

@@ -101,7 +101,7 @@ def command(
         deadlock=not no_deadlock,
         max_memory=max_bytes,
         time_limit=seconds,
-        faults=", ".join(faults or ()),
+        faults=faults or "",
         weights=parse_weights(weight or ()),
         config=config,
         library=library or (),
