@@ -130,11 +130,7 @@ def command(
         file = parts[1]
         step = int(parts[2])
     sizes = parse_definitions(define or ())
-    selection: dict[str, Any] = {
-        "faults": faults or "",
-        "config": config,
-        "library": library or (),
-    }
+    selection: dict[str, Any] = {"faults": faults or "", "config": config, "library": library or ()}
     if counterexample:
         file = _get_counterexample(check(spec, instance, sizes, **selection))
     run = explorer(spec, instance, sizes, start=file, step=step, binding=binding, **selection)
