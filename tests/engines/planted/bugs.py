@@ -160,7 +160,7 @@ MEMOS = {
         f"{TLA}.analysis", "return in_order(paths) if", "return in_order(paths)[:2] if"
     ),
     "a selection is the key for the whole set": Bug(
-        f"{TLA}.analysis", "if value.kind in (Kind.STRING, Kind.MODEL_VALUE):", "if True:"
+        f"{TLA}.analysis", "if value.kind not in (Kind.STRING, Kind.MODEL_VALUE):", "if False:"
     ),
     "an entry is the key for its neighbours": Bug(
         f"{TLA}.analysis",

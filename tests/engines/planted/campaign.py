@@ -51,13 +51,20 @@ MODULES = {
 }
 
 
-def plant(bug):
-    """Replaces the code of the functions that the bug changes."""
+@cache
+def compile_bug(bug):
+    """The code of a module with the bug."""
     path = importlib.import_module(f"spectrace.{bug.module}").__file__
     source = Path(path).read_text()
     assert source.count(bug.right) == 1, f"{bug.right!r} must occur once in {bug.module}"
+    return compile(source.replace(bug.right, bug.wrong), path, "exec")
+
+
+def plant(bug):
+    """Replaces the code of the functions that the bug changes."""
+    path = compile_bug(bug).co_filename
     changed = {}
-    todo = [compile(source.replace(bug.right, bug.wrong), path, "exec")]
+    todo = [compile_bug(bug)]
     for code in todo:
         changed[code.co_qualname, code.co_firstlineno] = code
         todo += [constant for constant in code.co_consts if isinstance(constant, CodeType)]
@@ -140,6 +147,7 @@ def find_right_result(model, reduce):
 
 def classify(model, area, bug):
     """What is wrong with the result, and what has stopped it."""
+    compile_bug(bug)  # here, where a line that has changed is an error and not a crash of the check
     right = find_right_result(model, area == "reduction")
     result, stopped_by = check_in_child(model, area, bug) or (None, None)
     if result is None or result[0] == "unknown":
