@@ -8,7 +8,7 @@ condition. An example is `free + len(holders) == permits`. The search decides wh
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import combinations, permutations
+from itertools import combinations, permutations, product
 
 import numpy as np
 from numpy.typing import NDArray
@@ -158,6 +158,7 @@ class _Relations:
         yield from self._equations(self.rows, {})
         yield from self._bounds(self.rows, self._gaps, None)
         yield from self._sums(self.rows)
+        yield from self._windows(self.rows)
 
     def find_conditional(self, mask: Mask) -> Iterator[Pattern]:
         rows = self.rows[mask]
@@ -264,6 +265,14 @@ class _Relations:
                     if is_largest and is_tight and self._is_of_use([*chosen, limit]):
                         yield self._inequality(chosen, ">", limit, 0)
                 fitting = longer
+
+    def _windows(self, rows: Numbers) -> Iterator[Pattern]:
+        """Yields the differences of two offsets that reach a parameter and never exceed it."""
+        offsets = [i for i, role in enumerate(self.roles) if role in (Role.STORED, Role.SLOT)]
+        sizes = [i for i, role in enumerate(self.roles) if role is Role.PARAMETER]
+        for (i, j), size in product(permutations(offsets, 2), sizes):
+            if self._gaps[i, size] > 0 and (rows[:, i] - rows[:, j] - rows[:, size]).max() == 0:
+                yield self._write({i: 1}, ">", {j: 1, size: 1}, 0, INEQUALITY_COST)
 
     def _inequality(self, left: Sequence[int], relation: str, right: int, offset: int) -> Pattern:
         return self._write(dict.fromkeys(left, 1), relation, {right: 1}, offset, INEQUALITY_COST)
