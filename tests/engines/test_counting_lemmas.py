@@ -33,7 +33,7 @@ BUGS = {
     "leaky_semaphore": ("require holding[w]", "require permits < limit"),
     "reference_counts": ("refs[o] == 0", "refs[o] <= 1"),
     "stock_quantities": ("available >= n", "available > 0"),
-    "bank_transfer": ("t in withdrawn and ", ""),
+    "bank_transfer": ("require t in withdrawn and ", "require "),
     "sliding_window": ("next < base + window", "next <= base + window"),
 }
 QUICK = ("consumer_total", "reference_counts")

@@ -28,6 +28,7 @@ MAX_QUANTITIES = 40
 MAX_RELATIONS = 120
 MAX_TERMS = 6  # in an equation
 MAX_SUMMANDS = 4  # in an inequality
+MAX_SUMS = 300  # with the same number of summands, for one limit
 TOLERANCE = 1e-6
 
 EQUATION_COST = 1
@@ -251,7 +252,7 @@ class _Relations:
             fitting: dict[tuple[int, ...], Numbers] = {
                 (i,): rows[:, limit] - rows[:, i] for i in parts
             }
-            while fitting and len(next(iter(fitting))) <= MAX_SUMMANDS:
+            while 0 < len(fitting) <= MAX_SUMS and len(next(iter(fitting))) <= MAX_SUMMANDS:
                 longer = {
                     (*chosen, i): rest - rows[:, i]
                     for chosen, rest in fitting.items()

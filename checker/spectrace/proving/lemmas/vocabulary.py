@@ -24,6 +24,7 @@ from spectrace.language.syntax import RESERVED
 ANY_INT = "int"  # the type of a slot for positions and for numbers without bounds
 MAX_ATOMS = 400
 MAX_PATTERNS = 24  # `sent` atoms for one kind of message
+MAX_COMBINATIONS = 64  # of values for the fields of a record or message
 MAX_ENUM_KEYS = 4  # in a map over an enum with at most so many members, each is tried as a key
 
 
@@ -476,9 +477,11 @@ def _join(a: Pattern, between: str, b: Pattern, cost: int) -> Pattern:
 
 
 def _product(head: str, fields: list[list[Pattern]]) -> Iterator[Pattern]:
-    """Every combination of values for the fields of a record, tuple or message."""
-    for row in product(*fields):
-        pattern = Pattern(head, (), 0)
-        for i, x in enumerate(row):
-            pattern = _join(pattern, ", " if i else "", x, 0)
-        yield replace(pattern, text=pattern.text + ")")
+    """The cheapest combinations of values for the fields of a record, tuple or message."""
+    patterns = [Pattern(head, (), 0)]
+    for i, values in enumerate(fields):
+        pairs = list(product(patterns, values))
+        cheapest = sorted(range(len(pairs)), key=lambda n: sum(x.cost for x in pairs[n]))
+        kept = (pairs[n] for n in sorted(cheapest[:MAX_COMBINATIONS]))
+        patterns = [_join(start, ", " if i else "", value, 0) for start, value in kept]
+    return (replace(pattern, text=pattern.text + ")") for pattern in patterns)
