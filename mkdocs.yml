@@ -48,9 +48,7 @@ nav:
           - how-to/find-lemmas.md
           - how-to/weaken.md
           - how-to/long-runs.md
-          - how-to/profile.md
           - how-to/deep-bugs.md
-          - how-to/several-machines.md
       - Check an implementation:
           - how-to/drive.md
           - how-to/drive-async.md
@@ -68,7 +66,6 @@ nav:
       - Set up tools:
           - how-to/test.md
           - how-to/editors.md
-          - how-to/mcp.md
       - Cookbook:
           - how-to/cookbook/cache.md
           - how-to/cookbook/job-queue.md
