@@ -50,11 +50,18 @@ def test_a_doubtful_reply_is_refused(tmp_path, call, level):
 
 
 @BOTH
-@pytest.mark.parametrize("result", [None, 7, "OK", [True], {"ok": True}, [["w", "x", "1"]]])
+@pytest.mark.parametrize("result", [None, 1, "OK", [True], {"ok": True}, [["w", "x", "1"]]])
 def test_an_acknowledgement_is_read(tmp_path, result, level):
     log = write_calls(tmp_path, {**WRITE, "result": result}, {**READ, "output": None})
     result = spectrace.linearizable(log, isolation=level)
     assert (result.verdict, result.warnings) == ("accept", [])
+
+
+@BOTH
+@pytest.mark.parametrize("result", [None, "", True, 1, 204, "OK", 8, {"ok": True, "revision": 3}])
+def test_an_acknowledged_write_needs_no_warning(tmp_path, result, level):
+    log = write_calls(tmp_path, {**PUT, "value": 8, "result": result}, {**GET, "result": 8})
+    assert spectrace.linearizable(log, isolation=level).warnings == []
 
 
 @BOTH
@@ -70,6 +77,13 @@ def test_an_acknowledgement_is_read(tmp_path, result, level):
         ([{**GET, "result": None, "value": 2}], "`value`"),
         ([{**PUT, "success": False}, GET], "`success` is false"),
         ([{**PUT, "result": {"ok": False, "code": 5}}], "`result`"),
+        *(
+            ([{**PUT, "result": x}, GET], "this `put` counts as done")
+            for x in (0, -1, 7, 503, "no", "NOT_LEADER", [False], {"rows": 0})
+        ),
+        *(([{**WRITE, "result": x}, READ], "this `txn` counts as done") for x in (7, [0], ["no"])),
+        ([{**PUT, "http_status": 500}, GET], "`http_status` is 500"),
+        ([{**WRITE, "key": "a"}, {**READ, "key": "b"}], "a store of its own"),
         ([{**WRITE, "result": 409}, READ], "`result` is 409"),
         ([PUT, {"op": "get", "result": None}], "without a key"),
         ([{**GET, "result": None, "args": x} for x in "ab"], "arguments of reads"),
@@ -81,6 +95,12 @@ def test_an_acknowledgement_is_read(tmp_path, result, level):
 def test_what_is_not_read_is_named(tmp_path, calls, warning, level):
     result = spectrace.linearizable(write_calls(tmp_path, *calls), isolation=level)
     assert warning in "".join(result.warnings) and warning in str(result)
+
+
+def test_the_result_of_an_enqueue_is_named(tmp_path):
+    calls = {"op": "enqueue", "value": 4, "result": "full"}, {"op": "dequeue", "result": 4}
+    (warning,) = spectrace.linearizable(write_calls(tmp_path, *calls)).warnings
+    assert 'log:1: `result` is "full"' in warning
 
 
 def test_what_an_object_reads_is_not_named(tmp_path):

@@ -10,10 +10,11 @@ from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.objects import fields, results
 from spectrace.conformance.objects.histories import ClientOperation, History
 from spectrace.conformance.objects.json_values import identity_name, value_text
-from spectrace.conformance.objects.transactions import from_micro_operations, kind
+from spectrace.conformance.objects.transactions import from_micro_operations, kind, transaction
 from spectrace.conformance.plain.scalars import is_same
 
 REPLY = re.compile(r"(res|resp|results|ret|retval|returns?|rv|out|got|reads?|observed)$")
+STATUS = re.compile(r"(^|_)(status|code)$")
 # fields that tell keys of the same name apart
 SCOPES = ("table", "bucket", "namespace", "collection", "database", "db", "tenant", "topic")
 # fields that say where an operation ran, and not what it was about
@@ -33,16 +34,23 @@ def list_unread_fields(history: History, verdict: str) -> Iterator[str]:
         for operation, line in answered:
             if line.data.get(name) is not None and _is_unread(operation, name, has_values):
                 what = f"`{name}` is {value_text(line.data[name]):.40} and is not read"
-                yield f"{line.place}: {what}; {_suggest_place(name)}"
+                yield f"{line.place}: {what}; {_suggest_place(name, operation)}"
                 break
     if verdict == "accept":  # a rejection shows the keys, and names the likely fields itself
         yield from _list_unread_keys(operations)
 
 
-def _suggest_place(name: str) -> str:
+def _suggest_place(name: str, operation: ClientOperation) -> str:
     if name in fields.KEYS:
         return "a key belongs in the call"
+    if _is_answer(name, operation) or name in fields.CHANGED:
+        return f"this `{operation.f}` counts as done unless `status` is `fail` or `unknown`"
     return "a reply belongs in `result`, an outcome in `status`"
+
+
+def _is_answer(name: str, operation: ClientOperation) -> bool:
+    assert operation.done is not None
+    return name == (fields.find_answer(operation.done.data) or "value")
 
 
 def _is_unread(operation: ClientOperation, name: str, has_values: bool) -> bool:
@@ -51,11 +59,12 @@ def _is_unread(operation: ClientOperation, name: str, has_values: bool) -> bool:
     `has_values`: some reads return values, so the field with those is known.
     """
     assert operation.done is not None
-    reply = operation.done.data
-    value = reply[name]
-    is_answer = name == (fields.find_answer(reply) or "value")
-    if is_answer or name in fields.CHANGED:
-        return _contradicts_success(operation, reply, value, is_answer)
+    value = operation.done.data[name]
+    is_checked = "result" in operation.parameters or kind(operation.f) in ("r", "cas")
+    if _is_answer(name, operation):
+        return not is_checked and _has_unchecked_result(operation, operation.done.data)
+    if name in fields.CHANGED:
+        return not is_checked and kind(operation.f) != "txn" and fields.parse_bool(value) is False
     if name in fields.ANSWERS:
         return not (results.is_acknowledgement(value) or is_same(value, operation.answer))
     if fields.is_blank(value) or name in operation.parameters:
@@ -72,6 +81,8 @@ def _is_unread(operation: ClientOperation, name: str, has_values: bool) -> bool:
         return is_empty_read and name in ("value", "val", "v") and not isinstance(value, dict)
     if not is_one_line and is_same(value, operation.at.data.get(name)):
         return False
+    if STATUS.search(name) and not is_checked and fields.parse_outcome(value) in ("fail", "info"):
+        return True
     if operation.explicit and operation.answer is not None:
         return False
     if kind(operation.f) == "cas" and fields.parse_bool(value) is False:
@@ -81,21 +92,37 @@ def _is_unread(operation: ClientOperation, name: str, has_values: bool) -> bool:
     return is_empty_read and not has_values and name not in operation.at.data
 
 
-def _contradicts_success(
-    operation: ClientOperation, reply: dict[str, Any], value: Any, is_answer: bool
-) -> bool:
-    """Does the reply to an operation without a result cast doubt on its effect?"""
-    step = kind(operation.f)
-    if step == "txn":
-        return is_answer and type(value) is int and fields.parse_outcome(value) == "info"
-    if "result" in operation.parameters or step in ("r", "cas"):
-        return False
-    if not is_answer:
-        return fields.parse_bool(value) is False
-    if step in ("w", "append") and not operation.explicit:
-        # Jepsen's reply repeats the value, so another one contradicts the call.
-        return "f" in reply and operation.answer is not None and not results.is_echo(operation)
-    return fields.parse_bool(fields.find_flag(operation.envelope)) is False
+def _has_unchecked_result(operation: ClientOperation, reply: dict[str, Any]) -> bool:
+    """Does the result of an update, or of a transaction's writes, do more than acknowledge it?"""
+    answer = operation.answer
+    given = operation.given
+    if kind(operation.f) == "txn" and (
+        txn := from_micro_operations(given) or transaction("txn", given)
+    ):
+        if not isinstance(answer, list):  # a failure in another form than a number is an error
+            return type(answer) is int and not _only_acknowledges(answer)
+        steps = () if from_micro_operations(answer) else zip(txn.steps, answer)
+        return any(k != "r" and not _only_acknowledges(x, value) for (k, _, value), x in steps)
+    if operation.explicit:
+        return not _only_acknowledges(operation.envelope or answer, given)
+    # Jepsen's reply repeats the value, so another one contradicts the call.
+    is_write = kind(operation.f) in ("w", "append")
+    return is_write and "f" in reply and answer is not None and not results.is_echo(operation)
+
+
+def _only_acknowledges(result: Any, written: Any = None) -> bool:
+    """Is it empty, a word or status of success, or a copy of what was written?"""
+    if fields.is_blank(result) or result in ([], {}) or is_same(result, written):
+        return True
+    if isinstance(result, dict):
+        flag = fields.find_flag(result)
+        if flag is not MISSING:
+            return fields.parse_bool(flag) is not False
+        return any(map(results.is_acknowledgement, result.values())) or all(
+            _only_acknowledges(part, written) for part in result.values()
+        )
+    is_success = fields.parse_bool(result) or fields.parse_outcome(result) == "ok"
+    return is_success or results.is_acknowledgement(result)
 
 
 def _list_unread_keys(operations: list[ClientOperation]) -> Iterator[str]:
