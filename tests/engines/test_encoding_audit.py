@@ -18,6 +18,7 @@ from spectrace.base.source import Source
 from spectrace.core.instantiate.bind import bind
 from spectrace.core.semantics.initial import initial_states
 from spectrace.core.semantics.interpreter import EvaluationScope, evaluate, successors
+from spectrace.engines.smt.induction import Induction
 from spectrace.engines.smt.plan import PRESERVED, Query
 from spectrace.engines.smt.unbounded import arranging, consistency, recursion
 from spectrace.engines.smt.unbounded.consistency import Excluded
@@ -29,6 +30,7 @@ from spectrace.language.load import load_model
 from spectrace.proving.any_size import prepare
 from spectrace.proving.encoding_audit import EncodingAuditor
 from spectrace.proving.proof import Settings
+from spectrace.sizing.trial import with_trial_capacities
 from spectrace.sizing.widening import with_unlimited_capacities
 
 Patches = tuple[tuple[Any, str, Any], ...]
@@ -240,6 +242,16 @@ def wrong_proof(seed: int) -> bool:
 )
 def test_undefined_values_do_not_hide_a_deep_violation(seeds: range) -> None:
     assert [seed for seed in seeds if wrong_proof(seed)] == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("k", [1, 2])
+def test_undefined_values_do_not_hide_it_in_one_instance(k: int) -> None:
+    for seed in range(4 * k, 4 * k + 4):
+        model = load_model(Source("partial", write_partial(seed)))
+        instance, _ = with_trial_capacities(bind(model, None, {"stock": DEPTH}))
+        answer = Induction(instance, k).ask(Query(PRESERVED, "Deep", len(model.actions) - 1))
+        assert answer.status == "refuted", seed
 
 
 @pytest.mark.slow

@@ -42,7 +42,7 @@ from spectrace.sizing.widening import with_unlimited_capacities
 SECONDS_PER_QUERY = 0.01
 
 # The default budget for the audit of an encoding, in multiples of that for the search.
-FIRST_STEPS_FACTOR = 20  # until every action has been checked
+FIRST_STEPS_FACTOR = 30  # until every action has been checked
 FURTHER_STEPS_FACTOR = 3
 
 BREADTH_FIRST_SHARE = 0.5  # of the budget for an instance; the rest is for random walks

@@ -31,7 +31,7 @@ from spectrace.engines.smt.unbounded.paths import ActionPath
 # The solver's work is limited instead of its time, so that every run checks the same steps.
 RESOURCES = 1_000_000  # for one question
 RESOURCES_PER_UNIT = 2  # of a meter
-FEW_INSTANCES = 16  # of each axiom and lemma, once more have proved too hard for the budget
+FEW_INSTANCES = 16  # of each axiom and lemma, after the solver has given up on more
 MAX_TERMS = 5  # at which a quantifier over collections is instantiated
 
 
@@ -118,7 +118,6 @@ class InstanceChecker:
 
         Raises Excluded, TooLarge and WorkLimitExceeded.
         """
-        spent = self.meter.spent
         before = trace.states[-2] if trace.steps else trace.initial
         # If the proof is right, its induction hypothesis is true in every reachable state.
         hypotheses = self.encoding.good.values()
@@ -129,11 +128,10 @@ class InstanceChecker:
             if trace.steps:
                 text = f"{trace.steps[-1].action} cannot take the last step"
             raise Excluded(self._blame(before) or text, self.instance, trace)
-        is_costly = (self.meter.spent - spent) * len(self.encoding.steps) > self.meter.limit
-        if self.limit > FEW_INSTANCES and (answer == z3.unknown or (is_costly and trace.steps)):
+        if answer == z3.unknown and self.limit > FEW_INSTANCES:
             self.limit = FEW_INSTANCES
             del self.solver
-            return bool(answer == z3.sat) or self.allows(trace)
+            return self.allows(trace)
         return bool(answer == z3.sat)
 
     def _starts(self, state: State) -> Any:
