@@ -45,7 +45,6 @@ nav:
           - how-to/refine.md
           - how-to/prove.md
           - how-to/lemma-files.md
-          - how-to/find-lemmas.md
           - how-to/weaken.md
           - how-to/long-runs.md
           - how-to/deep-bugs.md
