@@ -98,8 +98,5 @@ nav:
   - Internals:
       - Contributing: CONTRIBUTING.md
       - architecture.md
-      - internals/add-an-operator.md
-      - internals/add-a-protocol.md
-      - internals/add-a-command.md
       - internals/proofs.md
       - Design decisions: decisions/README.md

@@ -1,6 +1,5 @@
 """Writes the generated parts of the docs: `python tests/generate_docs.py`.
 
-- docs/reference/commands.md: commands, from the command line itself
 - docs/reference/expressions.md: operators, from the operator table
 - docs/protocols.md: the gallery, from the shipped specs (generate_gallery.py)
 - docs/images/commit.svg: the counterexample to the spec in the README
@@ -13,12 +12,8 @@ import runpy
 from collections.abc import Callable
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any
-
-import typer
 
 from spectrace import check
-from spectrace.cli import GROUPS, app
 from spectrace.core.typed.operators import TABLE
 
 DOCS = Path(__file__).parent.parent / "docs"
@@ -29,44 +24,13 @@ END = "<!-- end -->"
 INTERNAL_OPERATORS = {"in_set", "endless", "fits", "inject", "is", "project"}
 
 
-# ── commands.md ──
-
-
-def commands() -> str:
-    """A table of commands for each group of `--help`."""
-    group: Any = typer.main.get_command(app)
-    lines = []
-    for title, summaries in GROUPS.items():
-        lines += [f"| {title.lower()} | |", "|---|---|"]
-        for name, summary in summaries.items():
-            params = group.get_command(None, name).params
-            arguments = [_format_argument(p) for p in params if not p.opts[0].startswith("-")]
-            lines.append(f"| `{' '.join([name, *arguments])}` | {summary} |")
-        lines.append("")
-    return "\n".join(lines)
-
-
-def _format_argument(parameter: Any) -> str:
-    name = _escape_cell(str(parameter.metavar))
-    return name if parameter.required or name.startswith("[") else f"[{name}]"
-
-
-def _escape_cell(text: str) -> str:
-    return text.replace("|", "\\|")
-
-
 # ── expressions.md ──
 
 
 def operators() -> str:
-    """The operator table: what each does, when it fails, and whether it is primitive."""
-    lines = ["| operator | evaluation error | kind |", "|---|---|---|"]
-    for row in TABLE.values():
-        if row.name in INTERNAL_OPERATORS:
-            continue
-        kind = "primitive" if row.primitive else "derived"
-        lines.append(f"| {_escape_cell(row.reference)} | {row.fault} | {kind} |")
-    return "\n".join(lines) + "\n"
+    """A list of the operators: what each does, and when it fails."""
+    rows = [row for row in TABLE.values() if row.name not in INTERNAL_OPERATORS]
+    return "".join(f"- {row.reference}\n" for row in rows)
 
 
 # ── protocols.md ──
@@ -93,7 +57,6 @@ def draw_readme_example() -> str:
 # ── the pages ──
 
 PAGES: dict[str, Callable[[], str]] = {
-    "reference/commands.md": commands,
     "reference/expressions.md": operators,
     "protocols.md": protocols,
 }

@@ -31,9 +31,7 @@ PAGES = [
 ]
 
 
-@pytest.mark.parametrize(
-    "page", ["reference/commands.md", "reference/expressions.md", "protocols.md"]
-)
+@pytest.mark.parametrize("page", ["reference/expressions.md", "protocols.md"])
 def test_generated_parts_are_up_to_date(page: str) -> None:
     generate = runpy.run_path(str(ROOT / "tests" / "generate_docs.py"))
     assert (DOCS / page).read_text(encoding="utf-8") == generate["generated"](page), (

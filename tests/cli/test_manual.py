@@ -54,7 +54,7 @@ def test_a_section_has_those_below_it(cli: Command) -> None:
     ("name", "hint"),
     [
         ("proove", "did you mean `prove`?"),
-        ("0006-object-cache", "did you mean `decisions/0006-object-cache`?"),
+        ("job-queue", "did you mean `cookbook/job-queue`?"),
         ("zzz", "`spectrace docs` lists the pages"),
         ("prove#time-limit", "did you mean `time-limits`?"),
         ("prove#zzz", "its sections are prove-a-spec, lemmas, "),

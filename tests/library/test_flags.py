@@ -70,9 +70,7 @@ def flags_of(command: str) -> list[str]:
 @pytest.mark.parametrize("command", sorted(COMMANDS.keys() - NO_FUNCTION))
 def test_every_flag_can_be_given_in_python(command: str) -> None:
     function = getattr(spectrace, FUNCTIONS.get(command, command), None)
-    assert inspect.isfunction(function), (
-        f"`{command}` has no function: see docs/internals/add-a-command.md"
-    )
+    assert inspect.isfunction(function), f"`{command}` has no function: see CONTRIBUTING.md"
     keywords = inspect.signature(function).parameters
     for flag in flags_of(command):
         if {flag, f"{command} {flag}"}.isdisjoint({*METHODS, *ONLY_IN_A_TERMINAL}):
