@@ -21,7 +21,6 @@ markdown_extensions:
 extra_css: [site.css]
 exclude_docs: /redirects.toml
 not_in_nav: |
-  /decisions/0*.md
   /specs/
   /tests/
   /impl/

@@ -114,12 +114,9 @@ def test_named_files_and_folders_exist(page: Path) -> None:
 
 
 def test_every_page_is_in_the_index() -> None:
-    """The index links to every page, and the list of decisions to every decision."""
-    linked = set()
-    for index in (DOCS / "index.md", DOCS / "decisions" / "README.md"):
-        targets = re.findall(r"\]\(([^)#:]+)\)", index.read_text(encoding="utf-8"))
-        linked |= {index, *((index.parent / target).resolve() for target in targets)}
-    assert set(DOCS.rglob("*.md")) <= linked
+    index = DOCS / "index.md"
+    targets = re.findall(r"\]\(([^)#:]+)\)", index.read_text(encoding="utf-8"))
+    assert set(DOCS.rglob("*.md")) <= {index, *((DOCS / target).resolve() for target in targets)}
 
 
 def test_code_blocks_name_their_language() -> None:

@@ -3,6 +3,14 @@
 Breadth-first search finds most overflows early, in small levels, where a restart is cheap. After a
 later overflow, the finished levels are carried over (engines/native/carry.py). The final capacities
 are cached, so the next check of the instance starts with them.
+
+The first capacities are generous, since wide states cost nothing in a small search. After TRIAL,
+the search restarts with 1.5 times what it has needed. The trial uses one thread, so the capacities
+do not depend on the machine. If one overflows later, all that are near their limit grow with it.
+
+Nothing is carried over if the old and new states do not fit in memory together; on disk, on several
+machines or with `--reduce`; if a set overflows that had no capacity; or when capacities shrink
+after the trial, as they may be too small for intermediate values of earlier steps.
 """
 
 from __future__ import annotations

@@ -1,6 +1,10 @@
 """Chooses the behaviours: random walks, a tour of all transitions, and guided walks.
 
 Each strategy yields the behaviours that it has played; the caller stops at the first failure.
+
+The tour has no plan, since code that makes choices or takes steps by itself would leave a
+precomputed path at once. It is a breadth-first search over the situations that the code has
+reached.
 """
 
 from __future__ import annotations

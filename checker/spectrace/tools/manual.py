@@ -19,7 +19,7 @@ CODE_BLOCK_OR_HEADING = re.compile(r"^```.*?^```$|^(#+) ([^\n]+)$", flags=re.M |
 
 
 def pages() -> dict[str, Path]:
-    """Returns the file of each page by name. Recipes and decisions have a `/` in their names."""
+    """Returns the file of each page by name. Recipes have a `/` in their names."""
     folder = spec_files.HERE / "docs"
     files = {_to_name(path.relative_to(folder).as_posix()): path for path in folder.rglob("*.md")}
     return dict(sorted(files.items()))

@@ -5,6 +5,9 @@ parameters, choices and branches to extra variables, and sends each message a se
 extra network. All of these are zero before a step.
 
 Few of these bit patterns differ, so each is decoded once.
+
+A state that outgrows the capacities is expanded by the Python engine, which avoids converting the
+states that are already known.
 """
 
 from __future__ import annotations

@@ -6,6 +6,8 @@ nothing, and work only in the main context.
 
 They rely on private parts of z3py: where `z3core` keeps its C functions, and the attributes of a
 term. With a newer release than LATEST_KNOWN, they call its public functions instead.
+
+Raise LATEST_KNOWN once the solver tests pass with the new release.
 """
 
 from __future__ import annotations

@@ -6,6 +6,10 @@ for each state, label or passing edge. Edges run vertically through their own sl
 in the gaps between bands. So no edge can cross a label or a state.
 
 Edges without a label share their slots if they have the same target, which keeps the graph narrow.
+
+No downward edge skips a layer, which saves most of the work of a general layered layout. That is
+why no library is used: grandalf has had no release since 2023, and fast-sugiyama and graphlay are
+young native extensions with one author each. Graphviz draws large graphs better, from `--to dot`.
 """
 
 from __future__ import annotations

@@ -1,7 +1,11 @@
 """An asyncio event loop with a virtual clock and no I/O, which runs one turn at a time.
 
-It keeps its callbacks itself, and uses of asyncio only what that exports for other event loops. See
-docs/decisions/0040-virtual-loop.md.
+It keeps its callbacks itself, and uses of asyncio only what that exports for other event loops.
+
+A step must decide when time passes, run a single turn, and know whether anything is ready. The
+clocks of async-solipsism and looptime jump whenever the loop is idle, so every timeout would fire
+before the next step. Also, the first is under the GPL, and the second opens sockets for each loop,
+while a run needs thousands of loops a second.
 """
 
 from __future__ import annotations

@@ -1,4 +1,10 @@
-"""Calls the methods of a driver, and runs the tasks that they start."""
+"""Calls the methods of a driver, and runs the tasks that they start.
+
+Two questions have no public answer in asyncio, so private attributes are read where they exist.
+Without the one that says whether a task's exception was retrieved, it is reported when the task is
+freed. Without the one that says what a step awaits, time passes only while the step itself sleeps,
+and other calls are reported as unfinished.
+"""
 
 from __future__ import annotations
 
