@@ -2,10 +2,9 @@
 
 `sys.setrecursionlimit` acts on all threads, so a library must not call it. But CPython counts the
 calls that remain for each thread, and the blocks here add to this counter and take it back at their
-end. With a newer Python than LATEST_KNOWN, or where the counter
-is not found, they raise the limit of the process instead.
-
-Raise LATEST_KNOWN once tests/library/test_process_state.py passes on the new version.
+end. With a newer Python than LATEST_KNOWN, or where the counter is not found, they raise the limit
+of the process instead. Raise LATEST_KNOWN once tests/library/test_process_state.py passes on the
+new version.
 
 The passes stay recursive because explicit stacks would make the reference interpreter hard to read,
 and with the caller's limit the library would refuse specs that the command accepts. Earlier passes
